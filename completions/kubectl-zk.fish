@@ -109,8 +109,12 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-lab
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l network-policy -d 'Allow only members to connect to the peer and election ports' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l network-policy -d 'Admit only members to the peer and election ports. open allows all other ports, isolated leaves them to the namespace\'s policies, auto chooses between the two, and true allows only the client and metrics ports [default: auto]' -r -f -a "auto\t''
+open\t''
+isolated\t''
+true\t''
 false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Backup to take the data and settings from; flags override its settings. Also accepts s3://BUCKET/KEY, a server\'s data directory, an archive of one, a snapshot, or - for standard input. Also requires the permissions of `restore`, and fails if the ensemble is already complete' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l dry-run -d 'Only show what would be created: client (the default without a value) prints it, server validates it on the API server' -r -f -a "none\t'Apply the changes'
@@ -229,8 +233,12 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-labe
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l network-policy -d 'Allow only members to connect to the peer and election ports' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l network-policy -d 'Admit only members to the peer and election ports. open allows all other ports, isolated leaves them to the namespace\'s policies, auto chooses between the two, and true allows only the client and metrics ports [default: auto]' -r -f -a "auto\t''
+open\t''
+isolated\t''
+true\t''
 false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s o -l output -d 'Output format: table, wide, json, yaml, jsonpath=…, custom-columns=…' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l fail-on -d 'Exit with 3 if there is a finding of this severity or higher' -r -f -a "warning\t'Warnings and critical findings'
 critical\t'Critical findings only'"
@@ -622,8 +630,12 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-lab
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l network-policy -d 'Allow only members to connect to the peer and election ports' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l network-policy -d 'Admit only members to the peer and election ports. open allows all other ports, isolated leaves them to the namespace\'s policies, auto chooses between the two, and true allows only the client and metrics ports [default: auto]' -r -f -a "auto\t''
+open\t''
+isolated\t''
+true\t''
 false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l unset -d 'Reset a flag to its default (can be repeated)' -r -f -a "image\t'The plugin\'s default'
 image-pull-policy\t'Kubernetes\' default'
 image-pull-secret\t'None'
@@ -636,6 +648,7 @@ config\t'The plugin\'s defaults'
 service-type\t'Only inside the cluster'
 service-annotation\t'None'
 load-balancer-source-range\t'None'
+allow-from\t'None'
 anti-affinity\t'Preferred'
 topology-key\t'Host and zone'
 topology-spread\t'None'
@@ -714,8 +727,12 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-label
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l network-policy -d 'Allow only members to connect to the peer and election ports' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l network-policy -d 'Admit only members to the peer and election ports. open allows all other ports, isolated leaves them to the namespace\'s policies, auto chooses between the two, and true allows only the client and metrics ports [default: auto]' -r -f -a "auto\t''
+open\t''
+isolated\t''
+true\t''
 false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l unset -d 'Reset a flag to its default (can be repeated)' -r -f -a "image\t'The plugin\'s default'
 image-pull-policy\t'Kubernetes\' default'
 image-pull-secret\t'None'
@@ -728,6 +745,7 @@ config\t'The plugin\'s defaults'
 service-type\t'Only inside the cluster'
 service-annotation\t'None'
 load-balancer-source-range\t'None'
+allow-from\t'None'
 anti-affinity\t'Preferred'
 topology-key\t'Host and zone'
 topology-spread\t'None'
@@ -921,8 +939,12 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-labe
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l network-policy -d 'Allow only members to connect to the peer and election ports' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l network-policy -d 'Admit only members to the peer and election ports. open allows all other ports, isolated leaves them to the namespace\'s policies, auto chooses between the two, and true allows only the client and metrics ports [default: auto]' -r -f -a "auto\t''
+open\t''
+isolated\t''
+true\t''
 false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"

@@ -24,6 +24,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
+use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::max_buffer_errors::encoded_size;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::ManagedBy;
@@ -32,7 +33,6 @@ use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Unseen;
 use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::inspection::Znodes;
-use crate::manifest;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
@@ -62,7 +62,7 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
         pod.admin_port = context.cluster.admin_port_of(&seen.namespace, pod).await;
     });
     join_all(ports).await;
-    let (znodes, admins, managed_by, zones, barriers) = join!(
+    let (znodes, admins, managed_by, zones, policies) = join!(
         znodes(context, seen),
         query_serving(context, seen, async |server, said| admin_report(
             server, said, seen
@@ -70,13 +70,16 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
         .await),
         third_party_details(context, seen),
         context.cluster.zones(seen),
-        barriers(context, seen)
+        policies(context, seen)
     );
     seen.znodes = znodes;
     seen.admins = Fact::Known(with_client_pod_names(context, admins).await);
     seen.maker = managed_by;
     seen.zones = zones;
-    seen.barriers = barriers;
+    if let Some((blocking, ingress)) = policies {
+        seen.barriers = Fact::Known(blocking);
+        seen.ingress = Fact::Known(ingress);
+    }
 }
 
 /// Without an intent, only the server knows its `jute.maxbuffer`.
@@ -135,16 +138,12 @@ async fn with_client_pod_names(
 }
 
 /// Network policies may refer to ports by name, and those names are known only for managed pods.
-async fn barriers(context: &Context<'_>, seen: &Observed) -> Fact<BTreeSet<String>> {
-    match seen.ensemble() {
-        Some(ensemble) => {
-            context
-                .cluster
-                .current_blocking_policies(&manifest::build(ensemble))
-                .await
-        }
-        None => Fact::Unknown,
-    }
+async fn policies(context: &Context<'_>, seen: &Observed) -> Option<(BTreeSet<String>, Ingress)> {
+    context
+        .cluster
+        .current_policies(seen.ensemble()?)
+        .await
+        .ok()
 }
 
 /// Scans the znodes near the root. Without a quorum, no session can be opened.

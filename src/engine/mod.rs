@@ -16,6 +16,7 @@ pub mod manifest_output;
 pub(crate) mod observation_for_reports;
 pub(crate) mod output_path_checks;
 pub(crate) mod plan_output;
+pub(crate) mod policy_detection;
 pub mod quorum_wait;
 pub(crate) mod refusal_hints;
 pub(crate) mod relabelled_error;

@@ -1,19 +1,20 @@
 //! The intent: the validated desired state of an ensemble. It is the only input of `manifest`, and
 //! is stored as `ensemble.json` in the ensemble's ConfigMap.
 
-pub(crate) mod default_image_and_user;
 pub(crate) mod harmful_settings;
 pub mod heap;
 pub mod image;
 pub(crate) mod jvm_flags;
 pub mod labels;
 pub mod name;
+pub(crate) mod network_policy;
 pub mod placement;
 pub mod pod_template;
 pub mod quantity;
 pub mod roles;
 pub mod service;
 pub mod setting;
+pub(crate) mod variable_defaults;
 pub mod voter_count;
 mod warnings;
 
@@ -25,6 +26,8 @@ use serde::Serialize;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::Size;
+use crate::ensemble::intent::network_policy::ClientSource;
+use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::placement::Placement;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::service::Exposure;
@@ -108,6 +111,12 @@ pub struct Ensemble {
     /// Whether a NetworkPolicy restricts the peer and election ports to members.
     #[serde(default, skip_serializing_if = "is_false")]
     pub network_policy: bool,
+    /// The mode of that policy. Without one, it opens the client and metrics ports and no others.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub network_policy_mode: Option<PolicyMode>,
+    /// The only clients that the policy admits. If empty, the mode decides.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub allow_from: Vec<ClientSource>,
     /// Seconds for which a pod outlives its server, while kube-proxy removes it from its Services.
     /// Unset in ensembles of earlier releases, whose pods linger for one second and stay in their
     /// Services until they are deleted.
@@ -232,6 +241,8 @@ impl Ensemble {
             pod_annotations: BTreeMap::new(),
             pod_template: None,
             network_policy: false,
+            network_policy_mode: None,
+            allow_from: Vec::new(),
             shutdown_delay_seconds: Some(DEFAULT_SHUTDOWN_DELAY),
         }
     }

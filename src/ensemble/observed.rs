@@ -28,6 +28,7 @@ use crate::ensemble::PeerService;
 use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Announcement;
+use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::LastBackup;
 pub(crate) use crate::ensemble::observed::disks_and_rescue_hints::Claim;
@@ -109,6 +110,8 @@ pub struct Observed {
     pub zones: Fact<BTreeMap<ServerId, String>>,
     /// The network policies that block traffic between the servers. Observed only by `check`.
     pub barriers: Fact<BTreeSet<String>>,
+    /// The effect of the NetworkPolicies on the servers' ingress. Known whenever `barriers` is.
+    pub ingress: Fact<Ingress>,
     /// External edits to the ensemble's objects.
     pub foreign: Vec<ExternalEdit>,
     /// Pods that have the ensemble's labels but are not its servers.

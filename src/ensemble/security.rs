@@ -19,6 +19,9 @@ pub(crate) const RESTORE_PORT: u16 = 9000;
 
 /// The ports that servers use among themselves.
 pub(crate) const QUORUM_PORTS: [i32; 2] = [PEER.1, ELECTION.1];
+/// The inbound ports of Linkerd's and Istio's proxies, which no pod template declares.
+pub(crate) const MESH_PORTS: [i32; 6] = [4143, 4191, 15008, 15020, 15021, 15090];
+
 /// The ports that no setting or sidecar may use.
 pub(crate) const RESERVED_PORTS: [i64; 3] =
     [CLIENT_PORT as i64, PEER_PORT as i64, ELECTION_PORT as i64];
@@ -44,7 +47,7 @@ pub(crate) type NamedPort = (&'static str, i32);
 pub(crate) const CLIENT: NamedPort = ("client", CLIENT_PORT as i32);
 pub(crate) const PEER: NamedPort = ("peer", PEER_PORT as i32);
 pub(crate) const ELECTION: NamedPort = ("election", ELECTION_PORT as i32);
-const METRICS: NamedPort = ("metrics", METRICS_PORT as i32);
+pub(crate) const METRICS: NamedPort = ("metrics", METRICS_PORT as i32);
 
 /// The user with all permissions (ZooKeeper: `DigestAuthenticationProvider.superDigest`).
 pub(crate) const SUPERUSER: &str = "super";
@@ -81,11 +84,6 @@ impl Security {
 
     pub(crate) fn container_ports(self) -> [NamedPort; 4] {
         [self.client(), PEER, ELECTION, METRICS]
-    }
-
-    /// The ports that any pod may connect to, even with a network policy.
-    pub(crate) fn open_ports(self) -> [NamedPort; 2] {
-        [self.client(), METRICS]
     }
 }
 

@@ -7,8 +7,9 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Size;
 use crate::ensemble::intent;
 use crate::ensemble::intent::Storage;
-use crate::ensemble::intent::default_image_and_user::OmittedFlags;
+use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::roles::MAX_OBSERVERS;
+use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::error::Error;
 use crate::error::Kind;
 pub(crate) use crate::flags::unset::Unset;
@@ -90,6 +91,10 @@ impl EnsembleFlags {
         OmittedFlags {
             image: self.change.image.is_none(),
             user: self.run_as_user.is_none(),
+            policy: self
+                .change
+                .policy
+                .detection(false, PolicyDetection::Optional),
         }
     }
 

@@ -8,6 +8,7 @@ pub(crate) mod cron;
 pub mod dry_run;
 pub mod fail_on;
 pub(crate) mod file_argument;
+pub(crate) mod network_policy;
 mod pod_template;
 pub(crate) mod preflight;
 pub(crate) mod quantity;

@@ -31,6 +31,8 @@ pub(crate) enum Unset {
     ServiceAnnotation,
     /// None
     LoadBalancerSourceRange,
+    /// None
+    AllowFrom,
     /// Preferred
     AntiAffinity,
     /// Host and zone
@@ -75,6 +77,7 @@ impl Unset {
             Self::ServiceType => desired.service.kind = usual.service.kind,
             Self::ServiceAnnotation => desired.service.annotations.clear(),
             Self::LoadBalancerSourceRange => desired.service.source_ranges.clear(),
+            Self::AllowFrom => desired.allow_from.clear(),
             Self::AntiAffinity => placement.anti_affinity = usually.anti_affinity,
             Self::TopologyKey => placement.topology_keys = usually.topology_keys,
             Self::TopologySpread => placement.topology_spread = None,

@@ -11,6 +11,7 @@ use crate::ensemble::intent::PullPolicy;
 use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Toleration;
 use crate::ensemble::intent::service::ServiceType;
+use crate::flags::network_policy::PolicyFlags;
 use crate::flags::quantity;
 use crate::flags::value_parsers::Edit;
 use crate::flags::value_parsers::annotation;
@@ -123,8 +124,12 @@ pub struct UpdateFlags {
     /// ServiceAccount of the pods; stored in the pod template
     #[arg(long, value_name = "NAME", value_parser = object_name, help_heading = "Pod options")]
     pub service_account: Option<String>,
-    /// Allow only members to connect to the peer and election ports
-    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "true|false", help_heading = "Network options")]
+    /// The flags of the network policy.
+    #[command(flatten)]
+    pub policy: PolicyFlags,
+    /// The former form of `policy`, kept for compatibility.
+    #[doc(hidden)]
+    #[arg(skip)]
     pub network_policy: Option<bool>,
 }
 

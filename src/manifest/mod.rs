@@ -1,13 +1,14 @@
 //! Builds Kubernetes objects from the intent. This layer is pure.
 
 pub mod config_maps;
+pub mod disruption_budget;
 mod env_escape;
 mod environment;
 pub mod identity_secret;
+mod network_policy;
 pub mod peer_address_config_map;
 pub mod pod;
 pub(crate) mod pod_overrides;
-pub mod policies;
 pub mod predicted_pod_and_claim;
 pub mod restore_pods_and_claims;
 pub(crate) mod scheduled_backup_objects;
@@ -65,16 +66,17 @@ pub fn build(ensemble: &Ensemble) -> Objects {
             services::election(ensemble, id),
         ]
     };
+    let stateful_sets: Vec<StatefulSet> = servers.iter().map(server).collect();
     Objects {
         intent: config_maps::intent(ensemble, None),
-        budget: policies::budget(ensemble, servers.len()),
-        network_policy: policies::network_policy(ensemble),
+        budget: disruption_budget::budget(ensemble, servers.len()),
+        network_policy: network_policy::build(ensemble, &stateful_sets),
         services: servers
             .iter()
             .flat_map(own)
             .chain([services::client(ensemble)])
             .collect(),
-        stateful_sets: servers.iter().map(server).collect(),
+        stateful_sets,
         config,
     }
 }
@@ -83,11 +85,11 @@ pub fn build(ensemble: &Ensemble) -> Objects {
 #[doc(hidden)]
 pub use self::config_maps as config_map;
 #[doc(hidden)]
+pub use self::disruption_budget as guard;
+#[doc(hidden)]
 pub use self::identity_secret as identity;
 #[doc(hidden)]
 pub use self::peer_address_config_map as addresses;
-#[doc(hidden)]
-pub use self::policies as guard;
 #[doc(hidden)]
 pub use self::predicted_pod_and_claim as first_pod;
 #[doc(hidden)]

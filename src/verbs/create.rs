@@ -12,7 +12,8 @@ use crate::engine::invocation::Invocation;
 use crate::engine::manifest_output;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::intent::default_image_and_user::OmittedFlags;
+use crate::ensemble::intent::network_policy::PolicyDetection;
+use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Exit;
@@ -206,6 +207,14 @@ pub async fn print(
 ) -> Result<Exit, Error> {
     let output = args.output.clone();
     let (mut ensemble, options) = args.into_intent(ui)?;
+    let choose_mode = "add --network-policy=isolated if other policies select the pods, and --network-policy=open otherwise";
+    if options.omitted.policy == PolicyDetection::Required {
+        return Err(Error::new(
+            Kind::Usage,
+            "--dry-run=client does not read the NetworkPolicies of the namespace",
+        )
+        .hint(choose_mode));
+    }
     if options.name_only && !options.with_identity {
         let name = ensemble.name.clone();
         let look = async { Ok::<_, Error>(reach().await?.intent(&name).await?.0) };
@@ -225,6 +234,11 @@ pub async fn print(
         .transpose()?;
     let text = manifest_output::text(&objects, secret.as_ref(), namespace, &output)?;
     ui.data(&text)?;
+    if options.omitted.policy == PolicyDetection::Optional && !ensemble.network_policy {
+        ui.hint(&format!(
+            "no NetworkPolicy is printed; to close the quorum ports, {choose_mode}"
+        ));
+    }
     if secret.is_none() {
         let existing = namespace.map_or(String::new(), |namespace| format!(" -n {namespace}"));
         ui.hint(&format!("the Secret {} is not printed: --with-identity prints a fresh one, and `kubectl zk create {}{existing}` creates one", ensemble.name.identity(), ensemble.name));

@@ -9,9 +9,11 @@ use crate::cluster::fault::Fault;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::ensemble_lookup::require_managed;
+use crate::engine::policy_detection::with_updated_policy_mode;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Permission;
+use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -92,7 +94,12 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
         let text = format!("the intent of ensemble {} cannot be read", args.name);
         return Err(Error::new(Kind::Refused, text));
     };
+    let detection = args
+        .change
+        .policy
+        .detection(current.network_policy, PolicyDetection::None);
     let desired = apply_update(current.clone(), args.change, &args.unset)?;
+    let desired = with_updated_policy_mode(context, desired, detection).await?;
     let compared = compare(context, &desired).await?;
     let shows = |it: &Compared| it.state != State::Differs || !it.fields.is_empty();
     let compared = compared.into_iter().filter(shows).collect();

@@ -19,7 +19,8 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::Size;
 use crate::ensemble::intent::Storage;
-use crate::ensemble::intent::default_image_and_user::OmittedFlags;
+use crate::ensemble::intent::network_policy::PolicyDetection;
+use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -204,6 +205,14 @@ async fn restore(
     let omitted = OmittedFlags {
         image: args.image.is_none(),
         user: true,
+        // `create` applies the policy later, so only its mode is needed now.
+        policy: if args.default_settings
+            || prepared.policy_detection(&ensemble) != PolicyDetection::None
+        {
+            PolicyDetection::Required
+        } else {
+            PolicyDetection::None
+        },
     };
     let ensemble = new_ensemble::settings_for_data(
         context,

@@ -141,7 +141,7 @@ pub const VERB: VerbSpec = VerbSpec {
         required(
             NETWORK_POLICIES,
             "list",
-            "to be removed, with --network-policy=false",
+            "the mode, with --network-policy=auto; to be removed, with --network-policy=false",
         ),
         required(
             NETWORK_POLICIES,

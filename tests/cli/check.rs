@@ -10,6 +10,7 @@ use crate::fake::ensemble::Behaviour;
 /// The fake servers do not report everything. A live test shows that real ones leave nothing
 /// unknown.
 #[tokio::test(start_paused = true)]
+#[expect(clippy::too_many_lines, reason = "the snapshot has a line per rule")]
 async fn a_healthy_ensemble() {
     let world = World::with_zk().await;
     insta::assert_snapshot!(world.zk("check zk -o wide").await.succeeded().stdout, @"
@@ -110,9 +111,11 @@ async fn a_healthy_ensemble() {
       unknown   no session was seen to miss its pings: servers 1, 2 and 3 did not report it
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
       ok        no NetworkPolicy keeps the servers from each other
+      ok        NetworkPolicies admit only members to the quorum ports
+      ok        no policy of the ensemble contradicts those of its namespace
       ok        every server has a readiness probe
 
-    70 ok, 7 unknown, 6 skipped
+    72 ok, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -196,7 +199,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    36 ok, 1 warning, 1 info, 39 unknown, 6 skipped
+    38 ok, 1 warning, 1 info, 39 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

@@ -26,6 +26,7 @@ async fn asks_and_keeps_the_data() {
     service/zk-peer-1 deleted
     service/zk-peer-2 deleted
     service/zk-peer-3 deleted
+    networkpolicy.networking.k8s.io/zk deleted
     poddisruptionbudget.policy/zk deleted
     configmap/zk-addresses deleted
     configmap/zk-config-HASH deleted
@@ -43,6 +44,7 @@ async fn asks_and_keeps_the_data() {
       service/zk-peer-1
       service/zk-peer-2
       service/zk-peer-3
+      networkpolicy.networking.k8s.io/zk
       poddisruptionbudget.policy/zk
       configmap/zk-addresses
       configmap/zk-config-HASH
@@ -75,6 +77,7 @@ async fn asks_and_keeps_the_data() {
     delete services/zk-peer-1 uid=services/zk-peer-1#1
     delete services/zk-peer-2 uid=services/zk-peer-2#1
     delete services/zk-peer-3 uid=services/zk-peer-3#1
+    delete networkpolicies/zk uid=networkpolicies/zk#1
     delete poddisruptionbudgets/zk uid=poddisruptionbudgets/zk#1
     delete configmaps/zk-addresses uid=configmaps/zk-addresses#1
     delete configmaps/zk-config-HASH uid=configmaps/zk-config-HASH#1

@@ -24,6 +24,7 @@ mod help;
 mod input_parsing;
 mod logs;
 mod manual_ensemble;
+mod network_policy;
 mod preflight;
 mod rbac;
 mod report;

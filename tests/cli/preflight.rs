@@ -137,17 +137,17 @@ async fn servers_that_may_not_reach_each_other() {
         });
     };
     close(json!(["Ingress"]));
-    let said = world.zk("check zk --pre").await;
+    let said = world.zk("check zk --pre --network-policy=false").await;
     insta::assert_snapshot!(problems(&said.stdout), @r"
     read the warnings before you run `kubectl zk create zk` in namespace default
 
     Before create
       warning   no NetworkPolicy lets the servers reach each other at ports 2888 and 3888, so they would find no quorum: closed
-                add --network-policy: it lets the servers reach each other
+                add --network-policy=isolated: it lets the servers reach each other
 
     7 ok, 1 warning
     ");
-    let said = world.zk("check zk --pre --network-policy --fail-on warning");
+    let said = world.zk("check zk --pre --fail-on warning");
     said.await.succeeded();
     close(json!(["Ingress", "Egress"]));
     let said = world.zk("check zk --pre --network-policy").await;

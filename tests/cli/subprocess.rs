@@ -126,6 +126,7 @@ spec:
     zookeeper-server-1 docker.io/library/zookeeper:3.9.7 TZ /certs
     exporter exporter:1  
     --- stderr
+    hint: no NetworkPolicy is printed; to close the quorum ports, add --network-policy=isolated if other policies select the pods, and --network-policy=open otherwise
     hint: the Secret zk-identity is not printed: --with-identity prints a fresh one, and `kubectl zk create zk` creates one
     ");
     insta::assert_snapshot!(told(&line, "spec: {hostNetwork: true}"), @r"

@@ -130,7 +130,7 @@ pub(crate) fn relabelled(zk: &Ensemble<'_>) {
     namespace
         .kubectl(&[
             "label",
-            "sts,svc,cm,pdb",
+            "sts,svc,cm,pdb,netpol",
             "-l",
             &format!("{label}=zk"),
             &format!("{label}=argo-app"),

@@ -3,11 +3,16 @@
 //! apply only to the pods.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::networking::v1::NetworkPolicy;
+use kube::ResourceExt as _;
+use kube::api::Patch;
+use kube::api::PatchParams;
 use kube::api::PostParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
+use crate::ensemble::intent::labels;
 use crate::manifest::predicted_pod_and_claim;
 
 impl Cluster {
@@ -19,6 +24,19 @@ impl Cluster {
     /// Creates the StatefulSet's claim in a dry run.
     pub(crate) async fn admit_disk(&self, set: &StatefulSet) -> Result<(), Fault> {
         self.admit(predicted_pod_and_claim::disk(set)).await
+    }
+
+    /// Makes the requests with which `create` reads and applies a policy, the latter as a dry run.
+    pub(crate) async fn admit_policy(&self, policy: Option<NetworkPolicy>) -> Result<(), Fault> {
+        if let Some(policy) = policy {
+            let name = policy.name_any();
+            self.get::<NetworkPolicy>(&name).await?;
+            let params = PatchParams::apply(labels::MANAGER).force().dry_run();
+            self.api::<NetworkPolicy>()
+                .patch(&name, &params, &Patch::Apply(&policy))
+                .await?;
+        }
+        Ok(())
     }
 
     pub(crate) async fn admit<K: Object>(&self, object: Option<K>) -> Result<(), Fault> {

@@ -19,7 +19,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::manifest;
 use crate::manifest::Objects;
-use crate::manifest::policies;
+use crate::manifest::disruption_budget;
 
 impl Cluster {
     /// Sets the disruption budget so that all but one of `servers` must stay available.
@@ -29,7 +29,7 @@ impl Cluster {
         servers: usize,
         apply_options: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
-        let budget = policies::budget(ensemble, servers);
+        let budget = disruption_budget::budget(ensemble, servers);
         self.apply_one(&budget, apply_options).await?;
         Ok(())
     }

@@ -92,7 +92,7 @@ impl Denied {
 
     /// Returns a hint if the namespace is terminating, which prevents creating objects (apiserver's
     /// `NamespaceLifecycle`).
-    fn terminating_hint(&self) -> Option<String> {
+    pub(super) fn terminating_hint(&self) -> Option<String> {
         let (_, said) = self.message.split_once("new content in namespace ")?;
         let (namespace, _) = said.split_once(" because it is being terminated")?;
         Some(format!(

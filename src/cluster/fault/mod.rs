@@ -145,6 +145,11 @@ impl Fault {
         matches!(self, Self::Forbidden(_))
     }
 
+    /// Whether the namespace is being deleted, so that nothing can be created in it.
+    pub(crate) fn is_namespace_terminating(&self) -> bool {
+        matches!(self, Self::Forbidden(denied) if denied.terminating_hint().is_some())
+    }
+
     /// Whether a `ResourceQuota` rejected the request. Admission plugins give no machine-readable
     /// reason, only a message.
     pub(crate) fn is_quota_exceeded(&self) -> bool {

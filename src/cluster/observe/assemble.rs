@@ -108,6 +108,7 @@ pub(crate) fn assemble_ensemble(
         volumes: None,
         zones: Fact::Unknown,
         barriers: Fact::Unknown,
+        ingress: Fact::Unknown,
         foreign: drift::external_edits(listed, &of_it),
         strangers: drift::unexpected_pods(listed, &name, &of_it),
         relabelled: relabelled::objects_of(listed, &of_it),

@@ -5,6 +5,7 @@ use crate::ensemble::Quantity;
 use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::ensemble::intent::heap;
 use crate::ensemble::intent::image;
+use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::service::ServiceType;
 use crate::ensemble::intent::setting;
 
@@ -25,6 +26,14 @@ impl Ensemble {
                 "a {:?} Service opens the ensemble to everyone who can reach it, and ZooKeeper does not authenticate clients: restrict it with --load-balancer-source-range or a firewall",
                 self.service.kind
             ));
+        }
+        let admits_only_pods = !self.allow_from.is_empty()
+            && !self
+                .allow_from
+                .iter()
+                .any(|it| matches!(it, ClientSource::Cidr(_)));
+        if admits_only_pods && self.service.kind != ServiceType::ClusterIp {
+            advice.push(format!("--allow-from admits only pods, so clients of the {:?} Service may be blocked: add their address range and that of the nodes", self.service.kind));
         }
         if image::is_incompatible(&self.image) {
             let official = image::tag(&self.image).map(|tag| image::with_tag(DEFAULT_IMAGE, tag));

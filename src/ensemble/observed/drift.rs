@@ -81,13 +81,18 @@ impl Observed {
     /// any.
     pub(crate) fn relabel_command(&self) -> Option<String> {
         let objects = self.relabelled.iter().map(|it| it.object.as_str());
-        let objects: Vec<&str> = objects.collect();
+        // The policy is not observed. If it still has its label, the command leaves it unchanged.
+        let policy = self
+            .ensemble()
+            .filter(|it| it.network_policy)
+            .map(|it| format!("networkpolicy/{}", it.name));
+        let objects: Vec<&str> = objects.chain(policy.as_deref()).collect();
         let (key, name) = (labels::INSTANCE, &self.name);
         let command = format!(
             "kubectl label --overwrite {} {key}={name}",
             objects.join(" ")
         );
-        (!objects.is_empty()).then_some(command)
+        (!self.relabelled.is_empty()).then_some(command)
     }
 
     /// Returns the servers whose StatefulSet has a different image from the intent, with that

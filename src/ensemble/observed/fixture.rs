@@ -81,6 +81,7 @@ pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
         volumes: None,
         zones: Fact::Known((1..=size).map(|n| (id(n), format!("z{n}"))).collect()),
         barriers: Fact::Known(BTreeSet::new()),
+        ingress: Fact::Unknown,
         backups: Fact::Known(None),
         stalled: false,
         evictions: Fact::Known(BTreeMap::new()),

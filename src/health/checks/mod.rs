@@ -165,6 +165,8 @@ pub const GROUPS: &[Group] = &[
             load::SILENT_SESSION,
             zones_network_and_probes::ONE_ZONE,
             zones_network_and_probes::BLOCKED_PEERS,
+            zones_network_and_probes::OPEN_QUORUM_PORTS,
+            zones_network_and_probes::POLICY_MODE,
             zones_network_and_probes::NO_PROBE,
         ],
     },

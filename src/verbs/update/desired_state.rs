@@ -1,9 +1,11 @@
 //! Computes the desired state of an update.
 
 use crate::engine::Context;
+use crate::engine::policy_detection::with_updated_policy_mode;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::apply_to_intent::apply_update;
@@ -24,7 +26,12 @@ pub(crate) async fn desired_ensemble(
     if args.undo {
         return previous_intent(context, args, current).await;
     }
-    apply_update(current, args.change.clone(), &args.unset)
+    let detection = args
+        .change
+        .policy
+        .detection(current.network_policy, PolicyDetection::None);
+    let desired = apply_update(current, args.change.clone(), &args.unset)?;
+    with_updated_policy_mode(context, desired, detection).await
 }
 
 /// Returns the previous intent with the current number of servers. Disks cannot shrink, so their

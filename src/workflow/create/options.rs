@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::ensemble::intent::default_image_and_user::OmittedFlags;
+use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::flags::dry_run::DryRun;
 use crate::ui::Format;
 

@@ -24,7 +24,11 @@ pub(crate) const CREATE_NEEDS: &[Need] = &[
         "get",
         "whether an existing one belongs to this ensemble",
     ),
-    required(NETWORK_POLICIES, "get", "the same, with --network-policy"),
+    required(
+        NETWORK_POLICIES,
+        "get",
+        "the same, if the ensemble has a policy",
+    ),
     required(
         "services",
         "list",
@@ -42,11 +46,15 @@ pub(crate) const CREATE_NEEDS: &[Need] = &[
     ),
     required(BUDGETS, "patch", "applied"),
     required(BUDGETS, "create", "applied for the first time"),
-    required(NETWORK_POLICIES, "patch", "applied, with --network-policy"),
+    required(
+        NETWORK_POLICIES,
+        "patch",
+        "applied, if the ensemble has a policy",
+    ),
     required(
         NETWORK_POLICIES,
         "create",
-        "applied for the first time, with --network-policy",
+        "applied for the first time, if the ensemble has a policy",
     ),
     required("services", "patch", "applied"),
     required("services", "create", "applied for the first time"),
@@ -65,6 +73,11 @@ pub(crate) const CREATE_NEEDS: &[Need] = &[
         DISKS,
         "patch",
         "marks the disks as those of a founded ensemble; writes to the disks that it reuses",
+    ),
+    optional(
+        NETWORK_POLICIES,
+        "list",
+        "whether other policies select the pods, for the default policy",
     ),
     optional("configmaps", "list", "the status shown at the end"),
     optional(BUDGETS, "list", "the status shown at the end"),

@@ -237,11 +237,14 @@ impl PreflightChecks<'_> {
         let fix = match (outwards.is_empty(), inwards.is_empty()) {
             (true, true) => return check_result(id, fine, Ok(())),
             (true, false) if self.found.is_some_and(exists) => {
-                let update = format!("kubectl zk update {} --network-policy", self.ensemble.name);
+                let update = format!(
+                    "kubectl zk update {} --network-policy=auto",
+                    self.ensemble.name
+                );
                 self.context.in_namespace(&update)
             }
             (true, false) => {
-                "add --network-policy: it lets the servers reach each other".to_owned()
+                "add --network-policy=isolated: it lets the servers reach each other".to_owned()
             }
             (false, _) => {
                 let edit = format!("kubectl edit networkpolicy {}", outwards.join(" "));

@@ -10,7 +10,7 @@ use crate::engine::cluster_defaults::with_existing_defaults;
 use crate::engine::refusal_hints::create::create_refusal_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::intent::default_image_and_user::OmittedFlags;
+use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -79,11 +79,17 @@ async fn restore_first_disk(
     timeout: Duration,
     report: &StepReport,
 ) -> Result<(Ensemble, String), Error> {
-    let (ui, omitted) = (context.ui, desired.omitted());
+    let ui = context.ui;
+    let stored = prepared.stored_settings(ui, name)?;
+    let omitted = OmittedFlags {
+        policy: desired
+            .change
+            .policy
+            .detection(stored.network_policy, prepared.policy_detection(&stored)),
+        ..desired.omitted()
+    };
     let explicit = ExplicitSettings::of(&desired.change);
-    let ensemble = desired
-        .over(prepared.stored_settings(ui, name)?)?
-        .with_single_bootstrap_server();
+    let ensemble = desired.over(stored)?.with_single_bootstrap_server();
     let ensemble = settings_for_data::adapt_settings(ui, &prepared.profile, &ensemble, &explicit)?;
     let ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
     settings_for_data::require_references(context, &ensemble).await?;

@@ -17,8 +17,9 @@ use crate::engine::id_generation::new_uuid;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::data_profile::DataProfile;
-use crate::ensemble::intent::default_image_and_user;
+use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::service::Exposure;
+use crate::ensemble::intent::variable_defaults;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::restore_pods_and_claims::FillParams;
@@ -120,11 +121,21 @@ impl PreparedSnapshot {
         })?;
         Ok(Ensemble {
             name: name.clone(),
-            image: default_image_and_user::image_from_backup(&known.image).to_owned(),
+            image: variable_defaults::image_from_backup(&known.image).to_owned(),
             service: Exposure::default(),
             annotations: BTreeMap::new(),
             ..known
         })
+    }
+
+    /// Returns how a new ensemble with the `stored` settings gets its policy. The mode is detected
+    /// again, because the new namespace may have other policies.
+    pub(crate) fn policy_detection(&self, stored: &Ensemble) -> PolicyDetection {
+        match (&self.manifest.ensemble, stored.network_policy_mode) {
+            (None, _) => PolicyDetection::Optional,
+            (_, Some(_)) => PolicyDetection::Required,
+            (_, None) => PolicyDetection::None,
+        }
     }
 
     /// Sends the snapshot to the first disk. With `beside`, it is staged next to the existing data.

@@ -36,9 +36,10 @@ use crate::fake::members::Members;
 
 const ROLES: &str = include_str!("../../releases/2efd1db/roles.txt");
 
-/// The only warnings about permissions that a verb may print. 2efd1db printed the first too. The
-/// second is about removing a stopping pod from its Services, which 2efd1db did not do.
-const WARNINGS: [&str; 2] = [
+/// The only warnings about permissions that a verb may print. 2efd1db printed the second too. The
+/// others are about protections that 2efd1db did not have.
+const WARNINGS: [&str; 3] = [
+    "Warning: no NetworkPolicy is added",
     "Warning: whether Kubernetes would accept the servers'",
     "Warning: a connection to a stopping server can hang",
 ];

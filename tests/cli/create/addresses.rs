@@ -85,7 +85,7 @@ async fn are_not_written_over_what_is_anothers() {
     let outcome = world.zk("create zk").await;
     let why = "ConfigMap zk-addresses already exists, but is not part of this ensemble";
     assert!(outcome.failed().stderr.contains(why), "{outcome}");
-    assert_eq!(world.api.changes(), "", "nothing was touched");
+    assert_eq!(world.api.applied_changes(), "", "nothing was touched");
     let map = world.api.object("configmaps", "zk-addresses").unwrap();
     assert_eq!(map["data"], theirs["data"]);
     assert!(world.api.object("statefulsets", "zk-server-1").is_none());

@@ -40,7 +40,7 @@ async fn without_having_looked_nothing_is_made() {
     hint: an administrator can grant all rights that create needs: kubectl zk rbac create --for user dev -n default | kubectl apply -f -
     hint: then run the same command again
     "#);
-    assert_eq!(world.api.changes(), "");
+    assert_eq!(world.api.applied_changes(), "");
 }
 
 /// The seal is created even if the user cannot list ConfigMaps to see it.
@@ -106,7 +106,7 @@ async fn a_busy_server_is_asked_again() {
     // While it is only observing, it waits until the deadline.
     assert_eq!(outcome.exit, Exit::Deadline);
     insta::assert_snapshot!(outcome.stderr, @r"
-    ensemble/zk: 15 objects created
+    ensemble/zk: 16 objects created
     error: ensemble zk has no verified quorum yet: Error from server (ServiceUnavailable): not now (timed out after 300s)
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting
@@ -198,14 +198,26 @@ async fn no_fault_anywhere_is_a_false_success() {
         ApiFault::Status(410, "Expired"),
         ApiFault::Status(500, "InternalError"),
     ];
-    for k in 1..=45 {
+    for k in 1..=52 {
         let how = &faults[k % faults.len()];
         let (world, outcome) = created(Trigger::At(k), how.clone()).await;
+        if outcome
+            .stderr
+            .contains("Warning: no NetworkPolicy is added")
+        {
+            assert!(
+                matches!(how, ApiFault::Forbidden),
+                "{how:?} at {k}: {outcome}"
+            );
+            continue;
+        }
         let made = world.api.names() == whole.api.names();
         let log = world.api.log();
         let asked = log.lines().nth(k - 1).unwrap_or_default();
         // If the `SelfSubjectReview` fails, the command uses the host name instead.
-        let harmless = asked.starts_with("create selfsubjectreviews");
+        // In this namespace, discovery serves only a warning.
+        let harmless =
+            asked.starts_with("create selfsubjectreviews") || asked.starts_with("get discovery");
         assert!(made || outcome.exit as u8 == 1, "{how:?} at {k}: {outcome}");
         assert!(making < k || !made || harmless, "{how:?} at {k}: {outcome}");
         world.api.reset();

@@ -185,7 +185,7 @@ async fn failed_discovery_is_not_taken_for_an_answer() {
         .api
         .fault(Trigger::Always("get discovery"), ApiFault::Drop);
     world.zk("create zk -n team").await.failed();
-    assert_eq!(world.api.changes(), "");
+    assert_eq!(world.api.applied_changes(), "");
     world
         .zk("create zk -n team --run-as-user none")
         .await

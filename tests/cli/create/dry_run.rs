@@ -30,7 +30,10 @@ async fn a_dry_run_of_the_client_needs_no_server() {
     statefulset.apps/zk-server-3
     ");
     let yaml = world.zk("create zk --replicas 3 --dry-run -o yaml").await;
-    insta::assert_snapshot!(yaml.succeeded().stderr, @"hint: the Secret zk-identity is not printed: --with-identity prints a fresh one, and `kubectl zk create zk` creates one");
+    insta::assert_snapshot!(yaml.succeeded().stderr, @"
+    hint: no NetworkPolicy is printed; to close the quorum ports, add --network-policy=isolated if other policies select the pods, and --network-policy=open otherwise
+    hint: the Secret zk-identity is not printed: --with-identity prints a fresh one, and `kubectl zk create zk` creates one
+    ");
     assert_eq!(yaml.stdout.matches("\n---\n").count(), 12);
     assert!(!yaml.stdout.contains("kind: Secret"));
     assert_eq!(world.api.count(), 0);
@@ -44,6 +47,7 @@ async fn what_is_unwise_is_said() {
     insta::assert_snapshot!(world.zk(line).await.succeeded().stderr, @r"
     Warning: bitnami/zookeeper:3.9.3 is not configured in the way of the official image, and its servers will not start: use docker.io/library/zookeeper:3.9.3
     Warning: -XX:MaxRAMPercentage=50 has no effect: the servers are started with -Xmx614m; use --heap
+    hint: no NetworkPolicy is printed; to close the quorum ports, add --network-policy=isolated if other policies select the pods, and --network-policy=open otherwise
     hint: the Secret zk-identity is not printed: --with-identity prints a fresh one, and `kubectl zk create zk` creates one
     ");
 }
@@ -57,11 +61,11 @@ async fn a_dry_run_of_the_server_keeps_nothing() {
     exit 0
     --- stdout
     --- stderr
-    ensemble/zk: 15 objects created (server dry run)
+    ensemble/zk: 16 objects created (server dry run)
     ");
     assert!(world.api.was_dry());
     assert!(
-        world.api.changes().lines().count() == 16,
+        world.api.changes().lines().count() == 18,
         "{}",
         world.api.changes()
     );
@@ -85,7 +89,7 @@ async fn a_dry_run_of_the_server_has_it_judge_a_pod() {
     let outcome = world.zk("create zk --dry-run=server").await;
     insta::assert_snapshot!(outcome.succeeded().stderr, @r"
     Warning: whether Kubernetes would accept the servers' pods is unknown; this right is missing: create pods
-    ensemble/zk: 15 objects created (server dry run)
+    ensemble/zk: 16 objects created (server dry run)
     ");
     assert!(world.api.was_dry());
 }
@@ -98,6 +102,7 @@ async fn what_was_made_in_other_formats() {
     --- stdout
     configmap/zk
     poddisruptionbudget.policy/zk
+    networkpolicy.networking.k8s.io/zk
     service/zk-peer-1
     service/zk-election-1
     service/zk-peer-2
@@ -115,7 +120,7 @@ async fn what_was_made_in_other_formats() {
         let outcome = World::default().zk("create zk -o json").await;
         serde_json::from_str(&outcome.succeeded().stdout).unwrap()
     };
-    assert_eq!(json["items"].as_array().unwrap().len(), 13);
+    assert_eq!(json["items"].as_array().unwrap().len(), 14);
 }
 
 /// Templates and columns take their paths from the list that `-o json` prints.

@@ -99,7 +99,17 @@ async fn lost_answers_and_a_second_cut_change_nothing() {
         let world = World::default();
         world.api.fault(Trigger::At(k), ApiFault::DropResponse);
         let lost = world.zk("create zk").await;
-        assert!(making < k || lost.exit == Exit::Failure, "at {k}: {lost}");
+        // If the `SelfSubjectReview` fails, the command uses the host name instead.
+        let is_harmless = world
+            .api
+            .log()
+            .lines()
+            .nth(k - 1)
+            .is_some_and(|it| it.starts_with("create selfsubjectreviews"));
+        assert!(
+            making < k || is_harmless || lost.exit == Exit::Failure,
+            "at {k}: {lost}"
+        );
         world.api.reset();
         world
             .api

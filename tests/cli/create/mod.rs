@@ -32,12 +32,17 @@ async fn makes_an_ensemble() {
 
     clients connect to zk-client.default.svc:2181
     --- stderr
-    ensemble/zk: 15 objects created
+    ensemble/zk: 16 objects created
     server 1: follower
     server 2: leader
     server 3: follower
     ");
     insta::assert_snapshot!(world.api.log(), @"
+    get configmaps/zk
+    list networkpolicies
+    get networkpolicies/zk
+    patch networkpolicies/zk dryRun=All fieldManager=kubectl-zk force=true
+    get discovery/groups in all
     get configmaps/zk
     list persistentvolumeclaims
     get configmaps/zk-founded
@@ -45,12 +50,16 @@ async fn makes_an_ensemble() {
     get configmaps/zk-config-HASH
     get configmaps/zk-addresses
     get poddisruptionbudgets/zk
+    get networkpolicies/zk
     list services
     list statefulsets
     create selfsubjectreviews in all
     create configmaps/zk fieldManager=kubectl-zk
     get configmaps/zk
     patch poddisruptionbudgets/zk fieldManager=kubectl-zk fieldValidation=Strict
+    get configmaps/zk
+    get configmaps/zk
+    patch networkpolicies/zk fieldManager=kubectl-zk fieldValidation=Strict
     get configmaps/zk
     patch services/zk-peer-1 fieldManager=kubectl-zk fieldValidation=Strict
     get configmaps/zk
@@ -111,7 +120,7 @@ async fn says_how_far_every_server_is() {
         world.servers.set_behaviour(1, Behaviour::Serves);
     });
     insta::assert_snapshot!(outcome.succeeded().stderr, @"
-    ensemble/zk: 15 objects created
+    ensemble/zk: 16 objects created
     server 1: unreachable: connection refused
     server 2: looking
     server 3: looking
@@ -174,7 +183,7 @@ async fn a_missing_object_is_made_again() {
     });
     let outcome = world.zk("create zk").await;
     insta::assert_snapshot!(outcome.succeeded().stderr, @r"
-    ensemble/zk: 2 objects created, 12 unchanged
+    ensemble/zk: 2 objects created, 13 unchanged
     server 1: follower
     server 2: leader
     server 3: follower
@@ -191,7 +200,7 @@ async fn without_waiting_no_server_is_asked() {
     exit 0
     --- stdout
     --- stderr
-    ensemble/zk: 15 objects created
+    ensemble/zk: 16 objects created
     hint: it will be sealed when its quorum is verified: kubectl zk create zk -n default
     ");
     assert_eq!(world.servers.queries(), [""; 0]);
@@ -208,7 +217,7 @@ async fn advice_is_given_and_the_wish_followed() {
     Warning: 4 servers survive the loss of 1, as 3 would: an even number adds a server that can fail, but no safety
     Warning: --ephemeral keeps the data in the pods: if all of them are lost at once, the data is gone, and only a new ensemble can take its place
     Warning: a LoadBalancer Service opens the ensemble to everyone who can reach it, and ZooKeeper does not authenticate clients: restrict it with --load-balancer-source-range or a firewall
-    ensemble/zk: 18 objects created
+    ensemble/zk: 19 objects created
     server 1: leader
     server 2: follower
     server 3: follower

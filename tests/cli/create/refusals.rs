@@ -10,7 +10,7 @@ use crate::fake::faults::Trigger;
 async fn refused(world: &World, arguments: &str) -> Outcome {
     let outcome = world.zk(arguments).await;
     outcome.failed();
-    assert_eq!(world.api.changes(), "");
+    assert_eq!(world.api.applied_changes(), "");
     outcome
 }
 

@@ -105,7 +105,7 @@ async fn a_node_that_is_on_its_way_is_waited_for() {
     exit 124
     --- stdout
     --- stderr
-    ensemble/zk: 15 objects created
+    ensemble/zk: 16 objects created
     server 1: follower
     server 2: pending: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (a node is being prepared for it)
     server 3: follower

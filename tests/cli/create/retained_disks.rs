@@ -43,7 +43,7 @@ async fn disks_are_taken_back_and_sealed_before_any_server_starts() {
     clients connect to zk-client.default.svc:2181
     --- stderr
     reusing the data on the disks of servers 1, 2 and 3
-    ensemble/zk: 15 objects created
+    ensemble/zk: 16 objects created
     server 1: follower
     server 2: leader
     server 3: follower
@@ -58,7 +58,7 @@ async fn a_majority_of_the_disks_carries_the_rest() {
     insta::assert_snapshot!(world.zk("create zk").await.succeeded().stderr, @r"
     reusing the data on the disks of servers 1 and 2
     Warning: the disks of server 3 are gone: their new disks are filled from the other servers
-    ensemble/zk: 15 objects created
+    ensemble/zk: 16 objects created
     server 1: follower
     server 2: leader
     server 3: follower
@@ -77,7 +77,7 @@ async fn less_than_a_majority_is_refused() {
     hint: bring the other disks back, if possible
     hint: or start over with --discard-data: all data is lost permanently
     ");
-    assert_eq!(world.api.changes(), "");
+    assert_eq!(world.api.applied_changes(), "");
 }
 
 #[tokio::test(start_paused = true)]
@@ -88,7 +88,7 @@ async fn another_size_is_refused() {
     hint: reuse them as they are: kubectl zk create zk -n default
     hint: or start over with --discard-data: all data is lost permanently
     ");
-    assert_eq!(world.api.changes(), "");
+    assert_eq!(world.api.applied_changes(), "");
 }
 
 #[tokio::test(start_paused = true)]
@@ -136,7 +136,7 @@ async fn data_is_discarded_when_someone_says_yes() {
     Permanently delete the data of ensemble zk (persistentvolumeclaim/data-zk-server-2-0, secret/zk-identity) in namespace
       default, context test? (y/N): error: nothing was changed
     ");
-    assert_eq!(world.api.changes(), "");
+    assert_eq!(world.api.applied_changes(), "");
     let old = world.api.object("secrets", "zk-identity");
     world.zk("create zk --discard-data --yes").await.succeeded();
     assert_ne!(world.api.object("secrets", "zk-identity"), old);

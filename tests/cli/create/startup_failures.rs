@@ -21,11 +21,11 @@ async fn an_image_that_cannot_be_pulled() {
         "ImagePullBackOff",
         "Back-off pulling image \"docker.io/library/zookeeper:3.9.7\": ErrImagePull: not found",
     ));
-    insta::assert_snapshot!(world.zk("create zk").await.failed(), @r#"
+    insta::assert_snapshot!(world.zk("create zk").await.failed(), @r"
     exit 1
     --- stdout
     --- stderr
-    ensemble/zk: 15 objects created
+    ensemble/zk: 16 objects created
     server 1: follower
     server 2: preparing: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
     server 3: follower
@@ -33,7 +33,7 @@ async fn an_image_that_cannot_be_pulled() {
     hint: kubectl describe pod zk-server-2-0 -n default
     hint: what was created is kept; once the cause is fixed, run the same command again
     hint: or delete it, as no quorum of it was seen yet; disks and identity are kept: kubectl zk delete zk -n default
-    "#);
+    ");
 }
 
 #[tokio::test(start_paused = true)]
@@ -45,7 +45,7 @@ async fn a_pod_that_no_node_takes() {
     exit 124
     --- stdout
     --- stderr
-    ensemble/zk: 15 objects created
+    ensemble/zk: 16 objects created
     server 1: follower
     server 2: pending: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory
     server 3: follower
@@ -61,7 +61,7 @@ async fn a_quota_that_is_used_up() {
         "pods \"zk-server-2-0\" is forbidden: exceeded quota: small",
     ));
     insta::assert_snapshot!(world.zk("create zk").await.failed().stderr, @r#"
-    ensemble/zk: 15 objects created
+    ensemble/zk: 16 objects created
     server 1: follower
     server 2: its pod cannot be created: pods "zk-server-2-0" is forbidden: exceeded quota: small
     server 3: follower
@@ -80,7 +80,7 @@ async fn a_disk_of_another_ensemble() {
         "this disk belongs to another ensemble",
     ));
     insta::assert_snapshot!(world.zk("create zk").await.failed().stderr, @r"
-    ensemble/zk: 15 objects created
+    ensemble/zk: 16 objects created
     server 1: follower
     server 2: crashed: it refuses to start: this disk belongs to another ensemble
     server 3: follower
@@ -99,7 +99,7 @@ async fn a_server_that_crashes_shows_the_end_of_its_log() {
         .store(|store| store.log = "starting\nthere is no server to join\n");
     let outcome = world.zk("create zk").await;
     insta::assert_snapshot!(outcome.failed().stderr, @r"
-    ensemble/zk: 15 objects created
+    ensemble/zk: 16 objects created
     server 1: follower
     server 2: crashed: it refuses to start: no membership
     server 3: follower
@@ -172,7 +172,7 @@ async fn the_deadline() {
     exit 124
     --- stdout
     --- stderr
-    ensemble/zk: 15 objects created
+    ensemble/zk: 16 objects created
     server 1: follower
     server 2: looking
     server 3: follower
@@ -191,7 +191,7 @@ async fn the_deadline_with_a_server_that_hangs() {
     let outcome = world.zk("create zk --timeout 9s").await;
     assert_eq!(outcome.exit as u8, 124);
     insta::assert_snapshot!(outcome.stderr, @"
-    ensemble/zk: 15 objects created
+    ensemble/zk: 16 objects created
     server 1: follower
     server 2: unreachable: no answer within 2s
     server 3: follower

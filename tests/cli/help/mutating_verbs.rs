@@ -85,9 +85,14 @@ fn of_create() {
               Annotation of the client Service, KEY=VALUE (can be repeated)
           --load-balancer-source-range <CIDR>
               Source range that may connect to the load balancer (can be repeated)
-          --network-policy[=<true|false>]
-              Allow only members to connect to the peer and election ports [possible values: true,
-              false]
+          --network-policy[=<MODE>]
+              Admit only members to the peer and election ports. open allows all other ports, isolated
+              leaves them to the namespace's policies, auto chooses between the two, and true allows
+              only the client and metrics ports [default: auto] [possible values: auto, open, isolated,
+              true, false]
+          --allow-from <SOURCE>
+              Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace,
+              NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)
 
     Scheduling options:
           --anti-affinity <RULE>       Pod anti-affinity between the servers [default: preferred]

@@ -16,7 +16,7 @@ async fn create_of_its_name_is_refused() {
     hint: choose another namespace: in this one, its Services may also select the pods of any other ensemble
     ");
     assert_eq!(world.zk("create old --dry-run=server").await.exit as u8, 1);
-    assert_eq!(world.api.changes(), "");
+    assert_eq!(world.api.applied_changes(), "");
 }
 
 #[tokio::test(start_paused = true)]
@@ -34,7 +34,7 @@ async fn its_members_are_not_changed() {
         );
         assert_eq!(said.failed().stderr, why);
     }
-    assert_eq!(world.api.changes(), "");
+    assert_eq!(world.api.applied_changes(), "");
 }
 
 #[tokio::test(start_paused = true)]
@@ -62,5 +62,5 @@ async fn delete_is_refused_with_the_command_that_does_it() {
     hint: to delete its known objects: kubectl delete --ignore-not-found deployment/zookeeper-1 pod/old-3 replicationcontroller/zk-2 service/old-peer-1 service/old-election-1 service/old-peer-2 service/old-election-2 service/old-peer-3 service/old-election-3 service/old-client -n default
     hint: this does not delete its PersistentVolumeClaims and their data
     ");
-    assert_eq!(world.api.changes(), "");
+    assert_eq!(world.api.applied_changes(), "");
 }

@@ -87,7 +87,7 @@ const UPDATE: [Case; 16] = [
     on(ALL_OF_IT, "update zk --memory 2Gi --force-conflicts"),
     on("", "update zk"),
     after("", unsealed, "update zk"),
-    on("", "update zk --network-policy"),
+    on("--network-policy=false", "update zk --network-policy"),
     on(ALL_OF_IT, "update zk --network-policy=false"),
     on(ALL_OF_IT, "update zk --pod-annotation a/b=c"),
     on("", "update zk --storage 20Gi"),

@@ -33,6 +33,11 @@ async fn nothing() {
 /// An ensemble with edited fields, a deleted object and an unwanted one.
 async fn changed() -> World {
     let world = ensemble(3, 0).await;
+    world
+        .zk("update zk --network-policy=false")
+        .await
+        .succeeded();
+    world.api.reset();
     world.api.store(|store| {
         store.change("services", "zk-client", |service| {
             service["spec"]["type"] = "NodePort".into();
@@ -147,6 +152,11 @@ async fn and_update_mends_it() {
 #[tokio::test(start_paused = true)]
 async fn a_policy_of_somebody_else() {
     let world = ensemble(3, 0).await;
+    world
+        .zk("update zk --network-policy=false")
+        .await
+        .succeeded();
+    world.api.reset();
     world.api.store(|store| {
         let policy = json!({"metadata": {"name": "zk"}, "spec": {}});
         store.put("networkpolicies", "default", policy);
@@ -159,6 +169,11 @@ async fn a_policy_of_somebody_else() {
 #[tokio::test(start_paused = true)]
 async fn what_an_update_would_change() {
     let world = ensemble(3, 0).await;
+    world
+        .zk("update zk --network-policy=false")
+        .await
+        .succeeded();
+    world.api.reset();
     let flags = "--memory 2Gi --config tickTime=3000 --storage 9Gi --network-policy";
     let outcome = world.zk(&format!("diff zk {flags}")).await;
     insta::assert_snapshot!(without_hash(&outcome.failed().stdout), @"

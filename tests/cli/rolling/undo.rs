@@ -29,7 +29,7 @@ async fn an_image_that_cannot_be_pulled() {
     --- stdout
     --- stderr
     (1 of 5) save the settings: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.55
-    (2 of 5) apply 1 poddisruptionbudget, 7 services, 3 statefulsets
+    (2 of 5) apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 3 statefulsets
     (3 of 5) restart server 2
     server 1: leader
     server 2: preparing: image zookeeper:3.9.55 cannot be pulled: it is not found
@@ -45,7 +45,7 @@ async fn an_image_that_cannot_be_pulled() {
     let back = updated(&world, "--undo").await;
     insta::assert_snapshot!(said(&back), @r"
     (1 of 3) save the settings: image: zookeeper:3.9.55 -> docker.io/library/zookeeper:3.9.7
-    (2 of 3) apply 1 poddisruptionbudget, 7 services, 3 statefulsets
+    (2 of 3) apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 3 statefulsets
     (3 of 3) restart server 2, which is not serving
     ensemble/zk rolled back
     ");
@@ -128,7 +128,7 @@ async fn releases_that_deserve_a_word() {
     exit 0
     --- stdout
     save the settings: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.3
-    apply 1 poddisruptionbudget, 7 services, 3 statefulsets
+    apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 3 statefulsets
     restart server 2
     restart server 3
     restart server 1, the leader

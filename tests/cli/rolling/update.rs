@@ -40,7 +40,7 @@ async fn image() {
     3        follower   serving   zk-server-3-0   node-3   0     1         3.7ms     3d1h
     --- stderr
     (1 of 5) save the settings: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.7-jre-17
-    (2 of 5) apply 1 poddisruptionbudget, 7 services, 3 statefulsets
+    (2 of 5) apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 3 statefulsets
     (3 of 5) restart server 2
     (4 of 5) restart server 3
     (5 of 5) restart server 1, the leader
@@ -53,6 +53,7 @@ async fn image() {
     patch persistentvolumeclaims/data-zk-server-3-0 fieldManager=kubectl-zk
     patch configmaps/zk fieldManager=kubectl-zk
     patch poddisruptionbudgets/zk fieldManager=kubectl-zk fieldValidation=Strict
+    patch networkpolicies/zk fieldManager=kubectl-zk fieldValidation=Strict
     patch services/zk-peer-1 fieldManager=kubectl-zk fieldValidation=Strict
     patch services/zk-election-1 fieldManager=kubectl-zk fieldValidation=Strict
     patch services/zk-peer-2 fieldManager=kubectl-zk fieldValidation=Strict

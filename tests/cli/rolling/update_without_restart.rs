@@ -15,7 +15,7 @@ async fn what_restarts_nobody() {
     let there = "--service-annotation a/b=c --network-policy --service-type LoadBalancer --load-balancer-source-range 10.0.0.0/8";
     let there = updated(&world, there).await;
     insta::assert_snapshot!(said(&there), @r#"
-    (1 of 2) save the settings: networkPolicy: <none> -> true, service.annotations.a/b: <none> -> c, service.sourceRanges: <none> -> ["10.0.0.0/8"], service.type: ClusterIP -> LoadBalancer
+    (1 of 2) save the settings: networkPolicyMode: open -> <none>, service.annotations.a/b: <none> -> c, service.sourceRanges: <none> -> ["10.0.0.0/8"], service.type: ClusterIP -> LoadBalancer
     (2 of 2) apply networkpolicy.networking.k8s.io/zk, service/zk-client
     ensemble/zk updated
     "#);

@@ -245,7 +245,7 @@ async fn created_with_observers() {
 
     clients connect to zk-client.default.svc:2181
     --- stderr
-    ensemble/zk: 18 objects created
+    ensemble/zk: 19 objects created
     server 1: leader
     server 2: follower
     server 3: follower

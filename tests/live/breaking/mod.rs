@@ -4,6 +4,7 @@
 mod backup;
 mod control_plane;
 mod late_node;
+mod network_policy;
 mod nodes;
 mod rolling_nodes;
 mod scale_nodes;

@@ -149,6 +149,11 @@ pub(crate) fn late_node() -> Fault {
     broken(&["node", "add", "n4"], &["node", "remove", "n4"])
 }
 
+/// Enforces NetworkPolicies until the result is dropped.
+pub(crate) fn firewall() -> Fault {
+    broken(&["firewall", "on"], &["firewall", "off"])
+}
+
 /// Freezes a node's `kubelet` or `containerd`.
 pub(crate) fn frozen(node: &str, daemon: &str) -> Fault {
     broken(&["node", "freeze", node, daemon], &["node", "thaw", node])

@@ -1,9 +1,10 @@
-//! Checks whether NetworkPolicies block traffic between an ensemble's servers. Policies are
+//! Evaluates the effect of NetworkPolicies on an ensemble's servers. Policies are
 //! additive, and pods that none selects are unrestricted (Kubernetes: "Network Policies"). IP
 //! blocks and namespace selectors are assumed to match.
 
 use std::collections::BTreeSet;
 
+use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::api::networking::v1::NetworkPolicyPeer;
 use k8s_openapi::api::networking::v1::NetworkPolicyPort;
@@ -16,11 +17,25 @@ use kube::core::SelectorExt as _;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::object_facts;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::intent::labels::INSTANCE;
 use crate::ensemble::intent::labels::Labels;
-use crate::ensemble::observed::Fact;
+use crate::ensemble::intent::network_policy::Ingress;
+use crate::ensemble::security::CLIENT;
 use crate::ensemble::security::ELECTION;
 use crate::ensemble::security::PEER;
+use crate::manifest;
 use crate::manifest::Objects;
+
+/// The API groups of policies whose default deny a NetworkPolicy can override.
+const OTHER_POLICY_APIS: [&str; 4] = [
+    "cilium.io",
+    "crd.antrea.io",
+    "crd.projectcalico.org",
+    "policy.networking.k8s.io",
+];
 
 /// The names of the policies that block traffic between servers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -38,19 +53,35 @@ type Rule<'a> = (
 );
 
 impl Cluster {
-    /// Returns the policies that currently block these servers. Unknown if listing fails.
-    pub(crate) async fn current_blocking_policies(
+    /// Returns the policies that currently block these servers, and the effect of all policies on
+    /// their ingress.
+    pub(crate) async fn current_policies(
         &self,
-        objects: &Objects,
-    ) -> Fact<BTreeSet<String>> {
-        let labels = &pod_labels(objects);
-        self.list_all().await.map_or(Fact::Unknown, |policies| {
-            let ways = ["Ingress", "Egress"].into_iter();
-            Fact::Known(
-                ways.flat_map(|way| blocking_names(&policies, labels, way))
-                    .collect(),
-            )
-        })
+        ensemble: &Ensemble,
+    ) -> Result<(BTreeSet<String>, Ingress), Fault> {
+        let objects = manifest::build(ensemble);
+        let labels = &pod_labels(&objects);
+        let policies: Vec<NetworkPolicy> = self.list_all().await?;
+        let blocking = ["Ingress", "Egress"]
+            .into_iter()
+            .flat_map(|way| blocking_names(&policies, labels, way));
+        let servers = objects
+            .stateful_sets
+            .iter()
+            .map(|set| ingress(&policies, &ensemble.name, &template_labels(set)));
+        Ok((
+            blocking.collect(),
+            servers.reduce(combine).unwrap_or_default(),
+        ))
+    }
+
+    /// Returns the API group of a network plugin's own kinds of policy, if the cluster serves one.
+    pub(crate) async fn other_policy_api(&self) -> Result<Option<String>, Fault> {
+        let groups = self.client.list_api_groups().await?.groups;
+        Ok(groups
+            .into_iter()
+            .map(|it| it.name)
+            .find(|it| OTHER_POLICY_APIS.contains(&it.as_str())))
     }
 
     /// Returns the policies that would block the servers once `objects` are applied.
@@ -68,12 +99,77 @@ impl Cluster {
     }
 }
 
+fn ingress(policies: &[NetworkPolicy], name: &EnsembleName, labels: &Labels) -> Ingress {
+    let mut ingress = Ingress::default();
+    for policy in policies {
+        let has_name = policy.name_any() == name.intent();
+        let is_own = has_name && object_facts::is_ours(&policy.metadata, name);
+        ingress.is_name_taken |= has_name && !is_own;
+        let applies = |spec: &&NetworkPolicySpec| {
+            selects(spec.pod_selector.as_ref(), labels) && governs(spec, "Ingress")
+        };
+        let Some(spec) = policy.spec.as_ref().filter(applies) else {
+            continue;
+        };
+        if is_own {
+            ingress.has_own_policy = true;
+        } else {
+            ingress.isolating.push(policy.name_any());
+        }
+        let exposes = |port| {
+            rules(spec, "Ingress")
+                .into_iter()
+                .any(|(peers, ports)| allows_port(ports, port) && !admits_only_members(peers, name))
+        };
+        ingress.admits_clients |= !is_own && exposes(CLIENT);
+        if exposes(PEER) || exposes(ELECTION) {
+            ingress.exposing_quorum.push(policy.name_any());
+        }
+    }
+    ingress
+}
+
+fn admits_only_members(peers: Option<&Vec<NetworkPolicyPeer>>, name: &EnsembleName) -> bool {
+    let is_member = |peer: &NetworkPolicyPeer| {
+        let instance = peer
+            .pod_selector
+            .as_ref()
+            .and_then(|it| it.match_labels.as_ref()?.get(INSTANCE));
+        peer.namespace_selector.is_none() && instance.is_some_and(|it| it == name.as_str())
+    };
+    peers.is_some_and(|peers| !peers.is_empty() && peers.iter().all(is_member))
+}
+
+fn combine(mut all: Ingress, server: Ingress) -> Ingress {
+    all.is_uneven |= all.neutral_mode() != server.neutral_mode();
+    all.admits_clients &= server.admits_clients;
+    for (names, more) in [
+        (&mut all.isolating, server.isolating),
+        (&mut all.exposing_quorum, server.exposing_quorum),
+    ] {
+        names.extend(more);
+        names.sort();
+        names.dedup();
+    }
+    all
+}
+
 fn pod_labels(objects: &Objects) -> Labels {
-    let template = objects.stateful_sets.first().and_then(|set| {
-        let template = &set.spec.as_ref()?.template;
-        template.metadata.as_ref()?.labels.clone()
-    });
-    template.unwrap_or_default()
+    objects
+        .stateful_sets
+        .first()
+        .map(template_labels)
+        .unwrap_or_default()
+}
+
+fn template_labels(set: &StatefulSet) -> Labels {
+    let metadata = set
+        .spec
+        .as_ref()
+        .and_then(|it| it.template.metadata.as_ref());
+    metadata
+        .and_then(|it| it.labels.clone())
+        .unwrap_or_default()
 }
 
 fn blocking_names(policies: &[NetworkPolicy], labels: &Labels, way: &str) -> Vec<String> {

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
+use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
@@ -64,6 +65,73 @@ fn blocked_peers(seen: &Observed) -> Vec<Case> {
     );
     let describe = format!("kubectl describe networkpolicy {}", names.join(" "));
     vec![Case::new(what).with_fix(in_namespace(seen, &describe))]
+}
+
+pub(super) const OPEN_QUORUM_PORTS: Rule = Rule {
+    id: "open-quorum-ports",
+    severity: Severity::Info,
+    fine: "NetworkPolicies admit only members to the quorum ports",
+    sees: &[Source::Intent, Source::Policies],
+    check: open_quorum_ports,
+};
+
+fn open_quorum_ports(seen: &Observed) -> Vec<Case> {
+    let Fact::Known(ingress) = &seen.ingress else {
+        return Vec::new();
+    };
+    let risk = format!(
+        "pods that are not members can read all data at port {PEER_PORT} or disrupt elections at port {ELECTION_PORT}"
+    );
+    let exposing = &ingress.exposing_quorum;
+    if !exposing.is_empty() {
+        let describe = format!("kubectl describe networkpolicy {}", exposing.join(" "));
+        vec![
+            Case::new(format!(
+                "{risk}, because these NetworkPolicies admit them: {}",
+                exposing.join(", ")
+            ))
+            .with_fix(in_namespace(seen, &describe)),
+        ]
+    } else if ingress.has_own_policy || !ingress.isolating.is_empty() {
+        Vec::new()
+    } else {
+        vec![
+            Case::new(format!(
+                "{risk}, because no NetworkPolicy selects the servers"
+            ))
+            .with_fix(detect_mode_command(seen)),
+        ]
+    }
+}
+
+pub(super) const POLICY_MODE: Rule = Rule {
+    id: "policy-mode",
+    severity: Severity::Warning,
+    fine: "no policy of the ensemble contradicts those of its namespace",
+    sees: &[Source::Intent, Source::Policies],
+    check: policy_mode,
+};
+
+/// The namespace's policies may have changed since the mode was chosen.
+fn policy_mode(seen: &Observed) -> Vec<Case> {
+    let (Fact::Known(ingress), Some(ensemble)) = (&seen.ingress, seen.ensemble()) else {
+        return Vec::new();
+    };
+    let stale = ensemble
+        .network_policy_mode
+        .filter(|mode| ingress.has_own_policy && *mode != ingress.neutral_mode());
+    let message = match stale {
+Some(PolicyMode::Open) => format!("the ensemble's NetworkPolicy keeps ports open that these policies would close: {}", ingress.isolating.join(", ")),
+Some(PolicyMode::Isolated) if ensemble.allow_from.is_empty() => "no NetworkPolicy admits clients, because the ensemble's own is in isolated mode and no other selects the servers".to_owned(),
+_ => return Vec::new(), };
+    vec![Case::new(message).with_fix(detect_mode_command(seen))]
+}
+
+fn detect_mode_command(seen: &Observed) -> String {
+    in_namespace(
+        seen,
+        &format!("kubectl zk update {} --network-policy=auto", seen.name),
+    )
 }
 
 pub(super) const NO_PROBE: Rule = Rule {

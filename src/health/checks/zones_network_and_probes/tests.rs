@@ -2,6 +2,9 @@
 
 use super::*;
 
+use crate::ensemble::Ensemble;
+use crate::ensemble::intent::network_policy::Ingress;
+use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::fixture;
 use crate::health::checks::tests::finding_lines;
 
@@ -46,5 +49,43 @@ fn probes() {
     assert!(
         finding_lines(&NO_PROBE, &seen)[0]
             .starts_with("no-probe: there is no readiness probe for server 1:")
+    );
+}
+
+#[test]
+fn ingress() {
+    let findings = |mode: Option<PolicyMode>, isolating: &[&str], exposing: &[&str]| {
+        let mut seen = fixture::ensemble(3, 3);
+        let ensemble = Ensemble {
+            network_policy_mode: mode,
+            ..seen.ensemble().unwrap().clone()
+        };
+        seen.intent = Intent::Known(Box::new(ensemble));
+        let names = |it: &[&str]| it.iter().map(ToString::to_string).collect();
+        seen.ingress = Fact::Known(Ingress {
+            has_own_policy: mode.is_some(),
+            isolating: names(isolating),
+            exposing_quorum: names(exposing),
+            ..Ingress::default()
+        });
+        [OPEN_QUORUM_PORTS, POLICY_MODE]
+            .map(|rule| finding_lines(&rule, &seen).concat())
+            .concat()
+    };
+    let [open, isolated] = [PolicyMode::Open, PolicyMode::Isolated].map(Some);
+    assert_eq!(findings(open, &[], &[]), "");
+    assert_eq!(findings(isolated, &["deny"], &[]), "");
+    assert_eq!(findings(None, &["deny"], &[]), "");
+    assert!(findings(None, &[], &[]).starts_with("open-quorum-ports: pods that are not members"));
+    assert!(
+        findings(isolated, &["all"], &["all"])
+            .ends_with("[kubectl describe networkpolicy all -n default]")
+    );
+    assert!(
+        findings(open, &["deny"], &[])
+            .starts_with("policy-mode: the ensemble's NetworkPolicy keeps ports open")
+    );
+    assert!(
+        findings(isolated, &[], &[]).starts_with("policy-mode: no NetworkPolicy admits clients")
     );
 }

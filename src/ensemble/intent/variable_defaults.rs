@@ -1,9 +1,10 @@
-//! The two defaults that vary: the image depends on the plugin version, and the user on the
-//! cluster. An existing ensemble keeps the defaults that it was created with.
+//! The defaults that vary: the image depends on the plugin version, and the user and the network
+//! policy on the cluster. An existing ensemble keeps the defaults that it was created with.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::ensemble::intent::image;
+use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::placement::DEFAULT_USER;
 
 /// The default image of earlier versions of the plugin.
@@ -19,6 +20,8 @@ pub(crate) struct OmittedFlags {
     pub(crate) image: bool,
     /// `--run-as-user` was not given.
     pub(crate) user: bool,
+    /// `--network-policy` does not state a mode.
+    pub(crate) policy: PolicyDetection,
 }
 
 impl OmittedFlags {
@@ -35,6 +38,14 @@ impl OmittedFlags {
         }
         if self.user && has_default_user(desired) && has_default_user(existing) {
             kept.placement.run_as_user = existing.placement.run_as_user;
+        }
+        if self.policy == PolicyDetection::Optional {
+            kept.network_policy = existing.network_policy;
+            kept.allow_from.clone_from(&existing.allow_from);
+            // Over retained disks, `desired` has a mode that was detected just now.
+            kept.network_policy_mode = existing
+                .network_policy_mode
+                .map(|mode| desired.network_policy_mode.unwrap_or(mode));
         }
         kept
     }
@@ -83,6 +94,7 @@ mod tests {
     #[test]
     fn an_existing_ensemble_keeps_its_defaults_but_not_what_was_chosen() {
         let omitted = OmittedFlags {
+            policy: PolicyDetection::None,
             image: true,
             user: true,
         };

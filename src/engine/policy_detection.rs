@@ -1,0 +1,177 @@
+//! Chooses the mode of an ensemble's NetworkPolicy from the policies of its namespace.
+
+use crate::cluster::fault::Fault;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::intent::network_policy::Ingress;
+use crate::ensemble::intent::network_policy::PolicyDetection;
+use crate::ensemble::intent::network_policy::PolicyMode;
+use crate::ensemble::observed::Intent;
+use crate::ensemble::security::ELECTION_PORT;
+use crate::ensemble::security::PEER_PORT;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::manifest;
+
+const NO_CLIENTS: &str =
+    "other NetworkPolicies select the servers, and none of them admits clients";
+
+/// Completes the network policy of an ensemble that is being created.
+pub(crate) async fn with_policy_mode(
+    context: &Context<'_>,
+    ensemble: Ensemble,
+    detection: PolicyDetection,
+) -> Result<Ensemble, Error> {
+    match detection {
+        PolicyDetection::None => Ok(ensemble),
+        PolicyDetection::Optional => Box::pin(with_default_policy(context, ensemble)).await,
+        PolicyDetection::Required => {
+            let ingress = require_ingress(context, &ensemble).await?;
+            warn(context, &ensemble, &ingress).await;
+            Ok(with_neutral_mode(ensemble, &ingress))
+        }
+    }
+}
+
+/// Completes the network policy of an update. Refuses to remove the only rule that admits clients.
+pub(crate) async fn with_updated_policy_mode(
+    context: &Context<'_>,
+    desired: Ensemble,
+    detection: PolicyDetection,
+) -> Result<Ensemble, Error> {
+    if detection == PolicyDetection::None {
+        return Ok(desired);
+    }
+    let ingress = require_ingress(context, &desired).await?;
+    let admitted_clients =
+        ingress.has_own_policy && desired.network_policy_mode != Some(PolicyMode::Isolated);
+    if admitted_clients && blocks_all_clients(&desired, &ingress) {
+        let error = Error::new(
+            Kind::Refused,
+            format!(
+                "this would cut off all clients of ensemble {}: {NO_CLIENTS}",
+                desired.name
+            ),
+        );
+        return Err(error.hint(
+            "name the clients with --allow-from, or go ahead with --network-policy=isolated",
+        ));
+    }
+    warn(context, &desired, &ingress).await;
+    Ok(with_neutral_mode(desired, &ingress))
+}
+
+/// Gives a new ensemble a policy, or warns that it gets none. Without the list of the namespace's
+/// policies, either mode could open or close other ports.
+async fn with_default_policy(context: &Context<'_>, ensemble: Ensemble) -> Result<Ensemble, Error> {
+    let cluster = context.cluster;
+    match cluster.intent(&ensemble.name).await {
+        Ok((Intent::Absent, _)) => {}
+        Err(fault) if !fault.is_forbidden() => return Err(fault.into()),
+        // The ensemble exists, or the caller is about to report the missing permission.
+        _ => return Ok(ensemble),
+    }
+    let reason = match cluster.current_policies(&ensemble).await {
+        Err(fault) if fault.is_forbidden() => describe(&fault),
+        Err(fault) => return Err(fault.into()),
+        Ok((_, ingress)) => {
+            if let Some(obstacle) = obstacle(&ensemble, &ingress) {
+                obstacle
+            } else {
+                let desired = with_neutral_mode(ensemble.clone(), &ingress);
+                match cluster
+                    .admit_policy(manifest::build(&desired).network_policy)
+                    .await
+                {
+                    Ok(()) => {
+                        warn(context, &desired, &ingress).await;
+                        return Ok(desired);
+                    }
+                    // The caller reports a missing or terminating namespace.
+                    Err(fault) if fault.is_not_found() || fault.is_namespace_terminating() => {
+                        return Ok(desired);
+                    }
+                    Err(fault @ (Fault::Forbidden(_) | Fault::Invalid(_))) => describe(&fault),
+                    Err(fault) => return Err(fault.into()),
+                }
+            }
+        }
+    };
+    context.ui.warning(&format!("no NetworkPolicy is added to close ports {PEER_PORT} and {ELECTION_PORT} to other pods; {reason}"));
+    let update = context.in_namespace(&format!(
+        "kubectl zk update {} --network-policy=auto",
+        ensemble.name
+    ));
+    context.ui.hint(&format!("to add it later: {update}"));
+    Ok(ensemble)
+}
+
+fn describe(fault: &Fault) -> String {
+    match fault {
+        Fault::Forbidden(denied) if denied.right.is_named() => {
+            format!("this right is missing: {}", denied.right)
+        }
+        _ => fault.to_string(),
+    }
+}
+
+async fn require_ingress(context: &Context<'_>, ensemble: &Ensemble) -> Result<Ingress, Error> {
+    let (_, ingress) = context.cluster.current_policies(ensemble).await?;
+    match obstacle(ensemble, &ingress) {
+        Some(why) => Err(
+            Error::new(Kind::Refused, format!("cannot add a NetworkPolicy: {why}"))
+                .hint(context.in_namespace("kubectl describe networkpolicy")),
+        ),
+        None => Ok(ingress),
+    }
+}
+
+fn obstacle(ensemble: &Ensemble, ingress: &Ingress) -> Option<String> {
+    if ingress.is_name_taken {
+        return Some(format!(
+            "NetworkPolicy {} exists and does not belong to the ensemble",
+            ensemble.name
+        ));
+    }
+    ingress
+        .is_uneven
+        .then(|| "other policies select only some of the servers".to_owned())
+}
+
+fn with_neutral_mode(ensemble: Ensemble, ingress: &Ingress) -> Ensemble {
+    Ensemble {
+        network_policy: true,
+        network_policy_mode: Some(ingress.neutral_mode()),
+        ..ensemble
+    }
+}
+
+fn blocks_all_clients(ensemble: &Ensemble, ingress: &Ingress) -> bool {
+    ingress.neutral_mode() == PolicyMode::Isolated
+        && !ingress.admits_clients
+        && ensemble.allow_from.is_empty()
+}
+
+/// Warns where other policies change what the user would expect of this one.
+async fn warn(context: &Context<'_>, ensemble: &Ensemble, ingress: &Ingress) {
+    let ui = context.ui;
+    if let Some(policy) = ingress
+        .exposing_quorum
+        .iter()
+        .find(|it| ingress.isolating.contains(it))
+    {
+        ui.warning(&format!("NetworkPolicy {policy} admits other pods to port {PEER_PORT} or {ELECTION_PORT}, and no policy can deny what another allows"));
+    }
+    if blocks_all_clients(ensemble, ingress) {
+        ui.warning(&format!(
+            "{NO_CLIENTS}; name your clients with --allow-from"
+        ));
+    } else if ingress.admits_clients && !ensemble.allow_from.is_empty() {
+        ui.warning("another NetworkPolicy admits clients in addition to those of --allow-from");
+    }
+    if ingress.neutral_mode() == PolicyMode::Open
+        && let Ok(Some(group)) = context.cluster.other_policy_api().await
+    {
+        ui.warning(&format!("the ensemble's NetworkPolicy leaves its other ports open, and policies of {group} were not read; if one of those isolates the pods, use --network-policy=isolated"));
+    }
+}

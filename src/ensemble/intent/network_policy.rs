@@ -1,0 +1,77 @@
+//! The settings of an ensemble's NetworkPolicy, which admits only members to the quorum ports.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+use serde::Serialize;
+
+/// What the policy does about all other ports. Policies can only allow traffic, and the first one
+/// that selects a pod denies the rest, so the right choice depends on the namespace.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum PolicyMode {
+    /// No other policy selects the pods, so this one keeps their other ports open.
+    Open,
+    /// Other policies select the pods, and they decide about the other ports.
+    Isolated,
+}
+
+/// Clients that may connect to the client ports.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub enum ClientSource {
+    /// The pods of a namespace that have all these labels.
+    Pods {
+        /// A namespace, `*` for all of them, or `None` for the ensemble's own.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        namespace: Option<String>,
+        /// The required pod labels.
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        labels: BTreeMap<String, String>,
+    },
+    /// An address range, for clients outside the cluster.
+    Cidr(String),
+}
+
+/// The namespace of a `ClientSource` that matches every namespace.
+pub(crate) const ALL_NAMESPACES: &str = "*";
+
+/// Whether the mode must still be detected from the namespace's policies.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum PolicyDetection {
+    /// The desired state is final.
+    #[default]
+    None,
+    /// No policy was requested. A new ensemble gets one if that is possible.
+    Optional,
+    /// A policy was requested, so a failure to detect its mode is an error.
+    Required,
+}
+
+/// The combined effect of a namespace's policies on the ingress of an ensemble's pods.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Ingress {
+    /// Whether the ensemble's own policy exists.
+    pub(crate) has_own_policy: bool,
+    /// Whether an unrelated policy has the ensemble's name.
+    pub(crate) is_name_taken: bool,
+    /// The other policies that select the pods.
+    pub(crate) isolating: Vec<String>,
+    /// The policies that admit anything but members to a quorum port.
+    pub(crate) exposing_quorum: Vec<String>,
+    /// Whether another policy admits anything but members to the client port.
+    pub(crate) admits_clients: bool,
+    /// Whether other policies select only some of the servers, so that no mode is neutral.
+    pub(crate) is_uneven: bool,
+}
+
+impl Ingress {
+    /// Returns the mode that neither opens nor closes any other port.
+    pub(crate) fn neutral_mode(&self) -> PolicyMode {
+        if self.isolating.is_empty() {
+            PolicyMode::Open
+        } else {
+            PolicyMode::Isolated
+        }
+    }
+}

@@ -1,0 +1,115 @@
+//! `--network-policy` and `--allow-from`.
+
+use std::collections::BTreeMap;
+
+use clap::Args;
+use clap::ValueEnum;
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::intent::labels;
+use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
+use crate::ensemble::intent::network_policy::ClientSource;
+use crate::ensemble::intent::network_policy::PolicyDetection;
+use crate::ensemble::intent::network_policy::PolicyMode;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::value_parsers;
+
+/// The flags that describe an ensemble's NetworkPolicy.
+#[derive(Args, Clone, Debug, Default, PartialEq)]
+pub struct PolicyFlags {
+    /// Admit only members to the peer and election ports. open allows all other ports, isolated
+    /// leaves them to the namespace's policies, auto chooses between the two, and true allows only
+    /// the client and metrics ports [default: auto]
+    #[arg(long = "network-policy", id = "network_policy", value_enum, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "MODE", help_heading = "Network options")]
+    choice: Option<PolicyChoice>,
+    /// Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace,
+    /// NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)
+    #[arg(long, value_name = "SOURCE", value_parser = client_source, help_heading = "Network options")]
+    allow_from: Vec<ClientSource>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum PolicyChoice {
+    Auto,
+    Open,
+    Isolated,
+    True,
+    False,
+}
+
+impl PolicyFlags {
+    /// Returns whether the mode must be detected. `if_omitted` applies without either flag, and
+    /// `has_policy` says whether the settings that the flags change already have a policy.
+    pub(crate) fn detection(
+        &self,
+        has_policy: bool,
+        if_omitted: PolicyDetection,
+    ) -> PolicyDetection {
+        match self.choice {
+            Some(PolicyChoice::Auto) => PolicyDetection::Required,
+            Some(_) => PolicyDetection::None,
+            None if !self.allow_from.is_empty() && !has_policy => PolicyDetection::Required,
+            None => if_omitted,
+        }
+    }
+
+    /// Applies everything that does not depend on the cluster.
+    pub(super) fn apply(self, desired: &mut Ensemble) -> Result<(), Error> {
+        if !self.allow_from.is_empty() {
+            desired.allow_from = self.allow_from;
+            desired.network_policy = true;
+        }
+        (desired.network_policy, desired.network_policy_mode) = match self.choice {
+            None | Some(PolicyChoice::Auto) => return Ok(()),
+            Some(PolicyChoice::Open) => (true, Some(PolicyMode::Open)),
+            Some(PolicyChoice::Isolated) => (true, Some(PolicyMode::Isolated)),
+            Some(PolicyChoice::True) => (true, None),
+            Some(PolicyChoice::False) if desired.allow_from.is_empty() => (false, None),
+            Some(PolicyChoice::False) => {
+                let error = Error::new(
+                    Kind::Usage,
+                    "--network-policy=false would remove the restriction of --allow-from",
+                );
+                return Err(error.hint("to admit every client, leave out --allow-from; with update, add --unset allow-from"));
+            }
+        };
+        Ok(())
+    }
+}
+
+fn client_source(text: &str) -> Result<ClientSource, String> {
+    let (namespace, selector) = match (text.contains('='), text.split_once(':')) {
+        (true, Some((namespace, selector))) => (Some(namespace), Some(selector)),
+        (true, None) => (None, Some(text)),
+        (false, _)
+            if text
+                .split('/')
+                .next()
+                .is_some_and(|it| it.parse::<std::net::IpAddr>().is_ok()) =>
+        {
+            return value_parsers::cidr(text).map(ClientSource::Cidr);
+        }
+        (false, _) => (Some(text), None),
+    };
+    if let Some(name) = namespace.filter(|it| *it != ALL_NAMESPACES && !labels::is_namespace(it)) {
+        return Err(format!(
+            "{name:?} is not a namespace; expected NAMESPACE, KEY=VALUE, NAMESPACE:KEY=VALUE or a CIDR, one per flag"
+        ));
+    }
+    let mut labels: BTreeMap<String, String> = BTreeMap::new();
+    for pair in selector.into_iter().flat_map(|it| it.split(',')) {
+        let (key, Some(value)) = value_parsers::label(pair)? else {
+            return Err(format!("expected KEY=VALUE, not {pair:?}"));
+        };
+        if labels.insert(key.clone(), value).is_some() {
+            return Err(format!(
+                "a pod has only one value for {key}; repeat the flag for each value"
+            ));
+        }
+    }
+    Ok(ClientSource::Pods {
+        namespace: namespace.map(str::to_owned),
+        labels,
+    })
+}

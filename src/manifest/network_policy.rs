@@ -1,0 +1,190 @@
+//! The NetworkPolicy that admits only members to the quorum ports.
+
+use std::collections::BTreeSet;
+
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::networking::v1::IPBlock;
+use k8s_openapi::api::networking::v1::NetworkPolicy;
+use k8s_openapi::api::networking::v1::NetworkPolicyIngressRule;
+use k8s_openapi::api::networking::v1::NetworkPolicyPeer;
+use k8s_openapi::api::networking::v1::NetworkPolicyPort;
+use k8s_openapi::api::networking::v1::NetworkPolicySpec;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
+use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::intent::labels;
+use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
+use crate::ensemble::intent::network_policy::ClientSource;
+use crate::ensemble::intent::network_policy::PolicyMode;
+use crate::ensemble::intent::setting::keys::PORT_KEYS;
+use crate::ensemble::security::ELECTION;
+use crate::ensemble::security::MESH_PORTS;
+use crate::ensemble::security::METRICS;
+use crate::ensemble::security::NamedPort;
+use crate::ensemble::security::PEER;
+use crate::ensemble::security::QUORUM_PORTS;
+use crate::ensemble::security::Security;
+
+/// The label that the API server sets on every namespace.
+const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
+
+/// Builds the policy, if it is enabled.
+pub(super) fn build(ensemble: &Ensemble, servers: &[StatefulSet]) -> Option<NetworkPolicy> {
+    Security::of(ensemble)
+        .restricts_quorum_ports
+        .then(|| NetworkPolicy {
+            metadata: labels::applied_metadata(
+                ensemble,
+                ensemble.name.intent(),
+                labels::versioned(ensemble),
+            ),
+            spec: Some(NetworkPolicySpec {
+                pod_selector: Some(labels::matching(labels::selector(&ensemble.name))),
+                policy_types: Some(vec!["Ingress".to_owned()]),
+                ingress: Some(rules(ensemble, servers)),
+                egress: None,
+            }),
+        })
+}
+
+fn rules(ensemble: &Ensemble, servers: &[StatefulSet]) -> Vec<NetworkPolicyIngressRule> {
+    let members = Some(vec![NetworkPolicyPeer {
+        pod_selector: Some(labels::matching(labels::selector(&ensemble.name))),
+        ..NetworkPolicyPeer::default()
+    }]);
+    let client = Security::of(ensemble).client();
+    if ensemble.network_policy_mode.is_none() && ensemble.allow_from.is_empty() {
+        return vec![
+            rule(None, [client, METRICS].map(named)),
+            rule(members, [PEER, ELECTION].map(named)),
+        ];
+    }
+    let client_ports: BTreeSet<i32> = configured_port(ensemble, "secureClientPort")
+        .into_iter()
+        .chain([client.1])
+        .collect();
+    // A follower sends all data to whoever connects to its `observerMasterPort`.
+    let mut restricted: BTreeSet<i32> = configured_port(ensemble, "observerMasterPort")
+        .into_iter()
+        .chain(QUORUM_PORTS)
+        .collect();
+    // The start script reads the member list from the other servers' client port.
+    let mut rules = vec![rule(
+        members,
+        restricted.union(&client_ports).copied().map(tcp),
+    )];
+    if !ensemble.allow_from.is_empty() {
+        let clients = ensemble.allow_from.iter().map(peer).collect();
+        rules.push(rule(Some(clients), client_ports.iter().copied().map(tcp)));
+        restricted.extend(client_ports);
+    }
+    match ensemble.network_policy_mode {
+        Some(PolicyMode::Open) => rules.push(rule(
+            None,
+            all_ports_except(&restricted, known_ports(ensemble, servers)),
+        )),
+        Some(PolicyMode::Isolated) => {}
+        None => rules.push(rule(None, [named(METRICS)])),
+    }
+    rules
+}
+
+/// Lists every port but the restricted TCP ports. A range starts at each known port, because a
+/// network plugin without support for `endPort` opens only the first port of a range.
+fn all_ports_except(restricted: &BTreeSet<i32>, known: BTreeSet<i32>) -> Vec<NetworkPolicyPort> {
+    let end = i32::from(u16::MAX) + 1;
+    let mut bounds = known;
+    bounds.extend(
+        restricted
+            .iter()
+            .flat_map(|port| [*port, port + 1])
+            .chain([1, end]),
+    );
+    bounds.retain(|port| (1..=end).contains(port));
+    let ranges = bounds
+        .iter()
+        .zip(bounds.iter().skip(1))
+        .filter(|(first, _)| !restricted.contains(first));
+    let ranges = ranges.map(|(&first, &next)| NetworkPolicyPort {
+        end_port: (first < next - 1).then_some(next - 1),
+        ..tcp(first)
+    });
+    ranges.chain(["UDP", "SCTP"].map(protocol)).collect()
+}
+
+/// Returns the ports of the containers, the settings and service meshes.
+fn known_ports(ensemble: &Ensemble, servers: &[StatefulSet]) -> BTreeSet<i32> {
+    let pods = servers
+        .iter()
+        .filter_map(|set| set.spec.as_ref()?.template.spec.as_ref());
+    let containers = pods.flat_map(|pod| {
+        pod.containers
+            .iter()
+            .chain(pod.init_containers.iter().flatten())
+    });
+    let declared = containers
+        .flat_map(|it| it.ports.iter().flatten())
+        .map(|it| it.container_port);
+    let configured = PORT_KEYS
+        .iter()
+        .filter_map(|key| configured_port(ensemble, key));
+    declared.chain(configured).chain(MESH_PORTS).collect()
+}
+
+fn configured_port(ensemble: &Ensemble, key: &str) -> Option<i32> {
+    let port: u16 = ensemble.config.get(key)?.trim().parse().ok()?;
+    (0 < port).then_some(port.into())
+}
+
+fn peer(source: &ClientSource) -> NetworkPolicyPeer {
+    let namespaces = |name: &str| match name {
+        ALL_NAMESPACES => LabelSelector::default(),
+        name => labels::matching([(NAMESPACE_NAME.to_owned(), name.to_owned())].into()),
+    };
+    match source {
+        ClientSource::Pods { namespace, labels } => NetworkPolicyPeer {
+            namespace_selector: namespace.as_deref().map(namespaces),
+            pod_selector: (!labels.is_empty()).then(|| labels::matching(labels.clone())),
+            ip_block: None,
+        },
+        ClientSource::Cidr(cidr) => NetworkPolicyPeer {
+            ip_block: Some(IPBlock {
+                cidr: cidr.clone(),
+                except: None,
+            }),
+            ..NetworkPolicyPeer::default()
+        },
+    }
+}
+
+fn rule(
+    from: Option<Vec<NetworkPolicyPeer>>,
+    ports: impl IntoIterator<Item = NetworkPolicyPort>,
+) -> NetworkPolicyIngressRule {
+    NetworkPolicyIngressRule {
+        from,
+        ports: Some(ports.into_iter().collect()),
+    }
+}
+
+fn protocol(name: &str) -> NetworkPolicyPort {
+    NetworkPolicyPort {
+        protocol: Some(name.to_owned()),
+        ..NetworkPolicyPort::default()
+    }
+}
+
+fn tcp(number: i32) -> NetworkPolicyPort {
+    NetworkPolicyPort {
+        port: Some(IntOrString::Int(number)),
+        ..protocol("TCP")
+    }
+}
+
+fn named((name, _): NamedPort) -> NetworkPolicyPort {
+    NetworkPolicyPort {
+        port: Some(IntOrString::String(name.to_owned())),
+        ..protocol("TCP")
+    }
+}
