@@ -25,6 +25,8 @@ pub(crate) enum Flaw {
     Ignored(String, i64),
     #[error("{0} may have been renamed, as nothing else shows the epoch in its name")]
     Renamed(String),
+    #[error("{0} may have been renamed, as it lacks transaction {1:#x}")]
+    OlderThanName(String, i64),
     #[error("it has no snapshot, and nothing shows that {0:#x} was the first transaction")]
     UnknownStart(i64),
     #[error("its digest is not the one that the server computed")]
@@ -68,7 +70,7 @@ pub(crate) fn remedy(flaws: &[Flaw]) -> &'static str {
         Some(Flaw::NoLog) => {
             "if the server has a dataLogDir, such as /datalog in the official image, copy that too, and name the folder that has both; only a server that has had no client since its restore has no log"
         }
-        Some(Flaw::Ignored(..) | Flaw::Renamed(_)) => {
+        Some(Flaw::Ignored(..) | Flaw::Renamed(_) | Flaw::OlderThanName(..)) => {
             "give the server's files their original names, and name a folder that has only them"
         }
         _ if flaws.iter().all(Flaw::follows_from_crash) => {

@@ -473,3 +473,19 @@ async fn the_last_resort_for_a_wrong_checksum_works() {
         "{restored}"
     );
 }
+
+/// One flipped bit in a long name of a tar archive has this effect.
+#[tokio::test(start_paused = true)]
+async fn a_snapshot_with_a_later_zxid_in_its_name_is_noticed() {
+    for (disk, script) in [
+        (DISK, "mv in/version-2/snapshot.10000{0,1}007"),
+        (OLD_DISK, "mv in/version-2/snapshot.1000000{0,1}6"),
+    ] {
+        let verdict = verdicts(disk, &[script]).await;
+        assert!(
+            verdict.contains("may have been renamed, as it lacks transaction")
+                && verdict.ends_with("exit 1\n"),
+            "{verdict}"
+        );
+    }
+}
