@@ -3,7 +3,6 @@
 
 use std::fs::File;
 use std::io;
-use std::io::BufReader;
 use std::io::Read;
 use std::io::Write as _;
 
@@ -11,12 +10,12 @@ use crate::backup::archive_writer;
 use crate::backup::archive_writer::Backup;
 use crate::backup::container::Container;
 use crate::backup::container::file_listing::Entry;
-use crate::backup::container::file_listing::MAX_LOG;
 use crate::backup::format_detection::Format;
 use crate::backup::incomplete_data::Flaw;
 use crate::backup::layout_detection::DataDir;
 use crate::backup::overlooked_newer_data;
 use crate::backup::read_error::ReadError;
+use crate::backup::snapshot_name_check;
 use crate::backup::temp_file::TempFile;
 use crate::backup::txn_logs::Continuity;
 use crate::backup::txn_logs::Logs;
@@ -24,10 +23,8 @@ use crate::view::backup_summary::Source;
 use crate::zookeeper::snapshot::file_format::Digest;
 use crate::zookeeper::snapshot::file_format::Reader;
 use crate::zookeeper::snapshot::file_format::write_initial_tree;
-use crate::zookeeper::snapshot::transaction::TxnOp;
 use crate::zookeeper::snapshot::transaction::follows;
 use crate::zookeeper::snapshot::tree_records::Part;
-use crate::zookeeper::snapshot::txn_log;
 
 /// The same limit as the server's (`FileSnap.deserialize`).
 const MAX_SNAPSHOTS: usize = 100;
@@ -84,6 +81,17 @@ pub(super) fn load(
     }
     let current_epoch = current_epoch(container, dir)?;
     let strays = overlooked_newer_data::flaws(container, dir, continuity.last)?;
+    let lacking = snapshot_name_check::lacking_transaction(
+        container,
+        &dir.logs,
+        &base.tree,
+        base.highest_zxid,
+        base.zxid,
+    )?;
+    let misnamed = base
+        .snapshot
+        .zip(lacking)
+        .map(|(entry, zxid)| Flaw::OlderThanName(entry.path.clone(), zxid));
     let diagnosis = Diagnosis {
         current_epoch,
         largest_transaction: continuity.largest,
@@ -94,7 +102,7 @@ pub(super) fn load(
             .collect(),
         flaws: [
             strays,
-            Vec::from_iter(check_snapshot_name(container, dir, &base)?),
+            Vec::from_iter(misnamed),
             flaws(dir, &base, continuity, verified, current_epoch),
         ]
         .concat(),
@@ -214,55 +222,6 @@ fn flaws(
     }
     flaws.extend((verified == Some(false)).then_some(Flaw::Digest));
     flaws
-}
-
-/// The name of a snapshot decides which transactions are skipped, and no checksum covers it. A
-/// logged write that is newer than all of the snapshot's content contradicts the name. Writes of
-/// earlier epochs do not count, because they may never have been committed.
-fn check_snapshot_name(
-    container: &Container<'_>,
-    dir: &DataDir<'_>,
-    base: &Base<'_>,
-) -> Result<Option<Flaw>, ReadError> {
-    let skipped = base
-        .highest_zxid
-        .max(base.zxid >> 32 << 32)
-        .saturating_add(1)..=base.zxid;
-    let Some(snapshot) = base.snapshot.filter(|_| !skipped.is_empty()) else {
-        return Ok(None);
-    };
-    let first = dir
-        .logs
-        .iter()
-        .rposition(|(zxid, _)| zxid <= skipped.start())
-        .unwrap_or(0);
-    let logs: Vec<&Entry> = dir.logs[first..]
-        .iter()
-        .filter(|(zxid, _)| *zxid <= base.zxid)
-        .map(|(_, entry)| *entry)
-        .collect();
-    // Only these operations leave their zxid in the tree.
-    let is_write = |op: &TxnOp| {
-        matches!(
-            op,
-            TxnOp::Create { .. } | TxnOp::Delete(_) | TxnOp::Data { .. }
-        )
-    };
-    let missing = container.read_all(&logs, |_, _, content| {
-        let mut missing: Option<i64> = None;
-        // Damage in the logs that are replayed has been reported already.
-        drop(txn_log::each(BufReader::new(content.take(MAX_LOG)), |it| {
-            if skipped.contains(&it.zxid) && it.changes.iter().any(is_write) {
-                missing.get_or_insert(it.zxid);
-            }
-        }));
-        Ok(missing)
-    })?;
-    Ok(missing
-        .into_iter()
-        .flatten()
-        .min()
-        .map(|zxid| Flaw::OlderThanName(snapshot.path.clone(), zxid)))
 }
 
 /// A crash can leave the file empty. The epoch of the last transaction is then the best that is known.

@@ -21,6 +21,7 @@ mod overlooked_newer_data;
 pub(crate) mod read_error;
 pub(crate) mod reader;
 mod snappy;
+mod snapshot_name_check;
 pub(crate) mod temp_file;
 mod txn_logs;
 

@@ -40,7 +40,7 @@ pub(super) struct Logs {
 /// The transactions of one log.
 struct Segment {
     name: String,
-    /// The zxid in the log's name.
+    /// The log's first zxid, or else the one in its name.
     number: i64,
     bytes: Range<u64>,
     ending: Ending,
@@ -68,12 +68,19 @@ impl Logs {
         logs: &[(i64, &Entry)],
         start: i64,
     ) -> Result<Self, ReadError> {
+        // A log whose name contradicts its first transaction is always read, and hides no other.
+        let is_misnamed =
+            |entry: &Entry| entry.first_zxid.is_some_and(|it| Some(it) != entry.zxid());
         let first = logs
             .iter()
+            .filter(|(_, entry)| !is_misnamed(entry))
             .map(|(zxid, _)| *zxid)
             .rfind(|zxid| *zxid <= start.saturating_add(1));
-        let logs = &logs[logs.partition_point(|(zxid, _)| Some(*zxid) < first)..];
-        let entries: Vec<&Entry> = logs.iter().map(|(_, entry)| *entry).collect();
+        let entries: Vec<&Entry> = logs
+            .iter()
+            .filter(|(zxid, entry)| first <= Some(*zxid) || is_misnamed(entry))
+            .map(|(_, entry)| *entry)
+            .collect();
         let mut spool = BufWriter::new(TempFile::new()?);
         let mut position = 0;
         let mut segments = container.read_all(&entries, |entry, _, content| {
@@ -105,7 +112,7 @@ impl Logs {
             })?;
             Ok(Segment {
                 name: entry.path.clone(),
-                number: entry.zxid().unwrap_or(0),
+                number: entry.first_zxid.or(entry.zxid()).unwrap_or(0),
                 bytes: begin..position,
                 ending,
             })

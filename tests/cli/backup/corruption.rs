@@ -6,6 +6,8 @@ use std::fs;
 use kubectl_zk::error::Kind;
 use walkdir::WalkDir;
 
+use crate::backup::samples::DISK;
+use crate::backup::samples::OLD_DISK;
 use crate::backup::samples::Scratch;
 use crate::backup::samples::forms;
 use crate::backup::samples::tree;
@@ -91,4 +93,35 @@ fn no_single_damage_changes_the_tree_silently() {
         forms().len()
     );
     assert!(0 < identical && 0 < refused && 0 < may_lack);
+}
+
+/// No checksum covers the names in a folder or in the extended headers of a tar archive.
+#[test]
+fn no_wrong_digit_in_a_file_name_changes_the_tree_silently() {
+    let mut silent: Vec<String> = Vec::new();
+    for disk in [DISK, OLD_DISK] {
+        let scratch = Scratch::new(disk, "true");
+        let folder = scratch.path("in/version-2");
+        let expected = tree(&folder).unwrap();
+        let names: Vec<String> = folder
+            .read_dir()
+            .unwrap()
+            .map(|it| it.unwrap().file_name().into_string().unwrap())
+            .collect();
+        for name in &names {
+            let digits = name.find('.').map_or(0..0, |dot| dot + 1..name.len());
+            for (at, digit) in digits.flat_map(|at| (0..16).map(move |digit| (at, digit))) {
+                let wrong = format!("{}{digit:x}{}", &name[..at], &name[at + 1..]);
+                if names.contains(&wrong) {
+                    continue;
+                }
+                fs::rename(folder.join(name), folder.join(&wrong)).unwrap();
+                if tree(&folder).is_ok_and(|it| it != expected) {
+                    silent.push(format!("{disk}: {name} as {wrong}"));
+                }
+                fs::rename(folder.join(wrong), folder.join(name)).unwrap();
+            }
+        }
+    }
+    assert!(silent.is_empty(), "DATA LOSS: {silent:#?}");
 }
