@@ -51,7 +51,7 @@ pub(super) fn lacking_transaction(
                     match op {
                         // These would have left their zxid in the tree.
                         TxnOp::Create { .. } | TxnOp::Delete(_) | TxnOp::Data { .. } => {
-                            lacking = lacking.or(Some(txn.zxid))
+                            lacking = lacking.or(Some(txn.zxid));
                         }
                         TxnOp::End(_) if txn.session != 0 => {
                             closed_sessions.insert(txn.session, txn.zxid);

@@ -40,7 +40,7 @@ pub(super) struct Logs {
 /// The transactions of one log.
 struct Segment {
     name: String,
-    /// The log's first zxid, or else the one in its name.
+    /// The zxid of the log's first intact transaction, or else the one in its name.
     number: i64,
     bytes: Range<u64>,
     ending: Ending,
@@ -87,7 +87,9 @@ impl Logs {
             let begin = position;
             let mut content = content.take(MAX_LOG + 1);
             let mut intact = txn_log::HEAD;
+            let mut first_verified: Option<i64> = None;
             let ending = txn_log::read(BufReader::new(&mut content), |transaction, bytes| {
+                first_verified.get_or_insert(transaction.zxid);
                 intact += txn_log::FRAMING + bytes.len();
                 if start < transaction.zxid {
                     spool.write_all(&bytes.len().to_ne_bytes())?;
@@ -112,7 +114,7 @@ impl Logs {
             })?;
             Ok(Segment {
                 name: entry.path.clone(),
-                number: entry.first_zxid.or(entry.zxid()).unwrap_or(0),
+                number: first_verified.or(entry.zxid()).unwrap_or(0),
                 bytes: begin..position,
                 ending,
             })

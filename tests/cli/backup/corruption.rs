@@ -54,6 +54,7 @@ fn no_single_damage_changes_the_tree_silently() {
     let number = |name, default| std::env::var(name).map_or(default, |it| it.parse().unwrap());
     let seed = number("DAMAGE_SEED", 1);
     let mut random = Random(seed);
+    let mut silent: Vec<String> = Vec::new();
     let [mut identical, mut refused, mut may_lack] = [0; 3];
     for (original, script) in forms() {
         let scratch = Scratch::new(original, &script);
@@ -74,13 +75,11 @@ fn no_single_damage_changes_the_tree_silently() {
                 None => std::os::unix::fs::symlink("nowhere", file).unwrap(),
             }
             match tree(&out) {
-                Ok(tree) => {
-                    assert!(
-                        tree == expected,
-                        "DATA LOSS: seed {seed}, {original}, `{script}`, {what} of {file:?}"
-                    );
-                    identical += 1;
-                }
+                Ok(tree) if tree == expected => identical += 1,
+                Ok(_) => silent.push(format!(
+                    "{original}, `{script}`, {what} of {}",
+                    file.display()
+                )),
                 Err(error) if error.kind == Kind::Usage => refused += 1,
                 Err(_) => may_lack += 1,
             }
@@ -92,6 +91,7 @@ fn no_single_damage_changes_the_tree_silently() {
         "seed {seed}, {} forms: {identical} identical, {refused} refused, {may_lack} may lack data",
         forms().len()
     );
+    assert!(silent.is_empty(), "DATA LOSS: seed {seed}: {silent:#?}");
     assert!(0 < identical && 0 < refused && 0 < may_lack);
 }
 
@@ -124,4 +124,16 @@ fn no_wrong_digit_in_a_file_name_changes_the_tree_silently() {
         }
     }
     assert!(silent.is_empty(), "DATA LOSS: {silent:#?}");
+}
+
+/// The first record decides a log's position, so its damage must not move the log out of sight.
+#[test]
+fn a_byte_missing_from_the_first_record_is_noticed() {
+    let scratch = Scratch::new(DISK, "true");
+    let log = scratch.path("in/version-2/log.100000011");
+    let original = fs::read(&log).unwrap();
+    for at in 16..60 {
+        fs::write(&log, [&original[..at], &original[at + 1..]].concat()).unwrap();
+        assert!(tree(scratch.path("in")).is_err(), "DATA LOSS: byte {at}");
+    }
 }
