@@ -138,6 +138,13 @@ impl Error {
         }
     }
 
+    /// If a permission was missing, names the Role that adds it to the Role of the current verb.
+    #[must_use]
+    pub(crate) fn with_other_role(mut self, verb: &str) -> Self {
+        match self.lacks.take().and_then(|denied| denied.role(verb)) {
+Some(role) => self.hint(format!("an ensemble with TLS or logins needs more rights, which an administrator can grant: {role}")), None => self }
+    }
+
     /// Returns the exit status for this error.
     pub fn exit(&self) -> Exit {
         self.kind.into()

@@ -23,8 +23,10 @@ use ring::digest::digest;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::Size;
+use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::roles::MAX_OBSERVERS;
 use crate::ensemble::intent::roles::roles;
+use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::rights::verb_spec::VerbSpec;
 
 /// RBAC's API group.
@@ -148,9 +150,19 @@ pub fn rules(verbs: &[&VerbSpec], ensemble: Option<&EnsembleName>) -> Vec<Policy
         let rights = needed.entry(need.group_and_resource()).or_default();
         rights.extend(ORDER.iter().position(|right| *right == need.right));
     }
+    let manages_certificates = verbs.iter().any(|verb| verb.name.starts_with("tls"));
     let mut rules: Vec<PolicyRule> = Vec::new();
     for ((group, resource), rights) in needed {
-        let names = ensemble.and_then(|it| resource_names(it, resource));
+        let mut names = ensemble.and_then(|it| resource_names(it, resource));
+        if let Some((names, ensemble)) = names
+            .as_mut()
+            .zip(ensemble)
+            .filter(|_| resource == "secrets" && manages_certificates)
+        {
+            names.extend(
+                TrustDomain::all_secrets(ensemble).chain([ensemble.user_secret(PLUGIN_USER)]),
+            );
+        }
         let is_limited =
             |&&n: &&usize| names.is_some() && supports_resource_names(ORDER[n], resource);
         let (limited, free): (Vec<usize>, Vec<usize>) = rights.iter().partition(is_limited);

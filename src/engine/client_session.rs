@@ -3,12 +3,13 @@
 use std::time::Duration;
 
 use futures::future::join_all;
-use secrecy::SecretString;
 
 use crate::cluster::Unreachable;
+use crate::cluster::fault::Fault;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::OpenSessionError;
 use crate::cluster::server::access::ServerSession;
+use crate::cluster::server::logins::Login;
 use crate::engine::Context;
 use crate::ensemble::Member;
 use crate::ensemble::Mode;
@@ -83,12 +84,12 @@ pub(crate) async fn refuse_standalone(
     Err(Error::new(Kind::Refused, text).hint(status))
 }
 
-/// Opens a session with any serving pod, as the superuser if a password is given. `deadline`
+/// Opens a session with any serving pod, with `login` and any that it requires. `deadline`
 /// applies to each request. If all servers fail, the error has the last cause.
 pub(crate) async fn open_any_session(
     context: &Context<'_>,
     seen: &Observed,
-    password: Option<&SecretString>,
+    login: &Login,
     deadline: Duration,
 ) -> Result<ServerSession, Error> {
     let dial = context.cluster.dial(&seen.namespace);
@@ -100,7 +101,12 @@ pub(crate) async fn open_any_session(
     // Try unready pods last, because a hung server costs the whole deadline.
     pods.sort_by_key(|(_, pod)| !pod.ready);
     for (id, pod) in pods {
-        let server = Access::new(&*dial, pod, deadline).with_login(password);
+        let login = context
+            .cluster
+            .with_required_login(login.clone(), &seen.namespace, &pod.security)
+            .await
+            .map_err(credentials_error)?;
+        let server = Access::new(&*dial, pod, deadline).with_login(&login);
         match server.session().await {
             Ok(session) => return Ok(session),
             Err(OpenSessionError::Unreachable(Unreachable::Forbidden(denied))) => {
@@ -113,4 +119,15 @@ pub(crate) async fn open_any_session(
         }
     }
     Err(error.hint(context.in_namespace(&format!("kubectl zk status {}", seen.name))))
+}
+
+/// Explains a failure to read the plugin's own certificate or SASL password.
+pub(crate) fn credentials_error(fault: Fault) -> Error {
+    let error = Error::from(fault);
+    match error.kind {
+        Kind::NotFound => error.hint(
+            "the plugin needs that Secret to connect; `kubectl zk status` shows how to restore it",
+        ),
+        _ => error.with_other_role("tls.status"),
+    }
 }

@@ -18,6 +18,7 @@ use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::admin_report::properties;
 use crate::cluster::server::admin_report::report;
 use crate::cluster::server::admin_report::running_max_buffer;
+use crate::cluster::server::logins::Login;
 use crate::engine::Context;
 use crate::engine::client_session::open_any_session;
 use crate::ensemble::Member;
@@ -155,7 +156,9 @@ async fn znodes(context: &Context<'_>, seen: &Observed) -> Fact<Znodes> {
     }
     let patience = context.cluster.deadline();
     let look = async {
-        let mut session = open_any_session(context, seen, None, patience).await.ok()?;
+        let mut session = open_any_session(context, seen, &Login::default(), patience)
+            .await
+            .ok()?;
         let znodes = scan_top_levels(&mut session).await.ok();
         // A failure to close the session does not affect the result.
         let _ = session.close().await;

@@ -142,7 +142,7 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
         };
         let result = Box::pin(reconcile(
             self.context.ui,
-            lease,
+            Some(lease),
             &pace,
             self.timeout,
             reconciler,

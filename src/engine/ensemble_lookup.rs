@@ -4,6 +4,7 @@ use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::unmanaged_error;
+use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
@@ -188,4 +189,24 @@ pub(crate) fn servers_with_pods(seen: &Observed, ids: &[ServerId]) -> Result<Vec
 pub(crate) fn deleted_error(context: &Context<'_>, name: &EnsembleName) -> Error {
     let text = format!("ensemble {name} is gone: someone deleted it, or the whole namespace");
     Error::new(Kind::Cluster, text).hint(context.in_namespace(&format!("kubectl zk create {name}")))
+}
+
+/// Like `require_managed`, and also returns the intent, which must be readable.
+pub(crate) async fn require_intent(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    action: &str,
+) -> Result<(Observed, Ensemble), Error> {
+    let seen = require_managed(context, name, action).await?;
+    let Some(ensemble) = seen.ensemble().cloned() else {
+        context.cluster.check_list_access(name).await?;
+        let look =
+            context.in_namespace(&format!("kubectl get configmap {} -o yaml", name.intent()));
+        return Err(Error::new(
+            Kind::Refused,
+            format!("cannot {action} ensemble {name}: its intent cannot be read"),
+        )
+        .hint(look));
+    };
+    Ok((seen, ensemble))
 }

@@ -19,6 +19,7 @@ use crate::engine::quorum_wait;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::client_addresses;
 use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::membership::Role;
 use crate::ensemble::membership::ServerLine;
@@ -88,7 +89,7 @@ pub(crate) async fn perform(
         } => {
             let joining = joining_entries(seen, join)?;
             let leaving = leave.iter().copied().collect();
-            let change = incremental(joining, leaving, *version);
+            let change = incremental(seen, joining, leaving, *version);
             reconfig_and_write_barrier::reconfigure(context, seen, *via, &change, by).await
         }
         Step::Restate {
@@ -102,7 +103,7 @@ pub(crate) async fn perform(
                 return Ok(StepOutcome::Unconfirmed(why));
             }
             let joining = readdressed_entry(seen, *server)?;
-            let change = incremental(joining, Vec::new(), *version);
+            let change = incremental(seen, joining, Vec::new(), *version);
             reconfig_and_write_barrier::reconfigure(context, seen, *via, &change, by).await
         }
         Step::Barrier { via } => reconfig_and_write_barrier::barrier(context, seen, *via, by).await,
@@ -282,12 +283,16 @@ fn outcome_of_intent_write(result: Result<Written, Fault>) -> Result<StepOutcome
 }
 
 fn incremental(
+    seen: &Observed,
     joining: BTreeMap<ServerId, ServerLine>,
     leaving: Vec<ServerId>,
     version: u64,
 ) -> Reconfig {
     Reconfig {
-        change: MembershipChange::Incremental { joining, leaving },
+        change: MembershipChange::Incremental {
+            joining: client_addresses::restate(seen, joining, &leaving),
+            leaving,
+        },
         expected_version: Some(version),
     }
 }

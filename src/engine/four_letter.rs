@@ -15,6 +15,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::format::serialize;
 use crate::zookeeper::admin;
+use crate::zookeeper::four_letter::cons;
 use crate::zookeeper::four_letter::query::QueryError;
 use crate::zookeeper::four_letter::query::query_word;
 use crate::zookeeper::four_letter::word::Word;
@@ -37,7 +38,7 @@ impl FourLetterClient<'_> {
         let dialled = self.server.client().await;
         let stream = dialled.map_err(|why| self.dial_error(word, &why))?;
         match query_word(stream, word, self.server.deadline()).await {
-            Ok(answer) => Ok(answer),
+            Ok(answer) => self.add_tls_port(word, answer).await,
             Err(QueryError::NotWhitelisted) => {
                 let why = format!("{} is not in 4lw.commands.whitelist", word.as_str());
                 self.query_admin(word, &why, self.not_whitelisted(word))
@@ -51,6 +52,26 @@ impl FourLetterClient<'_> {
             }
             Err(silence) => Err(self.query_error(word, &silence)),
         }
+    }
+
+    /// Repeats a word about connections at the TLS port, because each port knows only its own.
+    async fn add_tls_port(&self, word: Word, answer: Vec<u8>) -> Result<Vec<u8>, Error> {
+        let is_per_port = matches!(word, Word::Cons | Word::Stat | Word::Crst);
+        let Some(server) = self.server.at_tls_port().filter(|_| is_per_port) else {
+            return Ok(answer);
+        };
+        let stream = server
+            .client()
+            .await
+            .map_err(|why| self.dial_error(word, &why))?;
+        let secure = query_word(stream, word, server.deadline())
+            .await
+            .map_err(|why| self.query_error(word, &why))?;
+        Ok(cons::merge(
+            &String::from_utf8_lossy(&answer),
+            &String::from_utf8_lossy(&secure),
+        )
+        .into_bytes())
     }
 
     /// Queries the AdminServer, which has no whitelist and no connection limit. Returns `failed` if

@@ -1,4 +1,4 @@
-//! Generates ensemble identities and change ids. No other module reads the system's random numbers.
+//! Generates ensemble identities, passwords and change ids.
 
 use k8s_openapi::api::core::v1::Secret;
 
@@ -40,6 +40,12 @@ pub(crate) fn new_uuid() -> Result<String, Error> {
     Ok(identity_secret::uuid(id))
 }
 
+pub(crate) fn new_password() -> Result<String, Error> {
+    let mut random = [0; 24];
+    getrandom::fill(&mut random).map_err(random_error)?;
+    Ok(identity_secret::password(random))
+}
+
 fn random_error(error: getrandom::Error) -> Error {
     Error::new(
         Kind::Internal,
@@ -50,12 +56,6 @@ fn random_error(error: getrandom::Error) -> Error {
 /// Builds an identity Secret with a new password. The UUID is new unless the disks already carry
 /// one.
 pub(crate) fn new_identity(ensemble: &Ensemble, uuid: Option<&str>) -> Result<Secret, Error> {
-    let mut password = [0; 24];
-    getrandom::fill(&mut password).map_err(random_error)?;
     let uuid = uuid.map_or_else(new_uuid, |known| Ok(known.to_owned()))?;
-    Ok(identity_secret::secret(
-        ensemble,
-        &uuid,
-        &identity_secret::password(password),
-    ))
+    Ok(identity_secret::secret(ensemble, &uuid, &new_password()?))
 }

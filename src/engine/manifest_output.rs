@@ -22,7 +22,22 @@ pub fn text(
     namespace: Option<&str>,
     format: &Format,
 ) -> Result<String, Error> {
-    let mut documents = documents(objects, secret).map_err(|error| {
+    with_secrets(
+        objects,
+        secret.map_or(&[], std::slice::from_ref),
+        namespace,
+        format,
+    )
+}
+
+/// Like [`text`], with any number of Secrets.
+pub(crate) fn with_secrets(
+    objects: &Objects,
+    secrets: &[Secret],
+    namespace: Option<&str>,
+    format: &Format,
+) -> Result<String, Error> {
+    let mut documents = documents(objects, secrets).map_err(|error| {
         Error::new(Kind::Internal, "cannot write the manifests").caused_by(error)
     })?;
     for document in &mut documents {
@@ -88,7 +103,7 @@ fn list(documents: &[Value]) -> Value {
     json!({"apiVersion": "v1", "kind": "List", "items": documents})
 }
 
-fn documents(objects: &Objects, secret: Option<&Secret>) -> Result<Vec<Value>, serde_json::Error> {
+fn documents(objects: &Objects, secrets: &[Secret]) -> Result<Vec<Value>, serde_json::Error> {
     let Objects {
         intent,
         budget,
@@ -101,7 +116,7 @@ fn documents(objects: &Objects, secret: Option<&Secret>) -> Result<Vec<Value>, s
     documents.extend(values(network_policy.iter())?);
     documents.extend(values(services.iter())?);
     documents.push(serde_json::to_value(config)?);
-    documents.extend(values(secret.into_iter())?);
+    documents.extend(values(secrets.iter())?);
     documents.extend(values(stateful_sets.iter())?);
     Ok(documents)
 }

@@ -3,6 +3,7 @@
 
 use std::slice;
 
+use futures::StreamExt as _;
 use futures::future::OptionFuture;
 use futures::join;
 
@@ -21,10 +22,13 @@ use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::identity::Identity;
 use crate::error::Error;
 
+/// The maximum number of ensembles whose certificates are observed concurrently.
+const CONCURRENCY: usize = 16;
+
 /// The amount of detail in an observation. Each depth includes the ones before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Depth {
-    /// The identity, evictions, and whether the leader is stalled. Omits the backup schedule, whose
+    /// The identity, certificates, evictions, and whether the leader is stalled. Omits the backup schedule, whose
     /// findings waiting cannot fix.
     Health,
     /// The backup schedule, and exceptions in the logs of servers that cannot join.
@@ -119,6 +123,13 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
         cluster.add_restricted_facts(all, identities.as_ref()).await;
     }
     cluster.add_stalled(all).await;
+    let each =
+        futures::stream::iter(all.iter_mut()).for_each_concurrent(CONCURRENCY, |seen| async move {
+            seen.security = Box::pin(cluster.security_state(seen, depth >= Depth::Diagnostics))
+                .await
+                .map(Box::new);
+        });
+    each.await;
     if depth >= Depth::Status {
         cluster.add_exceptions(all).await;
     }

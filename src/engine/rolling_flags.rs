@@ -42,6 +42,14 @@ pub(crate) struct RollingFlags {
 }
 
 impl RollingFlags {
+    pub(crate) fn with_timeout(timeout: Duration) -> Self {
+        Self {
+            dry_run: DryRun::None,
+            output: Format::Table,
+            timeout,
+        }
+    }
+
     pub(crate) fn is_dry_run(&self) -> bool {
         self.dry_run != DryRun::None
     }

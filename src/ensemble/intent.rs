@@ -12,6 +12,7 @@ pub mod placement;
 pub mod pod_template;
 pub mod quantity;
 pub mod roles;
+pub(crate) mod security_settings;
 pub mod service;
 pub mod setting;
 pub(crate) mod variable_defaults;
@@ -30,6 +31,7 @@ use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::placement::Placement;
 use crate::ensemble::intent::pod_template::PodTemplate;
+use crate::ensemble::intent::security_settings::SecuritySettings;
 use crate::ensemble::intent::service::Exposure;
 use crate::ensemble::intent::service::ServiceType;
 
@@ -122,6 +124,9 @@ pub struct Ensemble {
     /// Services until they are deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shutdown_delay_seconds: Option<u32>,
+    /// TLS and authentication.
+    #[serde(default, skip_serializing_if = "SecuritySettings::is_default")]
+    pub security: SecuritySettings,
 }
 
 /// The Kubernetes `imagePullPolicy`.
@@ -244,6 +249,7 @@ impl Ensemble {
             network_policy_mode: None,
             allow_from: Vec::new(),
             shutdown_delay_seconds: Some(DEFAULT_SHUTDOWN_DELAY),
+            security: SecuritySettings::default(),
         }
     }
 

@@ -96,6 +96,18 @@ impl Membership {
         self.with_role(Role::Observer)
     }
 
+    /// Whether both lists have the same version and [equivalent](ServerLine::is_equivalent) lines.
+    pub(crate) fn is_equivalent(&self, other: &Self) -> bool {
+        self.version == other.version
+            && self.votes == other.votes
+            && self.servers.keys().eq(other.servers.keys())
+            && self
+                .servers
+                .values()
+                .zip(other.servers.values())
+                .all(|(one, other)| one.is_equivalent(other))
+    }
+
     /// Returns the size of a majority of the voters.
     pub fn quorum(&self) -> usize {
         self.voters().count() / 2 + 1
@@ -173,6 +185,20 @@ impl ServerLine {
     /// Formats the full `server.N=…` line for a reconfiguration request.
     pub(crate) fn with_id(&self, id: ServerId) -> String {
         format!("server.{id}={self}")
+    }
+
+    /// Whether the lines differ at most in the listen address of the client port. A server changes that
+    /// in its own line when it starts in another TLS mode.
+    pub(crate) fn is_equivalent(&self, other: &Self) -> bool {
+        let port_only = |line: &Self| Self {
+            client: line
+                .client
+                .as_ref()
+                .and_then(|it| it.rsplit(':').next())
+                .map(str::to_owned),
+            ..line.clone()
+        };
+        self == other || port_only(self) == port_only(other)
     }
 
     /// Creates a voter's line with the convention's ports.

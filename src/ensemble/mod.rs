@@ -4,7 +4,9 @@
 //! [`Ensemble`] is the desired state, and [`Observed`] the actual state.
 
 pub mod announcement;
+pub(crate) mod certificate;
 pub mod chroot;
+pub(crate) mod client_addresses;
 pub mod connect_string;
 pub(crate) mod data_profile;
 pub mod diff;

@@ -13,6 +13,7 @@ pub(crate) mod manual_peer_service;
 mod pod;
 pub mod probe;
 pub mod quorum;
+pub(crate) mod security_state;
 pub mod server_stage;
 pub mod service_routing;
 pub mod third_party;
@@ -29,6 +30,7 @@ use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::intent::network_policy::Ingress;
+use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::LastBackup;
 pub(crate) use crate::ensemble::observed::disks_and_rescue_hints::Claim;
@@ -47,9 +49,9 @@ pub use crate::ensemble::observed::pod::Pod;
 pub(crate) use crate::ensemble::observed::probe::Monitor;
 pub(crate) use crate::ensemble::observed::probe::Probe;
 pub use crate::ensemble::observed::probe::ProbeResponse;
+use crate::ensemble::observed::security_state::SecurityState;
 pub(crate) use crate::ensemble::observed::service_routing::Route;
 pub(crate) use crate::ensemble::observed::third_party::ManagedBy;
-use crate::ensemble::security::Security;
 
 /// The observed state of one ensemble.
 #[derive(Clone, Debug)]
@@ -89,6 +91,8 @@ pub struct Observed {
     pub addresses: Fact<Option<BTreeMap<ServerId, String>>>,
     /// The identity Secret, if it exists. Observed only by `status`.
     pub identity: Fact<Option<Identity>>,
+    /// The certificates and logins, if the ensemble has TLS or SASL and they were observed.
+    pub security: Option<Box<SecurityState>>,
     /// The backup schedule, if there is one. Observed only by `status` and `check`.
     pub backups: Fact<Option<Backups>>,
     /// The last scheduled backup.
@@ -232,6 +236,8 @@ pub struct Workload {
     /// Whether the next pod gets environment variables for all Services in the namespace, and uses
     /// them to find its peers.
     pub service_links: bool,
+    /// The TLS stage of the next pod.
+    pub tls: TlsStage,
     /// The ConfigMaps that the pod needs in order to start.
     pub config_maps: Vec<String>,
     /// Required fields missing from the server container of a managed ensemble, such as
@@ -269,9 +275,13 @@ impl Observed {
         self.members.values().any(|it| Some(0) < counted(it))
     }
 
-    /// The security settings of the intent, or the defaults if it is unknown.
-    pub(crate) fn security(&self) -> Security {
-        self.ensemble().map(Security::of).unwrap_or_default()
+    /// Returns the running servers that have TLS.
+    pub(crate) fn tls_servers(&self) -> impl Iterator<Item = (ServerId, &Pod)> {
+        let pods = self
+            .members
+            .values()
+            .filter_map(|it| Some((it.id, it.pod.as_ref()?)));
+        pods.filter(|(_, pod)| pod.running && pod.security.tls.is_on())
     }
 
     /// The intent, if it is known.

@@ -1,12 +1,12 @@
-//! Port numbers, the superuser's name, and the security settings of an ensemble.
+//! Port numbers and the superuser's name.
 //!
 //! `tests/layers` keeps port numbers out of all other Rust code. The scripts in `manifest/files`
 //! repeat the client, peer and election ports.
 
-use crate::ensemble::Ensemble;
-
 /// The plaintext client port.
 pub(crate) const CLIENT_PORT: u16 = 2181;
+/// The client port that requires TLS.
+pub(crate) const TLS_CLIENT_PORT: u16 = 2182;
 /// The port on which the leader accepts followers and observers. Only the leader listens on it.
 pub(crate) const PEER_PORT: u16 = 2888;
 /// The leader election port.
@@ -45,47 +45,13 @@ pub(crate) const SERVER_LINE_CLIENT_PREFIX: &str = "3888;";
 pub(crate) type NamedPort = (&'static str, i32);
 
 pub(crate) const CLIENT: NamedPort = ("client", CLIENT_PORT as i32);
+pub(crate) const TLS_CLIENT: NamedPort = ("client-tls", TLS_CLIENT_PORT as i32);
 pub(crate) const PEER: NamedPort = ("peer", PEER_PORT as i32);
 pub(crate) const ELECTION: NamedPort = ("election", ELECTION_PORT as i32);
 pub(crate) const METRICS: NamedPort = ("metrics", METRICS_PORT as i32);
 
 /// The user with all permissions (ZooKeeper: `DigestAuthenticationProvider.superDigest`).
 pub(crate) const SUPERUSER: &str = "super";
-
-/// The ports of a managed ensemble, and who may connect to them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Security {
-    pub(crate) client_port: u16,
-    /// Whether a network policy admits only members to the peer and election ports.
-    pub(crate) restricts_quorum_ports: bool,
-}
-
-/// The settings to assume if the desired state is unknown.
-impl Default for Security {
-    fn default() -> Self {
-        Self {
-            client_port: CLIENT_PORT,
-            restricts_quorum_ports: false,
-        }
-    }
-}
-
-impl Security {
-    pub(crate) fn of(ensemble: &Ensemble) -> Self {
-        Self {
-            restricts_quorum_ports: ensemble.network_policy,
-            ..Self::default()
-        }
-    }
-
-    pub(crate) fn client(self) -> NamedPort {
-        (CLIENT.0, self.client_port.into())
-    }
-
-    pub(crate) fn container_ports(self) -> [NamedPort; 4] {
-        [self.client(), PEER, ELECTION, METRICS]
-    }
-}
 
 #[cfg(test)]
 mod tests {

@@ -25,7 +25,12 @@ pub fn drifted(seen: &Observed, config: &Membership) -> BTreeSet<ServerId> {
             .members
             .get(id)
             .and_then(|member| member.address.as_ref());
-        let elsewhere = all.iter().any(|list| list.servers.get(id) != Some(line));
+        let elsewhere = all.iter().any(|list| {
+            !list
+                .servers
+                .get(id)
+                .is_some_and(|it| it.is_equivalent(line))
+        });
         elsewhere || address.is_some_and(|address| !is_same_host(address, &line.host))
     };
     let lines = config.servers.iter().filter(differs);

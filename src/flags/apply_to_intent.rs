@@ -78,6 +78,7 @@ impl UpdateFlags {
         apply_edits(&mut desired.pod_annotations, self.pod_annotations);
         set(&mut desired.network_policy, self.network_policy);
         self.policy.apply(&mut desired)?;
+        self.security.apply(&mut desired)?;
         check_image(&desired.image)?;
         desired.validate().map_err(usage_error)?;
         // A value that an earlier version accepted must not block an unrelated change.

@@ -91,6 +91,7 @@ impl EnsembleFlags {
         OmittedFlags {
             image: self.change.image.is_none(),
             user: self.run_as_user.is_none(),
+            security: self.change.security.omitted(),
             policy: self
                 .change
                 .policy

@@ -12,6 +12,7 @@ pub(crate) mod network_policy;
 mod pod_template;
 pub(crate) mod preflight;
 pub(crate) mod quantity;
+pub(crate) mod security;
 pub(crate) mod selector;
 pub(crate) mod unset;
 pub(crate) mod update;

@@ -57,6 +57,10 @@ pub(crate) enum Unset {
     PodAnnotation,
     /// None
     PodTemplate,
+    /// The plugin's certificate
+    TlsSecret,
+    /// None
+    TlsName,
 }
 
 impl Unset {
@@ -90,6 +94,8 @@ impl Unset {
             Self::PodLabel => desired.pod_labels.clear(),
             Self::PodAnnotation => desired.pod_annotations.clear(),
             Self::PodTemplate => desired.pod_template = None,
+            Self::TlsSecret => desired.security.tls_secret = None,
+            Self::TlsName => desired.security.tls_names.clear(),
         }
     }
 }

@@ -13,6 +13,7 @@ use crate::ensemble::intent::placement::Toleration;
 use crate::ensemble::intent::service::ServiceType;
 use crate::flags::network_policy::PolicyFlags;
 use crate::flags::quantity;
+use crate::flags::security::SecurityFlags;
 use crate::flags::value_parsers::Edit;
 use crate::flags::value_parsers::annotation;
 use crate::flags::value_parsers::cidr;
@@ -127,6 +128,9 @@ pub struct UpdateFlags {
     /// The flags of the network policy.
     #[command(flatten)]
     pub policy: PolicyFlags,
+    /// The flags for TLS and authentication.
+    #[command(flatten)]
+    pub security: SecurityFlags,
     /// The former form of `policy`, kept for compatibility.
     #[doc(hidden)]
     #[arg(skip)]

@@ -17,6 +17,7 @@ use crate::ensemble::permission::sorted_unique;
 use crate::health::checks::GROUPS;
 use crate::health::checks::admin_server::shared_transaction;
 use crate::health::checks::required_objects::is_settled;
+use crate::health::checks::security;
 use crate::health::checks::znodes::incomplete_scan_reason;
 use crate::health::finding::Finding;
 use crate::health::rule::Group;
@@ -47,9 +48,15 @@ pub enum Outcome {
     Skipped(&'static str),
 }
 
-/// Evaluates all rules. Third-party rules are included only for third-party ensembles.
+/// Evaluates all rules. Those for third-party ensembles, TLS and SASL are included only where they apply.
 pub fn review(seen: &Observed) -> Vec<Reviewed> {
-    let applies = |it: &Reviewed| seen.is_third_party() || !it.rule.sees.contains(&Source::Maker);
+    let applies = |it: &Reviewed| {
+        if it.group == security::GROUP.title {
+            security::applies(it.rule, seen) || matches!(it.outcome, Outcome::Found(_))
+        } else {
+            seen.is_third_party() || !it.rule.sees.contains(&Source::Maker)
+        }
+    };
     let of_group = |group: &'static Group| {
         group.rules.iter().map(move |rule| Reviewed {
             group: group.title,
@@ -88,7 +95,11 @@ fn outcome(group: &Group, rule: &Rule, seen: &Observed) -> Outcome {
     if rule.sees.contains(&Source::Volumes) && seen.volumes.is_none() {
         return Outcome::Skipped("add --df to measure it");
     }
-    unknown_reason(rule, seen).map_or(Outcome::Fine, Outcome::Unknown)
+    let of_group =
+        || security::unknown_reason(rule, seen).filter(|_| group.title == security::GROUP.title);
+    unknown_reason(rule, seen)
+        .or_else(of_group)
+        .map_or(Outcome::Fine, Outcome::Unknown)
 }
 
 /// Explains why a rule's input is incomplete, if it is.

@@ -23,6 +23,9 @@ pub const BEFORE: &str = "before.json";
 /// The servers' start script.
 pub(crate) const START_SCRIPT: &str = include_str!("files/start.sh");
 
+/// The script that the start script runs for a server with TLS or SASL.
+const SECURE_SCRIPT: &str = include_str!("files/secure.sh");
+
 /// The logging configuration, which suppresses probe requests.
 const LOGBACK: &str = include_str!("files/logback.xml");
 
@@ -59,7 +62,11 @@ pub fn config(ensemble: &Ensemble) -> ConfigMap {
         ("logback.xml", LOGBACK.to_owned()),
         ("start", START_SCRIPT.to_owned()),
     ];
-    let data = files.map(|(name, text)| (name.to_owned(), text)).into();
+    let mut data: BTreeMap<String, String> =
+        files.map(|(name, text)| (name.to_owned(), text)).into();
+    if ensemble.security.needs_secrets() {
+        data.insert("secure".to_owned(), SECURE_SCRIPT.to_owned());
+    }
     let name = ensemble.name.config_prefix() + &hash(&data);
     ConfigMap {
         immutable: Some(true),
@@ -84,7 +91,11 @@ pub fn seal(ensemble: &Ensemble) -> ConfigMap {
 /// settings.
 fn zoo_cfg(ensemble: &Ensemble) -> String {
     let mut text = String::new();
-    for (key, value) in setting::effective(&ensemble.config) {
+    let mut settings = ensemble.security.default_keys();
+    settings.retain(|key, _| ensemble.property(key).is_none());
+    settings.extend(setting::effective(&ensemble.config));
+    settings.extend(ensemble.security.fixed_keys());
+    for (key, value) in settings {
         let _ = writeln!(text, "{key}={}", java_properties::escape(&value));
     }
     text

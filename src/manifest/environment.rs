@@ -12,13 +12,19 @@ use crate::manifest::env_escape::escape_expansion;
 use crate::manifest::identity_secret;
 use crate::manifest::peer_address_config_map;
 
+// The plugin reads these back from a pod, to learn how to connect to its server.
+pub(crate) const NAME_VARIABLE: &str = "ZK_ENSEMBLE_NAME";
+pub(crate) const TLS_VARIABLE: &str = "ZK_TLS";
+pub(crate) const SASL_VARIABLE: &str = "ZK_SASL_USERS";
+pub(crate) const REQUIRE_AUTH_VARIABLE: &str = "ZK_REQUIRE_AUTH";
+
 /// Builds a server's environment. `founders` are the ids in the bootstrap member list.
 pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) -> Vec<EnvVar> {
     let ids: Vec<String> = founders.iter().map(ToString::to_string).collect();
     let mut variables = vec![
         variable("ZK_SERVER_ID", id.to_string()),
         variable("ZK_SERVERS", ids.join(" ")),
-        variable("ZK_ENSEMBLE_NAME", ensemble.name.to_string()),
+        variable(NAME_VARIABLE, ensemble.name.to_string()),
         namespace(),
         variable(
             "ZK_ADDRESSES",
@@ -30,6 +36,25 @@ pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) ->
         variable("JMXDISABLE", "true".to_owned()),
         variable("ZOO_LOG_DIR", "/logs".to_owned()),
     ];
+    let security = &ensemble.security;
+    if security.tls.is_on() {
+        variables.push(variable(TLS_VARIABLE, security.tls.as_str().to_owned()));
+    }
+    if security.has_sasl() {
+        let users = security
+            .sasl_users
+            .iter()
+            .map(|(user, revision)| format!("{user}={revision}"));
+        variables.push(variable(
+            SASL_VARIABLE,
+            users.collect::<Vec<String>>().join(" "),
+        ));
+    }
+    variables.extend(
+        security
+            .require_auth
+            .map(|it| variable(REQUIRE_AUTH_VARIABLE, it.as_str().to_owned())),
+    );
     if let Some(seconds) = ensemble.shutdown_delay_seconds {
         variables.push(variable("ZK_LINGER", seconds.to_string()));
     }

@@ -2,6 +2,7 @@
 //! is created once and never reapplied.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
@@ -12,6 +13,7 @@ use sha1::Sha1;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
+use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::labels;
 use crate::ensemble::security::SUPERUSER;
 
@@ -44,13 +46,20 @@ pub fn secret(ensemble: &Ensemble, uuid: &str, password: &str) -> Secret {
     let data = [
         (ENSEMBLE, uuid.to_owned()),
         (PASSWORD, password.to_owned()),
-        (DIGEST, super_digest(password)),
+        (DIGEST, digest_id(SUPERUSER, password)),
     ];
     let mut metadata = labels::metadata(name.identity(), labels::common(name));
     metadata.annotations = Some(BTreeMap::from([(
         labels::VOTERS.to_owned(),
         id_list(ensemble.bootstrap_ids()),
     )]));
+    let others = Vec::from_iter(required_secrets(ensemble)).join(",");
+    if !others.is_empty() {
+        metadata
+            .annotations
+            .get_or_insert_default()
+            .insert(labels::SECRETS.to_owned(), others);
+    }
     Secret {
         metadata: labels::with_user_metadata(ensemble, metadata),
         data: Some(
@@ -62,10 +71,33 @@ pub fn secret(ensemble: &Ensemble, uuid: &str, password: &str) -> Secret {
     }
 }
 
-/// `super:BASE64(SHA1("super:PASSWORD"))` (ZooKeeper, `DigestAuthenticationProvider.generateDigest`).
-fn super_digest(password: &str) -> String {
-    let digest = Sha1::digest(format!("{SUPERUSER}:{password}"));
-    format!("{SUPERUSER}:{}", BASE64_STANDARD.encode(digest))
+/// Returns the names of the other Secrets that the plugin keeps for these settings.
+pub(crate) fn required_secrets(ensemble: &Ensemble) -> BTreeSet<String> {
+    let (name, security) = (&ensemble.name, &ensemble.security);
+    let certificates = TrustDomain::all_secrets(name).filter(|_| security.tls.is_on());
+    certificates
+        .chain(security.sasl_users.keys().map(|it| name.user_secret(it)))
+        .collect()
+}
+
+/// Returns the names of the other Secrets that an identity records.
+pub(crate) fn registered(identity: &Secret) -> BTreeSet<String> {
+    let list = identity
+        .metadata
+        .annotations
+        .as_ref()
+        .and_then(|it| it.get(labels::SECRETS));
+    let names = list.into_iter().flat_map(|it| it.split(','));
+    names
+        .filter(|it| labels::is_object_name(it))
+        .map(str::to_owned)
+        .collect()
+}
+
+/// `USER:BASE64(SHA1("USER:PASSWORD"))` (ZooKeeper, `DigestAuthenticationProvider.generateDigest`).
+pub(crate) fn digest_id(user: &str, password: &str) -> String {
+    let digest = Sha1::digest(format!("{user}:{password}"));
+    format!("{user}:{}", BASE64_STANDARD.encode(digest))
 }
 
 /// Formats ids for an annotation: `1,2,3`.
@@ -86,7 +118,10 @@ mod tests {
     /// From ZooKeeper's own documentation: "super:test" hashes to this.
     #[test]
     fn the_digest_is_zookeepers() {
-        assert_eq!(super_digest("test"), "super:D/InIHSb7yEEbrWz8b9l71RjZJU=");
+        assert_eq!(
+            digest_id(SUPERUSER, "test"),
+            "super:D/InIHSb7yEEbrWz8b9l71RjZJU="
+        );
     }
 
     #[test]

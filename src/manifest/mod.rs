@@ -1,9 +1,10 @@
 //! Builds Kubernetes objects from the intent. This layer is pure.
 
 pub mod config_maps;
+pub(crate) mod credential_secrets;
 pub mod disruption_budget;
 mod env_escape;
-mod environment;
+pub(crate) mod environment;
 pub mod identity_secret;
 mod network_policy;
 pub mod peer_address_config_map;
@@ -13,6 +14,7 @@ pub mod predicted_pod_and_claim;
 pub mod restore_pods_and_claims;
 pub(crate) mod scheduled_backup_objects;
 pub mod scheduling;
+mod secret_volumes;
 pub mod services;
 pub mod stateful_set;
 pub(crate) mod yaml_input;

@@ -17,6 +17,7 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyMode;
+use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::intent::setting::keys::PORT_KEYS;
 use crate::ensemble::security::ELECTION;
 use crate::ensemble::security::MESH_PORTS;
@@ -24,28 +25,25 @@ use crate::ensemble::security::METRICS;
 use crate::ensemble::security::NamedPort;
 use crate::ensemble::security::PEER;
 use crate::ensemble::security::QUORUM_PORTS;
-use crate::ensemble::security::Security;
 
 /// The label that the API server sets on every namespace.
 const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
 
 /// Builds the policy, if it is enabled.
 pub(super) fn build(ensemble: &Ensemble, servers: &[StatefulSet]) -> Option<NetworkPolicy> {
-    Security::of(ensemble)
-        .restricts_quorum_ports
-        .then(|| NetworkPolicy {
-            metadata: labels::applied_metadata(
-                ensemble,
-                ensemble.name.intent(),
-                labels::versioned(ensemble),
-            ),
-            spec: Some(NetworkPolicySpec {
-                pod_selector: Some(labels::matching(labels::selector(&ensemble.name))),
-                policy_types: Some(vec!["Ingress".to_owned()]),
-                ingress: Some(rules(ensemble, servers)),
-                egress: None,
-            }),
-        })
+    ensemble.network_policy.then(|| NetworkPolicy {
+        metadata: labels::applied_metadata(
+            ensemble,
+            ensemble.name.intent(),
+            labels::versioned(ensemble),
+        ),
+        spec: Some(NetworkPolicySpec {
+            pod_selector: Some(labels::matching(labels::selector(&ensemble.name))),
+            policy_types: Some(vec!["Ingress".to_owned()]),
+            ingress: Some(rules(ensemble, servers)),
+            egress: None,
+        }),
+    })
 }
 
 fn rules(ensemble: &Ensemble, servers: &[StatefulSet]) -> Vec<NetworkPolicyIngressRule> {
@@ -53,16 +51,23 @@ fn rules(ensemble: &Ensemble, servers: &[StatefulSet]) -> Vec<NetworkPolicyIngre
         pod_selector: Some(labels::matching(labels::selector(&ensemble.name))),
         ..NetworkPolicyPeer::default()
     }]);
-    let client = Security::of(ensemble).client();
+    // The plaintext port stays listed in every mode, because servers listen on it until they restart.
+    let clients = ensemble
+        .security
+        .tls
+        .min(TlsStage::Both)
+        .client_ports()
+        .iter()
+        .copied();
     if ensemble.network_policy_mode.is_none() && ensemble.allow_from.is_empty() {
         return vec![
-            rule(None, [client, METRICS].map(named)),
+            rule(None, clients.chain([METRICS]).map(named)),
             rule(members, [PEER, ELECTION].map(named)),
         ];
     }
     let client_ports: BTreeSet<i32> = configured_port(ensemble, "secureClientPort")
         .into_iter()
-        .chain([client.1])
+        .chain(clients.map(|(_, port)| port))
         .collect();
     // A follower sends all data to whoever connects to its `observerMasterPort`.
     let mut restricted: BTreeSet<i32> = configured_port(ensemble, "observerMasterPort")

@@ -27,11 +27,17 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::pod_template::SERVER;
-use crate::ensemble::security::Security;
+use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::security::CLIENT;
+use crate::ensemble::security::CLIENT_PORT;
+use crate::ensemble::security::ELECTION;
+use crate::ensemble::security::METRICS;
+use crate::ensemble::security::PEER;
 use crate::manifest::environment;
 use crate::manifest::peer_address_config_map;
 use crate::manifest::pod_overrides;
 use crate::manifest::scheduling;
+use crate::manifest::secret_volumes;
 
 /// The volume with the data; the claim's template has the same name.
 pub const DATA: &str = "data";
@@ -128,40 +134,43 @@ pub(super) fn helper_metadata(ensemble: &Ensemble) -> ObjectMeta {
 }
 
 fn container(ensemble: &Ensemble, role: &ServerParams<'_>) -> Container {
-    let security = Security::of(ensemble);
+    let tls = ensemble.security.tls;
+    let mut command = vec!["bash", "/zk/start"];
+    if ensemble.security.needs_secrets() {
+        command.extend(["bash", "/zk/secure"]);
+    }
+    let ports = tls.client_ports().iter().chain(&[PEER, ELECTION, METRICS]);
     Container {
         name: container_name(role.id),
         image: Some(ensemble.image.clone()),
         image_pull_policy: ensemble
             .image_pull_policy
             .map(|policy| format!("{policy:?}")),
-        command: Some(["bash", "/zk/start"].map(str::to_owned).to_vec()),
+        command: Some(command.into_iter().map(str::to_owned).collect()),
         env: Some(environment::build(ensemble, role.id, role.founders)),
-        ports: Some(security.container_ports().map(container_port).to_vec()),
+        ports: Some(ports.copied().map(container_port).collect()),
         resources: Some(resources(ensemble)),
         security_context: Some(container_security()),
         startup_probe: Some(Probe {
-            tcp_socket: Some(tcp_probe_action(security)),
             period_seconds: Some(1),
             failure_threshold: Some(3600),
-            ..Probe::default()
+            ..open_port_probe(tls)
         }),
         readiness_probe: Some(Probe {
-            exec: Some(readiness_action(security)),
+            exec: Some(readiness_action()),
             period_seconds: Some(5),
             timeout_seconds: Some(7),
             failure_threshold: Some(1),
             ..Probe::default()
         }),
         liveness_probe: Some(Probe {
-            tcp_socket: Some(tcp_probe_action(security)),
             period_seconds: Some(15),
             timeout_seconds: Some(5),
             failure_threshold: Some(8),
-            ..Probe::default()
+            ..open_port_probe(tls)
         }),
         termination_message_policy: Some("FallbackToLogsOnError".to_owned()),
-        volume_mounts: Some(mounts()),
+        volume_mounts: Some(mounts(ensemble)),
         ..Container::default()
     }
 }
@@ -189,10 +198,22 @@ fn resources(ensemble: &Ensemble) -> ResourceRequirements {
     }
 }
 
-fn tcp_probe_action(security: Security) -> TCPSocketAction {
-    TCPSocketAction {
-        port: IntOrString::String(security.client().0.to_owned()),
-        host: None,
+/// Probes the plaintext port, which the kubelet cannot reach in the TLS mode `only`. A server would
+/// count each probe of its TLS port as a failed handshake.
+fn open_port_probe(tls: TlsStage) -> Probe {
+    if tls == TlsStage::Only {
+        let script = format!("exec 3<>/dev/tcp/127.0.0.1/{CLIENT_PORT}");
+        let command = Some(["bash", "-c", &script].map(str::to_owned).to_vec());
+        return Probe {
+            exec: Some(ExecAction { command }),
+            timeout_seconds: Some(5),
+            ..Probe::default()
+        };
+    }
+    let port = IntOrString::String(CLIENT.0.to_owned());
+    Probe {
+        tcp_socket: Some(TCPSocketAction { port, host: None }),
+        ..Probe::default()
     }
 }
 
@@ -200,10 +221,9 @@ fn tcp_probe_action(security: Security) -> TCPSocketAction {
 /// quorum is live but not ready. The probe needs one process while the server is serving. Otherwise
 /// it retries for up to 4 s, which outlasts an election and makes a starting server ready without
 /// delay.
-fn readiness_action(security: Security) -> ExecAction {
-    let port = security.client_port;
+fn readiness_action() -> ExecAction {
     let script = format!(
-        "while ((SECONDS < 4)); do exec 3<>/dev/tcp/127.0.0.1/{port} && printf srvr >&3 && while read -r line <&3; do [[ $line != Mode:* ]] || exit 0; done; sleep 0.3; done; exit 1"
+        "while ((SECONDS < 4)); do exec 3<>/dev/tcp/127.0.0.1/{CLIENT_PORT} && printf srvr >&3 && while read -r line <&3; do [[ $line != Mode:* ]] || exit 0; done; sleep 0.3; done; exit 1"
     );
     ExecAction {
         command: Some(["bash", "-c", &script].map(str::to_owned).to_vec()),
@@ -237,7 +257,7 @@ pub(crate) fn container_security() -> SecurityContext {
     }
 }
 
-fn mounts() -> Vec<VolumeMount> {
+fn mounts(ensemble: &Ensemble) -> Vec<VolumeMount> {
     let fixed = [
         (DATA, "/data", None),
         ("config", "/zk", Some(true)),
@@ -251,7 +271,15 @@ fn mounts() -> Vec<VolumeMount> {
         read_only,
         ..VolumeMount::default()
     };
-    fixed.into_iter().chain(scratch).map(mount).collect()
+    let secrets = secret_volumes::build(ensemble)
+        .into_iter()
+        .map(|(_, mount)| mount);
+    fixed
+        .into_iter()
+        .chain(scratch)
+        .map(mount)
+        .chain(secrets)
+        .collect()
 }
 
 fn volumes(ensemble: &Ensemble, role: &ServerParams<'_>) -> Vec<Volume> {
@@ -281,6 +309,11 @@ fn volumes(ensemble: &Ensemble, role: &ServerParams<'_>) -> Vec<Volume> {
     ];
     volumes.extend(SCRATCH.map(|(name, _)| empty(name)));
     volumes.extend(ensemble.is_ephemeral().then(|| empty(DATA)));
+    volumes.extend(
+        secret_volumes::build(ensemble)
+            .into_iter()
+            .map(|(volume, _)| volume),
+    );
     volumes
 }
 

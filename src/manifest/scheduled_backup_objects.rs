@@ -25,7 +25,9 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use crate::ensemble;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::labels;
+use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::backup_schedule::LastBackup;
 use crate::manifest::env_escape::escape_expansion;
 use crate::manifest::pod::container_security;
@@ -113,6 +115,21 @@ impl Schedule<'_> {
             resources: Some(vec!["configmaps".to_owned()]),
             resource_names: Some(vec![self.ensemble.backup_job()]),
             verbs: vec!["patch".to_owned()],
+            ..PolicyRule::default()
+        }
+    }
+
+    /// Returns the rule that lets jobs read the credentials that TLS and required logins call for.
+    pub(crate) fn credentials_rule(&self) -> PolicyRule {
+        let mut names = TrustDomain::ALL
+            .map(|it| it.server_secret(self.ensemble))
+            .to_vec();
+        names.push(self.ensemble.user_secret(PLUGIN_USER));
+        PolicyRule {
+            api_groups: Some(vec![String::new()]),
+            resources: Some(vec!["secrets".to_owned()]),
+            resource_names: Some(names),
+            verbs: vec!["get".to_owned()],
             ..PolicyRule::default()
         }
     }

@@ -15,7 +15,6 @@ use crate::ensemble::intent::service::ServiceType;
 use crate::ensemble::security::ELECTION;
 use crate::ensemble::security::NamedPort;
 use crate::ensemble::security::PEER;
-use crate::ensemble::security::Security;
 
 /// Builds `zk-peer-N`. It has both the peer and election ports, because a server line has only one
 /// host, and the client port for clients that follow the dynamic configuration. `peer` comes first
@@ -25,7 +24,7 @@ pub fn peer(ensemble: &Ensemble, id: ServerId) -> Service {
         ensemble,
         id,
         ensemble.name.peer_service(id),
-        &[PEER, ELECTION, Security::of(ensemble).client()],
+        &[&[PEER, ELECTION], ensemble.security.tls.client_ports()].concat(),
     )
 }
 
@@ -53,7 +52,16 @@ pub fn client(ensemble: &Ensemble) -> Service {
                 ensemble,
                 labels::selector(&ensemble.name),
             )),
-            ports: Some(vec![port(Security::of(ensemble).client())]),
+            ports: Some(
+                ensemble
+                    .security
+                    .tls
+                    .client_ports()
+                    .iter()
+                    .copied()
+                    .map(port)
+                    .collect(),
+            ),
             load_balancer_source_ranges: non_empty(exposure.source_ranges.clone()),
             ..ServiceSpec::default()
         },

@@ -5,6 +5,8 @@
 //! planners. `conflict` resolves concurrent changes, and `simulate` provides the simulated ensemble
 //! for `--dry-run`.
 
+pub(crate) mod certificates;
+pub(crate) mod client_impact;
 pub mod conflict;
 pub mod create;
 pub mod durable_majority_checks;
@@ -16,6 +18,7 @@ pub mod rolling;
 pub mod run_state;
 pub mod simulate;
 pub mod step;
+pub(crate) mod tls_migration;
 
 // Former public names, kept for compatibility.
 #[doc(hidden)]

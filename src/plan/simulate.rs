@@ -1,6 +1,7 @@
 //! A simulated ensemble in which every step succeeds. `--dry-run` runs the real planners against
 //! it.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use crate::ensemble::Member;
@@ -9,6 +10,7 @@ use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Zxid;
+use crate::ensemble::client_addresses;
 use crate::ensemble::intent::voter_count::Size;
 use crate::ensemble::membership::Role;
 use crate::ensemble::membership::ServerLine;
@@ -19,6 +21,7 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::observed::Workload;
+use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::plan::members::scale::PERSIST_DELAY;
 use crate::plan::refusal::Refusal;
 use crate::plan::run_state::Run;
@@ -75,6 +78,17 @@ pub fn plan(
     Ok(Plan { steps, waits })
 }
 
+/// Performs the steps, and lets the servers settle after each.
+pub(crate) fn complete(seen: &mut Observed, steps: &[Step]) {
+    for step in steps {
+        let before = committed(seen);
+        perform(seen, step);
+        if let Some(list) = committed(seen).or(before) {
+            settle_by(seen, &list);
+        }
+    }
+}
+
 /// Applies the immediate effect of a step.
 pub(crate) fn perform(seen: &mut Observed, step: &Step) {
     match step {
@@ -89,6 +103,10 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
             seen.budget = Fact::Known(Some(kept));
         }
         Step::Start { servers } => servers.iter().for_each(|id| start(seen, *id)),
+        Step::Reconfigure { join, leave, .. } if join.is_empty() && leave.is_empty() => {
+            let lines = client_addresses::restate(seen, BTreeMap::new(), &[]);
+            change_list(seen, |list, _| list.servers.extend(lines));
+        }
         Step::Reconfigure { join, leave, .. } => change_list(seen, |list, addresses| {
             list.servers.retain(|id, _| !leave.contains(id));
             for (id, role) in join {
@@ -116,6 +134,17 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
             let members = seen.members.values_mut();
             let back = members.filter(|member| same.contains(&member.id));
             back.for_each(revert_template);
+            let tls = seen
+                .ensemble()
+                .map(|it| it.security.tls)
+                .unwrap_or_default();
+            for workload in seen
+                .members
+                .values_mut()
+                .filter_map(|it| it.workload.as_mut())
+            {
+                workload.tls = tls;
+            }
         }
         Step::Restart { server, .. } | Step::Empty { server, .. } => {
             let Some(member) = seen.members.get_mut(server) else {
@@ -170,6 +199,10 @@ fn recreate_pod(member: &mut Member) {
         (pod.revision, pod.running, pod.ready, pod.deleting) = (revision, false, false, false);
         (pod.waiting, pod.last_end, pod.unschedulable) = (None, None, None);
         pod.created = None;
+        pod.security.tls = member
+            .workload
+            .as_ref()
+            .map_or(pod.security.tls, |it| it.tls);
     }
 }
 
@@ -280,6 +313,15 @@ fn mode(list: &Membership, id: ServerId, leader: Option<ServerId>) -> Mode {
 }
 
 fn running_pod(member: &Member) -> Pod {
+    let tls = member
+        .workload
+        .as_ref()
+        .map(|it| it.tls)
+        .unwrap_or_default();
+    let security = ServerSecurity {
+        tls,
+        ..ServerSecurity::default()
+    };
     Pod {
         running: true,
         ready: true,
@@ -287,7 +329,10 @@ fn running_pod(member: &Member) -> Pod {
         waiting: None,
         unschedulable: None,
         last_end: None,
-        ..member.pod.clone().unwrap_or_default()
+        ..member.pod.clone().unwrap_or(Pod {
+            security,
+            ..Pod::default()
+        })
     }
 }
 

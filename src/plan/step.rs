@@ -333,6 +333,9 @@ fn restarted(id: ServerId, serves: bool, leads: bool) -> String {
 
 /// `reconfigure: servers 4 and 5 vote, server 3 leaves`
 fn changes(join: &Roles, leave: &BTreeSet<ServerId>) -> String {
+    if join.is_empty() && leave.is_empty() {
+        return "reconfigure: list every server with its client address".to_owned();
+    }
     let with = |wanted: Role| -> Vec<ServerId> {
         let ids = join.iter().filter(|(_, role)| **role == wanted);
         ids.map(|(id, _)| *id).collect()

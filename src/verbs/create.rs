@@ -31,6 +31,7 @@ use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::permissions::CREATE_NEEDS;
 use crate::workflow::restore::new_ensemble;
+use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `create`.
 pub const VERB: VerbSpec = VerbSpec {
@@ -83,7 +84,7 @@ pub struct CreateArgs {
     /// validates it on the API server
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     pub dry_run: DryRun,
-    /// With --dry-run=client, also print a fresh identity (a Secret)
+    /// With --dry-run=client, also print a fresh identity and any certificates and passwords (Secrets)
     #[arg(long)]
     with_identity: bool,
     /// Take ownership of fields that other field managers own
@@ -186,6 +187,8 @@ pub(crate) async fn run(invocation: &Invocation<'_>, mut args: CreateArgs) -> Re
         .await?;
         (ensemble, options.name_only, options.restored) = (meant, false, Some(uuid));
         options.omitted = OmittedFlags::default();
+    } else {
+        Box::pin(required_secrets::check(context, &ensemble)).await?;
     }
     let ensemble = with_cluster_defaults(context, ensemble, options.omitted).await?;
     converge(context, ensemble, options).await
@@ -228,20 +231,24 @@ pub async fn print(
         }
     }
     let objects = manifest::build(&ensemble);
-    let secret = options
-        .with_identity
-        .then(|| new_identity(&ensemble, None))
-        .transpose()?;
-    let text = manifest_output::text(&objects, secret.as_ref(), namespace, &output)?;
+    let mut secrets = Vec::new();
+    if options.with_identity {
+        secrets.push(new_identity(&ensemble, None)?);
+        secrets.extend(required_secrets::generate(&ensemble, namespace)?);
+    }
+    let text = manifest_output::with_secrets(&objects, &secrets, namespace, &output)?;
     ui.data(&text)?;
     if options.omitted.policy == PolicyDetection::Optional && !ensemble.network_policy {
         ui.hint(&format!(
             "no NetworkPolicy is printed; to close the quorum ports, {choose_mode}"
         ));
     }
-    if secret.is_none() {
+    if secrets.is_empty() {
         let existing = namespace.map_or(String::new(), |namespace| format!(" -n {namespace}"));
         ui.hint(&format!("the Secret {} is not printed: --with-identity prints a fresh one, and `kubectl zk create {}{existing}` creates one", ensemble.name.identity(), ensemble.name));
+        if ensemble.security.needs_secrets() {
+            ui.hint("the same goes for the Secrets with certificates and SASL passwords");
+        }
     }
     Ok(Exit::Success)
 }

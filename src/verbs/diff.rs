@@ -33,6 +33,7 @@ use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::ui::render;
 use crate::view::diff::DiffView;
+use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `diff`.
 pub const VERB: VerbSpec = VerbSpec {
@@ -100,6 +101,7 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
         .detection(current.network_policy, PolicyDetection::None);
     let desired = apply_update(current.clone(), args.change, &args.unset)?;
     let desired = with_updated_policy_mode(context, desired, detection).await?;
+    let desired = required_secrets::with_current_users(context, current, desired).await?;
     let compared = compare(context, &desired).await?;
     let shows = |it: &Compared| it.state != State::Differs || !it.fields.is_empty();
     let compared = compared.into_iter().filter(shows).collect();

@@ -18,7 +18,9 @@ pub mod restart;
 pub mod restore;
 pub mod scale;
 pub mod status;
+pub(crate) mod tls;
 pub mod update;
+pub(crate) mod user;
 pub mod version;
 
 use clap::Subcommand;
@@ -49,6 +51,8 @@ pub(crate) enum Command {
     Repair(Box<repair::RepairArgs>),
     Restore(Box<restore::RestoreArgs>),
     Clone(Box<clone::CloneArgs>),
+    Tls(Box<tls::TlsArgs>),
+    User(Box<user::UserArgs>),
     Delete(delete::DeleteArgs),
     ConnectionString(Box<connection_string::ConnectionStringArgs>),
     Rbac(rbac::RbacArgs),
@@ -82,6 +86,8 @@ pub const ALL: &[&VerbSpec] = &[
     &repair::VERB,
     &restore::VERB,
     &clone::VERB,
+    &tls::VERB,
+    &user::VERB,
     &delete::VERB,
     &connection_string::VERB,
     &rbac::VERB,
@@ -91,7 +97,7 @@ pub const ALL: &[&VerbSpec] = &[
 ];
 
 /// The subcommands that have permissions of their own.
-const SUBCOMMANDS: &[&VerbSpec] = &[&backup::diff::SUBCOMMAND];
+const SUBCOMMANDS: &[&VerbSpec] = &[&backup::diff::SUBCOMMAND, &tls::STATUS];
 
 impl Command {
     pub(crate) fn verb(&self) -> &'static VerbSpec {
@@ -111,6 +117,8 @@ impl Command {
             Self::Repair(_) => &repair::VERB,
             Self::Restore(_) => &restore::VERB,
             Self::Clone(_) => &clone::VERB,
+            Self::Tls(args) => tls::spec(args),
+            Self::User(_) => &user::VERB,
             Self::Delete(_) => &delete::VERB,
             Self::ConnectionString(_) => &connection_string::VERB,
             Self::Rbac(_) => &rbac::VERB,
@@ -151,6 +159,8 @@ impl Command {
             Self::Replace(args) => Box::pin(replace::run(&context.await?, *args)).await,
             Self::Repair(args) => Box::pin(repair::run(&context.await?, *args)).await,
             Self::Restore(args) => Box::pin(restore::run(&context.await?, *args)).await,
+            Self::Tls(args) => Box::pin(tls::run(&context.await?, *args)).await,
+            Self::User(args) => Box::pin(user::run(&context.await?, *args)).await,
             Self::Delete(args) => Box::pin(delete::run(&context.await?, args)).await,
             Self::ConnectionString(args) => {
                 Box::pin(connection_string::run(&context.await?, *args)).await

@@ -47,6 +47,7 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
+use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `replace`.
 pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
@@ -103,6 +104,7 @@ pub struct ReplaceArgs {
 /// Replaces the server's disk after confirmation, and waits for the server to rejoin.
 pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "replace a server of").await?;
+    required_secrets::require_quorum_certificate(context, &first).await?;
     let id = args.id;
     let what = format!("replace server {id} of");
     let may_empty = Cell::new(true);

@@ -41,6 +41,7 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
+use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `restart`.
 pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
@@ -110,6 +111,7 @@ pub struct RestartArgs {
 /// Performs the rolling restart. Stops at the first server that does not come back.
 pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "restart").await?;
+    required_secrets::require_quorum_certificate(context, &first).await?;
     let ids: BTreeSet<ServerId> = args.id.iter().copied().collect();
     let goal = ChangeGoal {
         servers: ids.clone(),

@@ -21,6 +21,7 @@ use crate::ensemble::Size;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
+use crate::ensemble::intent::variable_defaults::OmittedSecurity;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -203,6 +204,7 @@ async fn restore(
     };
     let ensemble = apply_flags(args, former);
     let omitted = OmittedFlags {
+        security: OmittedSecurity::default(),
         image: args.image.is_none(),
         user: true,
         // `create` applies the policy later, so only its mode is needed now.

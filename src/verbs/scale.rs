@@ -52,6 +52,7 @@ use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
+use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `scale`. Permissions are listed in request order.
 pub const VERB: VerbSpec = VerbSpec {
@@ -211,6 +212,10 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
     }
     if plan.steps.iter().any(|step| step.is_destructive(&seen)) {
         confirm(context, &args, &plan.steps)?;
+    }
+    // New servers need valid certificates that have their names.
+    if let Some(current) = seen.ensemble() {
+        required_secrets::ensure_certificates(context, &desired(current)).await?;
     }
     if is_idle(&seen, &plan) {
         print_result(
@@ -378,6 +383,10 @@ async fn finish(
 ) -> Result<Exit, Error> {
     result.seen = quorum_wait::seal(context, &result.seen).await?;
     lease.release_and_update(&mut result.seen).await?;
+    // The new Services have addresses now.
+    if let Some(scaled) = result.seen.ensemble() {
+        required_secrets::ensure_certificates(context, scaled).await?;
+    }
     let size = format_member_counts(goal.voters.get().into(), goal.observers.into());
     print_result(context, &args.output, &result, &format!("scaled: {size}"))?;
     report_retained(context, &result, goal);

@@ -15,6 +15,8 @@ pub mod server_status;
 pub mod status;
 pub mod status_list;
 pub mod steps;
+pub(crate) mod tls_status;
+pub(crate) mod users;
 pub mod version;
 
 /// The version of every view.

@@ -17,6 +17,8 @@ use crate::view::preflight::PreflightView;
 use crate::view::status::EnsembleStatus;
 use crate::view::status_list::EnsembleList;
 use crate::view::steps::StepsView;
+use crate::view::tls_status::TlsStatus;
+use crate::view::users::UserList;
 use crate::view::version::VersionView;
 
 /// Returns the name and schema of each view. A view is named after its verb where that is
@@ -34,6 +36,8 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("status", schema::<EnsembleStatus>()),
         ("status-list", schema::<EnsembleList>()),
         ("steps", schema::<StepsView>()),
+        ("tls-status", schema::<TlsStatus>()),
+        ("user-list", schema::<UserList>()),
         ("version", schema::<VersionView>()),
     ]
 }

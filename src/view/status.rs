@@ -214,7 +214,7 @@ impl EnsembleStatus {
 }
 
 impl FindingView {
-    fn new(finding: &Finding) -> Self {
+    pub(super) fn new(finding: &Finding) -> Self {
         Self {
             id: finding.id,
             severity: finding.severity.as_str(),
@@ -226,7 +226,7 @@ impl FindingView {
     }
 
     /// Renders the message, the fix and the log excerpt.
-    fn lines(&self, width: Option<usize>) -> String {
+    pub(super) fn lines(&self, width: Option<usize>) -> String {
         let label = format!("{}: ", self.severity);
         let what = wrap::prose(&label, &" ".repeat(label.len()), &self.message, width);
         what + &finding_details("  ", self.fix.as_deref(), &self.log, width)

@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::plan::certificates::CertificateStep;
 use crate::plan::restore::step::RestoreStep;
 use crate::plan::step::Step;
 use crate::ui::Cell;
@@ -54,6 +55,16 @@ pub(crate) struct StepView {
 enum Action {
     Change(Step),
     Restore(RestoreStep),
+    Certificate(CertificateStep),
+}
+
+impl From<CertificateStep> for StepView {
+    fn from(step: CertificateStep) -> Self {
+        Self {
+            what: step.to_string(),
+            action: Action::Certificate(step),
+        }
+    }
 }
 
 impl From<Step> for StepView {

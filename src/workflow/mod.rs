@@ -3,3 +3,5 @@
 
 pub(crate) mod create;
 pub(crate) mod restore;
+pub(crate) mod security;
+pub(crate) mod update;

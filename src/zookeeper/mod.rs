@@ -12,6 +12,7 @@
 //!
 //! The caller chooses the server, opens the stream and acts on the response.
 
+pub(crate) mod acl_edit;
 pub mod admin;
 pub mod error;
 pub mod four_letter;

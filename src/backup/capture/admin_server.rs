@@ -18,7 +18,7 @@ use crate::backup::capture::observer::ReceivedData;
 use crate::backup::compression::decompress;
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
-use crate::cluster::server::superuser_password_lookup::LoginPolicy;
+use crate::cluster::server::logins::LoginPolicy;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
@@ -71,7 +71,7 @@ pub(super) async fn snapshot(
     let login = context
         .cluster
         .superuser_login(name, LoginPolicy::BestEffort);
-    let password = login.await.unwrap_or_default();
+    let password = login.await.unwrap_or_default().superuser.into_iter().next();
     let mut last = fetch_snapshot(server, password.as_ref(), folder).await?;
     for _ in 1..TRIES {
         if last.is_exact == Some(true) {

@@ -24,7 +24,9 @@ use crate::backup::reader::Dataset;
 use crate::backup::reader::Form;
 use crate::backup::reader::Summary;
 use crate::cluster::server::access::Access;
+use crate::cluster::server::logins::Login;
 use crate::engine::Context;
+use crate::engine::client_session::credentials_error;
 use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::ensemble::EnsembleName;
@@ -120,15 +122,28 @@ impl BackupCapture<'_> {
         let dial = context.cluster.dial(&context.cluster.namespace);
         let mut leader = self.leader().await?;
         loop {
-            let server = Access::new(&*dial, &leader.pod, context.cluster.deadline());
-            let why = match receive(context.ui, server, &leader, self.folder).await {
+            let (cluster, security) = (context.cluster, &leader.pod.security);
+            let (login, certificate) = futures::try_join!(
+                cluster.with_required_login(Login::default(), &cluster.namespace, security),
+                cluster.quorum_certificate(security)
+            )
+            .map_err(credentials_error)?;
+            let server = Access::new(&*dial, &leader.pod, cluster.deadline()).with_login(&login);
+            let why = match receive(
+                context.ui,
+                server,
+                certificate.as_ref(),
+                &leader,
+                self.folder,
+            )
+            .await
+            {
                 Ok(received) => return Ok((leader, received)),
                 Err(why) => why,
             };
             let before = std::mem::replace(&mut refused, why.is_refusal().then_some(leader.id));
             if leader.is_standalone || refused.is_some() && refused == before {
-                let (cluster, pod) = (context.cluster, &leader.pod);
-                let port = Box::pin(cluster.admin_port_of(&cluster.namespace, pod)).await;
+                let port = Box::pin(cluster.admin_port_of(&cluster.namespace, &leader.pod)).await;
                 let server = server.with_admin_port(port);
                 let snapshot =
                     admin_server::snapshot(context, self.name, server, self.folder).await;

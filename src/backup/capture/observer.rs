@@ -10,6 +10,7 @@ use crate::backup::capture::find_leader::Leader;
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::OpenSessionError;
+use crate::ensemble::observed::tls_client_credentials::Tls;
 use crate::ui::Progress;
 use crate::ui::Ui;
 use crate::ui::format::units::size;
@@ -66,13 +67,17 @@ impl ReceiveError {
 pub(super) async fn receive(
     ui: &Ui,
     server: Access<'_>,
+    certificate: Option<&Tls>,
     leader: &Leader,
     folder: &Path,
 ) -> Result<ReceivedData, ReceiveError> {
     if leader.is_standalone {
         return Err(ReceiveError::Standalone);
     }
-    let stream = server.leader().await.map_err(ReceiveError::Unreachable)?;
+    let stream = server
+        .leader(certificate)
+        .await
+        .map_err(ReceiveError::Unreachable)?;
     let mut learner = Learner::join(stream, IDLE_TIMEOUT)
         .await
         .map_err(ReceiveError::Refused)?;

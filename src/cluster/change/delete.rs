@@ -29,6 +29,7 @@ use crate::cluster::observe::object_facts;
 use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
+use crate::manifest::identity_secret;
 
 /// The kinds of an ensemble's objects, in deletion order. Servers are first. The intent is last, so
 /// that a partly deleted ensemble can still be identified.
@@ -44,7 +45,7 @@ pub enum Kind {
     Budget,
     /// A PersistentVolumeClaim.
     Disk,
-    /// The identity Secret, which belongs with the data.
+    /// A Secret with the identity, a certificate or a password. These belong with the data.
     Identity,
     /// Configuration, seal and, last, the intent.
     ConfigMap,
@@ -105,7 +106,18 @@ impl Cluster {
             .await?
             .filter(|secret| object_facts::is_ours(&secret.metadata, name))
         {
-            objects.push(owned_object(&secret, Kind::Identity));
+            // The identity is last, because it names the others.
+            let others = self
+                .secrets(&self.namespace, identity_secret::registered(&secret))
+                .await?;
+            let others = others
+                .values()
+                .filter(|it| object_facts::is_ours(&it.metadata, name));
+            objects.extend(
+                others
+                    .chain([&secret])
+                    .map(|it| owned_object(it, Kind::Identity)),
+            );
         }
         let mut maps = self
             .owned_of_kind::<ConfigMap>(name, Kind::ConfigMap)

@@ -13,6 +13,7 @@ pub(crate) mod pod_and_claim_deletion;
 pub mod reconfigure;
 pub mod reset_backoff;
 pub mod restore_disk;
+mod secret_writes;
 pub mod server_creation_and_removal;
 pub(crate) mod service_ip_config_map;
 pub mod update;

@@ -10,10 +10,10 @@ use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Destination;
 use crate::cluster::server::access::OpenSessionError;
 use crate::cluster::server::access::ServerSession;
-use crate::cluster::server::superuser_password_lookup::LoginPolicy;
+use crate::cluster::server::logins::LoginPolicy;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
-use crate::ensemble::security::Security;
+use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::CreateMode;
@@ -100,15 +100,15 @@ impl Cluster {
         change: &Reconfig,
         by: Instant,
     ) -> Result<(), ReconfigError> {
-        self.reconfigure_with(name, Security::default(), via, change, by)
+        self.reconfigure_with(name, &ServerSecurity::default(), via, change, by)
             .await
     }
 
-    /// Like [`Cluster::reconfigure`], for a caller that knows the ensemble's security settings.
+    /// Like [`Cluster::reconfigure`], for a caller that knows the server's security settings.
     pub(crate) async fn reconfigure_with(
         &self,
         name: &EnsembleName,
-        security: Security,
+        security: &ServerSecurity,
         via: ServerId,
         change: &Reconfig,
         by: Instant,
@@ -128,7 +128,7 @@ impl Cluster {
     pub(crate) async fn barrier(
         &self,
         name: &EnsembleName,
-        security: Security,
+        security: &ServerSecurity,
         via: ServerId,
         by: Instant,
     ) -> Result<(), ReconfigError> {
@@ -147,15 +147,20 @@ impl Cluster {
     async fn superuser_session(
         &self,
         name: &EnsembleName,
-        security: Security,
+        security: &ServerSecurity,
         via: ServerId,
     ) -> Result<ServerSession, ReconfigError> {
         let login = self.superuser_login(name, LoginPolicy::Required).await;
-        let password = login.map_err(ReconfigError::Password)?;
+        let login = self.with_required_login(
+            login.map_err(ReconfigError::Password)?,
+            &self.namespace,
+            security,
+        );
+        let login = login.await.map_err(ReconfigError::Password)?;
         let dial = self.dial(&self.namespace);
         let (pod, deadline) = (name.pod(via), ConnectOptions::default().deadline);
-        let server = Access::new(&*dial, Destination::Managed(&pod, security), deadline);
-        Ok(server.with_login(password.as_ref()).session().await?)
+        let server = Access::new(&*dial, Destination::Managed(&pod), deadline);
+        Ok(server.with_login(&login).session().await?)
     }
 }
 

@@ -104,6 +104,7 @@ pub(crate) fn assemble_ensemble(
             .flatten()
             .and_then(scheduled_backup_objects::read_last_backup),
         znodes: Fact::Unknown,
+        security: None,
         admins: Fact::Unknown,
         volumes: None,
         zones: Fact::Unknown,

@@ -129,6 +129,9 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
         client_port: None,
         admin_port: None,
         tls: None,
+        security: container
+            .map(server_detection::security)
+            .unwrap_or_default(),
         node: spec.node_name.clone(),
         phase: status.phase.clone().unwrap_or_default(),
         ready: condition("Ready").is_some_and(|ready| ready.status == "True"),

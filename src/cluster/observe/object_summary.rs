@@ -253,9 +253,14 @@ impl Fact for Budget {
 }
 
 /// Returns the port's number if it targets the same container port, by number or by the
-/// convention's name (`client`, `peer` or `election`).
+/// convention's name (`client`, `client-tls`, `peer` or `election`).
 fn direct_port(port: &ServicePort) -> Option<i32> {
-    let named = [security::CLIENT, security::PEER, security::ELECTION];
+    let named = [
+        security::CLIENT,
+        security::TLS_CLIENT,
+        security::PEER,
+        security::ELECTION,
+    ];
     let leads = match &port.target_port {
         None => true,
         Some(IntOrString::Int(number)) => *number == port.port,

@@ -1,6 +1,7 @@
 //! The single entry point for connecting to a ZooKeeper server: address, ports, TLS, timeout and
 //! login. Four-letter words, AdminServer commands and sessions all use it.
 
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use futures::future::try_join_all;
@@ -8,17 +9,22 @@ use secrecy::ExposeSecret as _;
 use secrecy::SecretString;
 
 use crate::cluster::server::dial::Dial;
+use crate::cluster::server::logins::Login;
 use crate::cluster::server::multiplexing_support::Multiplexing;
 use crate::cluster::server::stream::Stream;
 use crate::cluster::server::stream::Unreachable;
 use crate::cluster::server::tls;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::observed::security_state::Handshake;
 use crate::ensemble::observed::tls_client_credentials::Tls;
 use crate::ensemble::security::ADMIN_PORT;
 use crate::ensemble::security::CLIENT_PORT;
+use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
 use crate::ensemble::security::SUPERUSER;
-use crate::ensemble::security::Security;
+use crate::ensemble::security::TLS_CLIENT_PORT;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::session::ConnectOptions;
 use crate::zookeeper::session::Session;
@@ -35,8 +41,13 @@ pub(crate) struct Access<'a> {
     admin_port: u16,
     tls: Option<&'a Tls>,
     deadline: Duration,
-    password: Option<&'a SecretString>,
+    login: Option<&'a Login>,
+    /// Whether the server also has the TLS port of a managed ensemble.
+    has_tls_port: bool,
 }
+
+/// TLS without a client certificate.
+static ANONYMOUS_TLS: LazyLock<Tls> = LazyLock::new(Tls::default);
 
 /// The server to connect to.
 #[derive(Clone, Copy)]
@@ -44,7 +55,7 @@ pub(crate) enum Destination<'a> {
     /// A pod with its observed ports and TLS settings, which include `--admin-port`.
     Observed(&'a Pod),
     /// A managed server's pod by name, for client sessions.
-    Managed(&'a str, Security),
+    Managed(&'a str),
     /// A given port of a pod, such as a Service's endpoint.
     PodPort(&'a str, u16),
     /// A host and client port, dialled directly from this machine.
@@ -89,7 +100,7 @@ impl<'a> Access<'a> {
                 pod.client_port.unwrap_or(CLIENT_PORT),
                 Some(pod),
             ),
-            Destination::Managed(pod, security) => (Endpoint::Pod(pod), security.client_port, None),
+            Destination::Managed(pod) => (Endpoint::Pod(pod), CLIENT_PORT, None),
             Destination::PodPort(pod, port) => (Endpoint::Pod(pod), port, None),
             Destination::Host(host, port) => (Endpoint::Host(host), port, None),
         };
@@ -102,7 +113,8 @@ impl<'a> Access<'a> {
                 .unwrap_or(ADMIN_PORT),
             tls: observed.and_then(|pod| pod.tls.as_ref()),
             deadline,
-            password: None,
+            login: None,
+            has_tls_port: observed.is_some_and(|pod| pod.security.tls.is_on()),
         }
     }
 
@@ -144,10 +156,37 @@ impl<'a> Access<'a> {
         Self { tls, ..self }
     }
 
-    /// Authenticates sessions as the superuser, if there is a password. Servers accept any
-    /// password; a wrong one fails only at the first request.
-    pub(crate) fn with_login(self, password: Option<&'a SecretString>) -> Self {
-        Self { password, ..self }
+    /// Authenticates sessions. Servers accept any password for the superuser; a wrong one fails only
+    /// at the first request.
+    pub(crate) fn with_login(self, login: &'a Login) -> Self {
+        let server = Self {
+            login: Some(login),
+            ..self
+        };
+        match &login.certificate {
+            Some(tls) => server.with_client_port(TLS_CLIENT_PORT).with_tls(Some(tls)),
+            None => server,
+        }
+    }
+
+    /// Switches to the TLS port of a managed server, if it has one.
+    pub(crate) fn at_tls_port(self) -> Option<Self> {
+        self.has_tls_port.then(|| {
+            self.with_client_port(TLS_CLIENT_PORT)
+                .with_tls(Some(&ANONYMOUS_TLS))
+        })
+    }
+
+    /// Performs a handshake without a client certificate. For the quorum it uses the election port,
+    /// because only the leader listens on the peer port.
+    pub(crate) async fn handshake(&self, domain: TrustDomain) -> Result<Handshake, Unreachable> {
+        let port = match domain {
+            TrustDomain::Quorum => ELECTION_PORT,
+            TrustDomain::Client => TLS_CLIENT_PORT,
+        };
+        let [stream] = self.with_tls(None).streams([port]).await?;
+        let inspected = tokio::time::timeout(self.deadline, tls::inspect(stream)).await;
+        Ok(inspected.map_err(|_| Unreachable::TimedOut)??)
     }
 
     /// Returns AdminServer credentials: the superuser's, or else an arbitrary user's, which suffice
@@ -176,9 +215,15 @@ impl<'a> Access<'a> {
         self.streams([self.client_port; N]).await
     }
 
-    /// Opens a stream to the leader's quorum port.
-    pub(crate) async fn leader(&self) -> Result<Box<dyn Stream>, Unreachable> {
-        self.streams([PEER_PORT]).await.map(|[stream]| stream)
+    /// Opens a stream to the leader's quorum port, with TLS if a certificate is given.
+    pub(crate) async fn leader(
+        &self,
+        certificate: Option<&'a Tls>,
+    ) -> Result<Box<dyn Stream>, Unreachable> {
+        self.with_client_port(PEER_PORT)
+            .with_tls(certificate)
+            .client()
+            .await
     }
 
     /// Opens a stream to the AdminServer.
@@ -233,7 +278,7 @@ impl<'a> Access<'a> {
         Ok(secured.map_err(|_| Unreachable::TimedOut)??)
     }
 
-    /// Opens a session, and authenticates it if a password is set.
+    /// Opens a session, and authenticates it if a login is set.
     pub(crate) async fn session(&self) -> Result<ServerSession, OpenSessionError> {
         let stream = self.client().await.map_err(OpenSessionError::Unreachable)?;
         let options = ConnectOptions {
@@ -241,7 +286,12 @@ impl<'a> Access<'a> {
             ..ConnectOptions::default()
         };
         let mut session = Session::connect(stream, &options).await?;
-        if let Some(password) = self.password {
+        if let Some(password) = self.login.and_then(|it| it.sasl.as_ref()) {
+            session
+                .auth_sasl(PLUGIN_USER, password.expose_secret())
+                .await?;
+        }
+        for password in self.login.iter().flat_map(|it| &it.superuser) {
             let password = password.expose_secret();
             session.auth_digest(SUPERUSER, password).await?;
         }

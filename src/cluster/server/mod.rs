@@ -5,6 +5,7 @@ pub(crate) mod admin_report;
 pub(crate) mod client_limit_diagnosis;
 pub mod dial;
 mod disk_usage_and_cleanup;
+pub(crate) mod logins;
 pub mod multiplexing_support;
 pub mod port_forward;
 pub(crate) mod port_forward_channels;
@@ -12,7 +13,6 @@ pub mod probe;
 pub mod probe_options;
 pub mod probe_timeout;
 pub mod stream;
-pub(crate) mod superuser_password_lookup;
 pub(crate) mod tcp;
 pub(crate) mod tls;
 

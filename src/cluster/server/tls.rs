@@ -4,16 +4,17 @@
 //! certificate is not verified against a CA. The certificate names in-cluster hosts, none of which
 //! was dialled.
 
+use std::collections::BTreeSet;
 use std::io;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
-use std::sync::atomic::AtomicBool;
-use std::sync::atomic::Ordering;
+use std::sync::OnceLock;
 
 use rustls::ClientConfig;
 use rustls::DigitallySignedStruct;
 use rustls::Error;
 use rustls::SignatureScheme;
+use rustls::client::ResolvesClientCert;
 use rustls::client::danger::HandshakeSignatureValid;
 use rustls::client::danger::ServerCertVerified;
 use rustls::client::danger::ServerCertVerifier;
@@ -24,10 +25,16 @@ use rustls::pki_types::PrivateKeyDer;
 use rustls::pki_types::ServerName;
 use rustls::pki_types::UnixTime;
 use rustls::pki_types::pem::PemObject as _;
+use rustls::sign::CertifiedKey;
+use tokio::io::AsyncReadExt as _;
+use tokio::io::AsyncWriteExt as _;
 use tokio_rustls::TlsConnector;
 
 use crate::cluster::api_client::x509_v1_client_tls::identity;
 use crate::cluster::server::stream::Stream;
+use crate::ensemble::certificate::Certificate;
+use crate::ensemble::certificate::distinguished_name;
+use crate::ensemble::observed::security_state::Handshake;
 use crate::ensemble::observed::tls_client_credentials::Tls;
 
 /// Performs the handshake. In TLS 1.3, a rejected client finds out only at the first read.
@@ -39,7 +46,31 @@ pub(super) async fn connect(stream: Box<dyn Stream>, tls: &Tls) -> io::Result<Bo
 pub(crate) async fn offers_tls(stream: Box<dyn Stream>) -> bool {
     let pod = Arc::<AnyCertVerifier>::default();
     drop(handshake(stream, &Tls::default(), pod.clone()).await);
-    pod.saw_certificate.load(Ordering::Relaxed)
+    pod.certificate.get().is_some()
+}
+
+/// Returns what a server presents and trusts, even if it then rejects a client without a certificate.
+pub(super) async fn inspect(stream: Box<dyn Stream>) -> io::Result<Handshake> {
+    let pod = Arc::<AnyCertVerifier>::default();
+    let failure = match handshake(stream, &Tls::default(), pod.clone()).await {
+        Ok(mut stream) => {
+            // An election port serves one connection at a time, so the server must see this one end.
+            drop(stream.write_all(b"ruok").await);
+            drop(stream.flush().await);
+            drop(stream.read_u8().await);
+            io::Error::other("its certificate cannot be read")
+        }
+        Err(error) if pod.trusted.get().is_none() => return Err(error),
+        Err(error) => error,
+    };
+    Ok(Handshake {
+        certificate: pod
+            .certificate
+            .get()
+            .and_then(|der| Certificate::from_der(der))
+            .ok_or(failure)?,
+        trusted: pod.trusted.get().cloned().unwrap_or_default(),
+    })
 }
 
 async fn handshake(
@@ -55,32 +86,50 @@ async fn handshake(
 fn config(Tls(pem): &Tls, pod: Arc<AnyCertVerifier>) -> Result<ClientConfig, Error> {
     let config = ClientConfig::builder_with_provider(crypto::ring::default_provider().into());
     let config = config.with_safe_default_protocol_versions()?.dangerous();
-    let config = config.with_custom_certificate_verifier(pod);
+    let config = config.with_custom_certificate_verifier(pod.clone());
     let chain = CertificateDer::pem_slice_iter(pem)
         .map_while(Result::ok)
         .collect();
     match PrivateKeyDer::from_pem_slice(pem) {
         Ok(key) => Ok(config.with_client_cert_resolver(identity(chain, key)?)),
-        Err(_) => Ok(config.with_no_client_auth()),
+        Err(_) => Ok(config.with_client_cert_resolver(pod)),
     }
 }
 
-/// Accepts any certificate whose key the server holds.
+/// Accepts any certificate whose key the server holds, and records what the server sent.
 #[derive(Debug, Default)]
 struct AnyCertVerifier {
-    saw_certificate: AtomicBool,
+    certificate: OnceLock<Vec<u8>>,
+    /// The CAs in the server's request for a client certificate.
+    trusted: OnceLock<BTreeSet<String>>,
+}
+
+impl ResolvesClientCert for AnyCertVerifier {
+    fn resolve(&self, authorities: &[&[u8]], _: &[SignatureScheme]) -> Option<Arc<CertifiedKey>> {
+        self.trusted.get_or_init(|| {
+            authorities
+                .iter()
+                .filter_map(|it| distinguished_name(it))
+                .collect()
+        });
+        None
+    }
+
+    fn has_certs(&self) -> bool {
+        false
+    }
 }
 
 impl ServerCertVerifier for AnyCertVerifier {
     fn verify_server_cert(
         &self,
-        _: &CertificateDer<'_>,
+        certificate: &CertificateDer<'_>,
         _: &[CertificateDer<'_>],
         _: &ServerName<'_>,
         _: &[u8],
         _: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        self.saw_certificate.store(true, Ordering::Relaxed);
+        self.certificate.get_or_init(|| certificate.to_vec());
         Ok(ServerCertVerified::assertion())
     }
 

@@ -50,7 +50,7 @@ pub(crate) enum Decision<R: Reconciler + ?Sized> {
 /// Runs a reconciler to its goal. A step that is retried is printed only once.
 pub(crate) async fn reconcile<R: Reconciler>(
     ui: &Ui,
-    lease: &ChangeLease<'_>,
+    lease: Option<&ChangeLease<'_>>,
     pace: &Pace,
     timeout: Duration,
     reconciler: R,
@@ -64,7 +64,9 @@ pub(crate) async fn reconcile<R: Reconciler>(
             Decision::Wait => return Ok(None),
             Decision::Done(output) => return Ok(Some(output)),
         };
-        lease.mark_begun();
+        if let Some(lease) = lease {
+            lease.mark_begun();
+        }
         pace.record_state(step.to_string());
         if last_step.replace(step.clone()).as_ref() != Some(&step) {
             ui.status(&reconciler.describe(&step, &observation));

@@ -8,6 +8,7 @@ use crate::engine::Context;
 use crate::engine::executor::StepOutcome;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::ensemble::service_address_drift::drifted;
 use crate::error::Error;
 use crate::error::Kind;
@@ -24,7 +25,7 @@ pub(super) async fn reconfigure(
     let (cluster, name) = (context.cluster, &seen.name);
     let ask = async |via| {
         cluster
-            .reconfigure_with(name, seen.security(), via, change, by)
+            .reconfigure_with(name, &security(seen, via), via, change, by)
             .await
     };
     send_as_superuser(context, seen, via, ask).await
@@ -38,8 +39,13 @@ pub(super) async fn barrier(
     by: Instant,
 ) -> Result<StepOutcome, Error> {
     let (cluster, name) = (context.cluster, &seen.name);
-    let ask = async |via| cluster.barrier(name, seen.security(), via, by).await;
+    let ask = async |via| cluster.barrier(name, &security(seen, via), via, by).await;
     send_as_superuser(context, seen, via, ask).await
+}
+
+fn security(seen: &Observed, id: ServerId) -> ServerSecurity {
+    let pod = seen.members.get(&id).and_then(|it| it.pod.as_ref());
+    pod.map(|it| it.security.clone()).unwrap_or_default()
 }
 
 /// Sends a request through `via`, then through other voters while the password is rejected. Servers

@@ -34,7 +34,7 @@ const RULES: [Rule; 8] = [
     (
         "sessionRequireClientSASLAuth",
         is_true,
-        "the plugin cannot log in with SASL, so scale and restore --path would fail",
+        "scale and restore --path would have no login; use --require-auth sasl",
     ),
     (
         "enforce.auth.schemes",

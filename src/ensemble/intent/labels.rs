@@ -65,6 +65,11 @@ pub(crate) const UPDATING: &str = "kubectl-zk/updating";
 /// change that fenced them, so that a request planned earlier fails on the resource version.
 pub const CHANGE: &str = "kubectl-zk/change";
 
+/// Identity annotation: the names of the ensemble's other Secrets, separated by commas. It lets
+/// verbs find them without permission to list Secrets.
+pub(crate) const SECRETS: &str = "kubectl-zk/secrets";
+/// Pod annotation: a timestamp, written to make the kubelet update mounted Secrets.
+pub(crate) const REFRESHED: &str = "kubectl-zk/secrets-refreshed";
 /// StatefulSet annotation: a timestamp in Unix seconds, written to make the controller retry.
 pub(crate) const RETRIED: &str = "kubectl-zk/retried";
 

@@ -106,6 +106,16 @@ impl EnsembleName {
         format!("{self}-identity")
     }
 
+    /// The Secret with a user's name and password.
+    pub(crate) fn user_secret(&self, user: &str) -> String {
+        format!("{self}-user-{user}")
+    }
+
+    /// The Secret with a client's certificate.
+    pub(crate) fn client_certificate_secret(&self, user: &str) -> String {
+        format!("{self}-tls-{user}")
+    }
+
     /// The ConfigMap with the addresses of the servers' Services.
     pub fn addresses(&self) -> String {
         format!("{self}-addresses")

@@ -6,6 +6,7 @@ use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::ensemble::intent::image;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::placement::DEFAULT_USER;
+use crate::ensemble::intent::security_settings::SecuritySettings;
 
 /// The default image of earlier versions of the plugin.
 const FORMER_IMAGE: &str = "zookeeper:3.9.5";
@@ -22,6 +23,33 @@ pub(crate) struct OmittedFlags {
     pub(crate) user: bool,
     /// `--network-policy` does not state a mode.
     pub(crate) policy: PolicyDetection,
+    pub(crate) security: OmittedSecurity,
+}
+
+/// The security flags that were not given. Leaving one out never weakens an existing ensemble.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct OmittedSecurity {
+    pub(crate) tls: bool,
+    pub(crate) sasl: bool,
+    pub(crate) require_auth: bool,
+}
+
+impl OmittedSecurity {
+    fn keep_existing(self, desired: &mut SecuritySettings, existing: &SecuritySettings) {
+        if self.tls {
+            (desired.tls, desired.tls_goal) = (existing.tls, existing.tls_goal);
+        }
+        if desired.tls.is_on() && desired.tls_secret.is_none() && desired.tls_names.is_empty() {
+            desired.tls_secret.clone_from(&existing.tls_secret);
+            desired.tls_names.clone_from(&existing.tls_names);
+        }
+        if existing.has_sasl() && (self.sasl || desired.has_sasl()) {
+            desired.sasl_users.clone_from(&existing.sasl_users);
+        }
+        if self.require_auth {
+            desired.require_auth = existing.require_auth;
+        }
+    }
 }
 
 impl OmittedFlags {
@@ -33,6 +61,8 @@ impl OmittedFlags {
         existing: &Ensemble,
     ) -> Ensemble {
         let mut kept = desired.clone();
+        self.security
+            .keep_existing(&mut kept.security, &existing.security);
         if self.image && has_default_image(desired) && has_default_image(existing) {
             kept.image.clone_from(&existing.image);
         }

@@ -87,6 +87,7 @@ pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
         evictions: Fact::Known(BTreeMap::new()),
         last_backup: None,
         znodes: Fact::Known(Znodes::default()),
+        security: None,
         admins: Fact::Known(
             (1..=serving)
                 .map(|number| (id(number), told.clone()))

@@ -3,6 +3,7 @@
 use crate::ensemble::ObjectRef;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::pod_template::references::Reference;
+use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::ensemble::observed::tls_client_credentials;
 
 /// A server's pod.
@@ -32,6 +33,8 @@ pub struct Pod {
     pub admin_port: Option<u16>,
     /// The TLS credentials for the client port, or `None` for plain text.
     pub tls: Option<tls_client_credentials::Tls>,
+    /// The TLS stage and required login of a managed server.
+    pub security: ServerSecurity,
     /// The node to which the pod is assigned.
     pub node: Option<String>,
     /// `Pending`, `Running`, `Succeeded`, `Failed`, `Unknown`.

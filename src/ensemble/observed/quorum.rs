@@ -104,7 +104,7 @@ impl Observed {
                 .response_of(id)
                 .filter(|answer| answer.votes())
                 .ok_or(Unverified::Missing(id))?;
-            if voter.config.as_ref() != Some(config) {
+            if !voter.uses(config) {
                 return Err(Unverified::Differs(id));
             }
         }
@@ -163,7 +163,9 @@ impl Observed {
             Role::Observer => answer.mode == Mode::Observer,
         };
         let answer = self.response_of(id).filter(|answer| plays(answer));
-        list.is_some() && answer.is_some_and(|answer| answer.config.as_ref() == list)
+        answer
+            .zip(list)
+            .is_some_and(|(answer, list)| answer.uses(list))
     }
 
     /// Returns the servers in the leader's member list that are not serving with that list in their
@@ -227,6 +229,13 @@ impl Observed {
 }
 
 impl ProbeResponse {
+    /// Whether the server uses this member list.
+    pub(crate) fn uses(&self, list: &Membership) -> bool {
+        self.config
+            .as_ref()
+            .is_some_and(|own| own.is_equivalent(list))
+    }
+
     /// Whether the server is in a voting mode.
     pub fn votes(&self) -> bool {
         matches!(self.mode, Mode::Leader | Mode::Follower | Mode::Standalone)

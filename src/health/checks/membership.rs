@@ -64,7 +64,7 @@ fn configurations(seen: &Observed) -> Vec<Case> {
     let differs = |member: &Member| -> Option<Case> {
         let config = member.answer()?.config.as_ref()?;
         let what = match config.version == committed.version {
-            true if config == committed => return None,
+            true if config.is_equivalent(committed) => return None,
             true => format!(
                 "server {} has the same version of the member list as the ensemble, but with other members or addresses",
                 member.id

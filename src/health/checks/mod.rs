@@ -17,6 +17,7 @@ mod retained_disks;
 mod rollout_and_placement;
 mod saturation;
 mod scaling_and_stale_addresses;
+pub(crate) mod security;
 pub(crate) mod servers;
 mod settings;
 pub(crate) mod stalled_leader;
@@ -119,6 +120,7 @@ pub const GROUPS: &[Group] = &[
             rollout_and_placement::RIGHTS,
         ],
     },
+    security::GROUP,
     Group {
         title: "Made by hand",
         is_of_status: true,

@@ -16,7 +16,6 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Route;
 use crate::ensemble::observed::service_routing::PORTS;
-use crate::ensemble::security::CLIENT_PORT;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
@@ -45,9 +44,14 @@ fn client_service(seen: &Observed) -> Vec<Case> {
         let what = format!("Service {name}, which clients connect to, {MISSING}");
         return vec![Case::new(what).with_fix(reconcile_command(seen))];
     };
-    if !route.ports.contains(&i32::from(CLIENT_PORT)) {
+    let ports = seen
+        .ensemble()
+        .map(|it| it.security.tls)
+        .unwrap_or_default()
+        .client_ports();
+    if let Some((_, port)) = ports.iter().find(|(_, port)| !route.ports.contains(port)) {
         let what = format!(
-            "Service {name} has no port {CLIENT_PORT} that leads to the servers' port {CLIENT_PORT}: clients cannot connect"
+            "Service {name} has no port {port} that leads to the servers' port {port}: clients cannot connect"
         );
         return vec![Case::new(what).with_fix(reconcile_command(seen))];
     }

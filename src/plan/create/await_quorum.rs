@@ -133,7 +133,7 @@ fn has_quorum(seen: &Observed) -> bool {
     };
     let agrees = |id: &ServerId| {
         seen.response_of(*id)
-            .is_some_and(|answer| answer.votes() && answer.config.as_ref() == Some(config))
+            .is_some_and(|answer| answer.votes() && answer.uses(config))
     };
     let voters: Vec<ServerId> = config.voters().map(|(id, _)| id).collect();
     !voters.is_empty() && quorum(voters.len()) <= voters.iter().filter(|id| agrees(id)).count()

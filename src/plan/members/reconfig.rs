@@ -59,7 +59,9 @@ impl ScalePlanner<'_> {
 
     fn is_in_sync(&self, id: ServerId, plays: impl Fn(&ProbeResponse) -> bool) -> bool {
         let answer = self.seen.response_of(id);
-        answer.is_some_and(|answer| plays(answer) && answer.config.as_ref() == self.config())
+        answer.is_some_and(|answer| {
+            plays(answer) && self.config().is_some_and(|list| answer.uses(list))
+        })
     }
 
     /// Returns the out-of-sync voters that will remain voters.

@@ -6,12 +6,15 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::client_addresses;
+use crate::ensemble::intent::roles::Roles;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::Rollout;
 use crate::plan::rolling::restart::Targets;
 use crate::plan::run_state::Run;
 use crate::plan::run_state::observation_refusal;
 use crate::plan::step::Next;
+use crate::plan::step::Reason;
 use crate::plan::step::Step;
 
 /// The changes of an update, computed before its first step.
@@ -72,6 +75,7 @@ pub fn next(changes: &Changes, seen: &Observed, run: &Run) -> Next {
             let settles = run.acted || seen.updating;
             settles.then(|| roll.wait_until_settled()).flatten()
         })
+        .or_else(|| restate_client_addresses(seen))
         .unwrap_or(Next::Done)
 }
 
@@ -81,6 +85,23 @@ pub fn left(seen: &Observed, templates: &BTreeSet<ServerId>) -> BTreeSet<ServerI
     let stays =
         |id: &ServerId| !seen.updating && seen.has_template_drift(*id) && !templates.contains(id);
     seen.members.keys().copied().filter(stays).collect()
+}
+
+/// Lists every server with the client address on which it has restarted.
+fn restate_client_addresses(seen: &Observed) -> Option<Next> {
+    if !client_addresses::are_outdated(seen) {
+        return None;
+    }
+    let via = match seen.verify() {
+        Ok(leader) => leader,
+        Err(why) => return Some(Next::Wait(Reason::Quorum(why))),
+    };
+    Some(Next::Do(Step::Reconfigure {
+        join: Roles::new(),
+        leave: BTreeSet::new(),
+        version: seen.committed()?.version?,
+        via,
+    }))
 }
 
 fn targets(changes: &Changes, seen: &Observed) -> BTreeSet<ServerId> {

@@ -241,6 +241,11 @@ fn documents(
         role.rules
             .get_or_insert_default()
             .push(schedule.record_rule());
+        if settings.security.needs_secrets() {
+            role.rules
+                .get_or_insert_default()
+                .push(schedule.credentials_rule());
+        }
         role.metadata.labels = schedule.metadata().labels;
         binding.metadata.labels = schedule.metadata().labels;
         documents.extend([to_document(&role)?, to_document(&binding)?]);

@@ -30,6 +30,9 @@ pub struct UpdateArgs {
     /// Take ownership of fields that other field managers own
     #[arg(long)]
     pub(crate) force_conflicts: bool,
+    /// Change the TLS mode or the required login even if connected clients are cut off
+    #[arg(long, help_heading = "Security options")]
+    pub(crate) force: bool,
     #[command(flatten)]
     pub(crate) how: RollingFlags,
 }

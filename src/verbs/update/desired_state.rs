@@ -12,6 +12,7 @@ use crate::flags::apply_to_intent::apply_update;
 use crate::flags::apply_to_intent::disk_size;
 use crate::flags::create::UpdateFlags;
 use crate::verbs::update::args::UpdateArgs;
+use crate::workflow::security::required_secrets::with_current_users;
 
 /// Applies the flags to the current intent, or returns the previous intent for `--undo`.
 pub(crate) async fn desired_ensemble(
@@ -24,13 +25,15 @@ pub(crate) async fn desired_ensemble(
         .cloned()
         .ok_or_else(|| unreadable(context, &args.name))?;
     if args.undo {
-        return previous_intent(context, args, current).await;
+        let previous = previous_intent(context, args, current.clone()).await?;
+        return with_current_users(context, &current, previous).await;
     }
     let detection = args
         .change
         .policy
         .detection(current.network_policy, PolicyDetection::None);
-    let desired = apply_update(current, args.change.clone(), &args.unset)?;
+    let desired = apply_update(current.clone(), args.change.clone(), &args.unset)?;
+    let desired = with_current_users(context, &current, desired).await?;
     with_updated_policy_mode(context, desired, detection).await
 }
 
@@ -67,6 +70,7 @@ async fn previous_intent(
         observers: current.observers,
         founders: current.founders,
         storage,
+        security: before.security.clone().at_goal(),
         ..before
     })
 }

@@ -14,9 +14,11 @@ use crate::engine::manifest_output;
 use crate::engine::refusal_hints::create::partial_creation_error;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
+use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::reserve_name::Reservation;
+use crate::workflow::security::required_secrets;
 
 /// Creates the missing objects and prints the result. Returns the Unix time at which the servers'
 /// dependencies existed, or `None` if the lease was lost.
@@ -29,7 +31,7 @@ pub(super) async fn apply_objects(
     let (begin, found) = (&reservation.begin, &reservation.found);
     let name = &found.ensemble.name;
     let secret = identity_to_create(&found.ensemble, begin)?;
-    let rest = apply_in_order(
+    let mut rest = apply_dependencies(
         context.cluster,
         found,
         secret,
@@ -37,7 +39,23 @@ pub(super) async fn apply_objects(
         apply_options,
     )
     .await;
-    let (rest, since) = match rest {
+    if rest.is_ok() && !apply_options.dry_run {
+        // A new password would lock out the clients of an ensemble that is only being repaired.
+        let is_new = !found.existing.sealed
+            || found.existing.identity.is_none() && !reservation.created.is_empty();
+        match Box::pin(required_secrets::ensure(context, &found.ensemble, is_new)).await {
+            // After a restore, the servers must start again with the Secrets that they had.
+            Err(error) if options.must_exist && error.kind == Kind::Cluster => context.ui.warning(
+                &format!("the certificates and logins were not checked: {error}"),
+            ),
+            ensured => ensured?,
+        }
+    }
+    let since = context.cluster.now();
+    if let Ok(made) = rest {
+        rest = apply_servers(context.cluster, found, made, apply_options).await;
+    }
+    let rest = match rest {
         Err(fault) if fault.is_stale() && context.cluster.has_ended(apply_options.held).await => {
             return Ok(None);
         }
@@ -56,15 +74,14 @@ pub(super) async fn apply_objects(
     Ok(Some(since))
 }
 
-/// Applies everything but the intent in dependency order. Also returns the time just before the
-/// StatefulSets were applied.
-async fn apply_in_order(
+/// Applies everything but the intent and the StatefulSets, in dependency order.
+async fn apply_dependencies(
     cluster: &Cluster,
     found: &Preflight,
     secret: Option<Secret>,
     seal_first: bool,
     apply_options: ApplyOptions<'_>,
-) -> Result<(Vec<AppliedObject>, i64), Fault> {
+) -> Result<Vec<AppliedObject>, Fault> {
     let (objects, versions) = (&found.objects, &found.versions);
     let mut made = cluster
         .apply(&found.ensemble, objects, versions, apply_options)
@@ -79,7 +96,17 @@ async fn apply_in_order(
     if seal_first {
         made.push(cluster.seal(&found.ensemble, apply_options).await?);
     }
-    let since = cluster.now();
+    Ok(made)
+}
+
+/// Applies the StatefulSets, and appends them to `made`.
+async fn apply_servers(
+    cluster: &Cluster,
+    found: &Preflight,
+    mut made: Vec<AppliedObject>,
+    apply_options: ApplyOptions<'_>,
+) -> Result<Vec<AppliedObject>, Fault> {
+    let (objects, versions) = (&found.objects, &found.versions);
     made.extend(
         cluster
             .apply_servers(objects, versions, apply_options)
@@ -90,7 +117,7 @@ async fn apply_in_order(
         .last()
         .map_or(apply_options, |last| apply_options.after(last));
     cluster.check_fence_before_apply(next).await?;
-    Ok((made, since))
+    Ok(made)
 }
 
 /// `ensemble/zk: 1 object created, 13 unchanged`

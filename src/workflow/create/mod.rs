@@ -14,7 +14,6 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
-use crate::ensemble::security::CLIENT_PORT;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::dry_run::DryRun;
@@ -31,6 +30,7 @@ use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::reserve_name::reserve;
 use crate::workflow::create::restored_disk_checks::require_restored_uuid;
 use crate::workflow::create::resume_checks::require_sealed_and_idle;
+use crate::workflow::security::required_secrets;
 
 pub(super) mod admission;
 mod apply;
@@ -114,6 +114,10 @@ async fn finish(
         context.cluster.clear_restored_mark(&ensemble.name).await?;
     }
     lease.release_and_update(&mut seen).await?;
+    if !options.must_exist {
+        // A load balancer may have its address by now.
+        required_secrets::ensure_certificates(context, ensemble).await?;
+    }
     if options
         .output
         .as_ref()
@@ -121,8 +125,17 @@ async fn finish(
     {
         let view = EnsembleStatus::new(&seen, &health::assess(&seen));
         let text = render(&view, &Format::Table, true, context.ui.table_style())?;
-        let address = client_address(context, &ensemble.name, CLIENT_PORT)?;
-        let text = format!("{text}\nclients connect to {address}\n");
+        let address = client_address(
+            context,
+            &ensemble.name,
+            ensemble.security.tls.preferred_client_port(),
+        )?;
+        let over = if ensemble.security.tls.is_on() {
+            " over TLS"
+        } else {
+            ""
+        };
+        let text = format!("{text}\nclients connect to {address}{over}\n");
         context.ui.data(&text)?;
     }
     Ok(Exit::Success)

@@ -25,6 +25,7 @@ use crate::ensemble::observed::change_state::ChangeState;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
+use crate::flags::security::check_security;
 use crate::manifest::config_maps;
 use crate::plan::conflict::Resolution;
 use crate::plan::conflict::resolve;
@@ -277,6 +278,7 @@ async fn preflight(
         let found = context.cluster.preflight(&desired.name, meant).await?;
         if found.terminating.is_empty() {
             require_restored_disk(context, &found, options)?;
+            require_retained_tls_mode(context, &found, options, &remembered.borrow())?;
             require_restored_settings(context, &found, options, &remembered.into_inner())?;
             return Ok(Some(found));
         }
@@ -296,6 +298,33 @@ async fn preflight(
         }
         _ => error,
     })
+}
+
+/// Retained disks have the member list of their TLS mode, which only `update` can change.
+fn require_retained_tls_mode(
+    context: &Context<'_>,
+    found: &Preflight,
+    options: &CreateOptions,
+    remembered: &Intent,
+) -> Result<(), Error> {
+    let (Intent::Known(retained), false) = (remembered, exists(found)) else {
+        return Ok(());
+    };
+    let (name, mode) = (&retained.name, retained.security.tls);
+    let has_member_list =
+        !options.discard_data && !found.existing.claims.values().any(|disk| disk.restored);
+    if has_member_list && mode != found.ensemble.security.tls {
+        let text = format!(
+            "cannot create ensemble {name}: its retained disks belong to TLS mode {}",
+            mode.as_str()
+        );
+        return Err(
+            Error::new(Kind::Refused, text).hint(context.in_namespace(&format!(
+                "start it as it was, and then change the mode with update: kubectl zk create {name}"
+            ))),
+        );
+    }
+    check_security(&found.ensemble)
 }
 
 fn report_disk_reuse(context: &Context<'_>, begin: &Begin) {

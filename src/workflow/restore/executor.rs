@@ -57,7 +57,7 @@ impl RestoreReconciler<'_> {
         // A transfer can outlast the lease, so it is renewed beside the steps.
         tokio::select! {
             biased;
-            uuid = Box::pin(reconcile(helper.context.ui, lease, &pace, timeout, self)) => uuid,
+            uuid = Box::pin(reconcile(helper.context.ui, Some(lease), &pace, timeout, self)) => uuid,
             never = Box::pin(renew_forever(helper, lease)) => never,
         }
     }

@@ -33,6 +33,7 @@ use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::workflow::restore::settings_for_data;
 use crate::workflow::restore::settings_for_data::ExplicitSettings;
 use crate::workflow::restore::step_report::StepReport;
+use crate::workflow::security::required_secrets;
 
 /// Reads the backup of `create --from` and passes it to `restore_first_disk`.
 pub(crate) async fn from_file(
@@ -93,6 +94,7 @@ async fn restore_first_disk(
     let ensemble = settings_for_data::adapt_settings(ui, &prepared.profile, &ensemble, &explicit)?;
     let ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
     settings_for_data::require_references(context, &ensemble).await?;
+    Box::pin(required_secrets::check(context, &ensemble)).await?;
     ensemble.warnings().iter().for_each(|it| ui.warning(it));
     let preflight = context
         .cluster

@@ -119,11 +119,18 @@ impl PreparedSnapshot {
                 .caused_by(why)
                 .hint("leave them out: `restore` with --default-settings")
         })?;
+        // The source's certificate and names do not fit another ensemble.
+        let mut security = known.security.clone().at_goal();
+        security.tls_names.clear();
+        if let Some(secret) = security.tls_secret.take() {
+            ui.warning(&format!("the source's --tls-secret {secret} is not taken over; without that flag, the new ensemble's own CA issues its certificate"));
+        }
         Ok(Ensemble {
             name: name.clone(),
             image: variable_defaults::image_from_backup(&known.image).to_owned(),
             service: Exposure::default(),
             annotations: BTreeMap::new(),
+            security,
             ..known
         })
     }

@@ -1,6 +1,7 @@
 //! Counts the znodes under each top-level znode, for the confirmation prompt of a restore.
 
 use crate::cluster::server::access::ServerSession;
+use crate::cluster::server::logins::Login;
 use crate::engine::Context;
 use crate::engine::client_session;
 use crate::ensemble::Observed;
@@ -14,7 +15,8 @@ const MAX_LISTED: usize = 20;
 /// Returns one line per top-level znode, or an empty string if no server responds.
 pub(super) async fn describe(context: &Context<'_>, seen: &Observed) -> String {
     let deadline = context.cluster.deadline();
-    let Ok(mut session) = client_session::open_any_session(context, seen, None, deadline).await
+    let Ok(mut session) =
+        client_session::open_any_session(context, seen, &Login::default(), deadline).await
     else {
         return String::new();
     };

@@ -5,7 +5,7 @@ use std::time::Duration;
 use crate::backup::input_source::BackupSource;
 use crate::backup::reader;
 use crate::cluster::server::access::ServerSession;
-use crate::cluster::server::superuser_password_lookup::LoginPolicy;
+use crate::cluster::server::logins::LoginPolicy;
 use crate::engine::Context;
 use crate::engine::client_session;
 use crate::engine::ensemble_lookup::not_found_for_verb;
@@ -216,16 +216,16 @@ async fn open(context: &Context<'_>, options: &SubtreeOptions) -> Result<ServerS
     let Some(seen) = seen else {
         return Err(not_found_for_verb(context, &options.name, RESTORE_NEEDS).await);
     };
-    let password = context
+    let login = context
         .cluster
         .superuser_login(&options.name, LoginPolicy::IfAccessible)
         .await?;
     // Only the plugin's own ensembles have that password, and their servers never run standalone.
-    if password.is_none() || seen.maker.is_some() {
+    if login.superuser.is_empty() || seen.maker.is_some() {
         let action = format!("restore znodes to ensemble {}", options.name);
         client_session::refuse_standalone(context, &seen, &action).await?;
     }
-    client_session::open_any_session(context, &seen, password.as_ref(), REQUEST_TIMEOUT).await
+    client_session::open_any_session(context, &seen, &login, REQUEST_TIMEOUT).await
 }
 
 /// With `--to`, the parent znode must already exist, because the backup does not define it.

@@ -77,6 +77,22 @@ impl Serialize for Connection {
     }
 }
 
+/// Inserts the connections of `other` before the empty line that ends those of `response`.
+pub(crate) fn merge(response: &str, other: &str) -> String {
+    let mut lines: Vec<&str> = response.split_inclusive('\n').collect();
+    let end = lines
+        .iter()
+        .position(|it| it.trim().is_empty())
+        .unwrap_or(lines.len());
+    lines.splice(
+        end..end,
+        other
+            .split_inclusive('\n')
+            .filter(|it| Connection::parse(it).is_some()),
+    );
+    lines.concat()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -7,6 +7,7 @@
 
 pub(crate) mod member_list;
 mod operations;
+mod sasl;
 
 use std::fmt;
 use std::io;
@@ -22,6 +23,7 @@ use crate::zookeeper::error::BadReply;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::jute::Decoder;
+use crate::zookeeper::jute::Encoder;
 use crate::zookeeper::jute::Malformed;
 use crate::zookeeper::message::AUTH_XID;
 use crate::zookeeper::message::Connect;
@@ -102,11 +104,43 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         request: Request<'_>,
         read: impl FnOnce(&mut Decoder<'_>) -> Result<T, Malformed>,
     ) -> Result<T, SessionError> {
+        let xid = match request {
+            Request::Ping => PING_XID,
+            Request::AuthDigest { .. } => AUTH_XID,
+            _ => self.take_xid(),
+        };
+        self.call_frame(request.name(), xid, &request.frame(xid), read)
+            .await
+    }
+
+    /// Like `call`, for an operation that is given by its name, opcode and encoded body.
+    async fn call_opcode<T>(
+        &mut self,
+        (name, opcode): (&'static str, i32),
+        body: &Encoder,
+        read: impl FnOnce(&mut Decoder<'_>) -> Result<T, Malformed>,
+    ) -> Result<T, SessionError> {
+        let xid = self.take_xid();
+        let frame = Encoder::default()
+            .int(xid)
+            .int(opcode)
+            .raw(body.bytes())
+            .frame();
+        self.call_frame(name, xid, &frame, read).await
+    }
+
+    async fn call_frame<T>(
+        &mut self,
+        name: &'static str,
+        xid: i32,
+        frame: &[u8],
+        read: impl FnOnce(&mut Decoder<'_>) -> Result<T, Malformed>,
+    ) -> Result<T, SessionError> {
         if !std::mem::replace(&mut self.usable, false) {
             return Err(SessionError::Unusable);
         }
-        let name = request.name();
-        let body = within(self.deadline, name, self.exchange(&request)).await?;
+
+        let body = within(self.deadline, name, self.exchange(name, xid, frame)).await?;
         let mut decoder = Decoder::new(&body);
         let answer = self.answer(&mut decoder, name, read);
         self.usable = match &answer {
@@ -118,9 +152,13 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
     }
 
     /// Sends a request and returns its reply, skipping watch events and pings.
-    async fn exchange(&mut self, request: &Request<'_>) -> Result<Vec<u8>, SessionError> {
-        let (name, expected) = (request.name(), self.xid_for(request));
-        send(&mut self.stream, &request.frame(expected), name).await?;
+    async fn exchange(
+        &mut self,
+        name: &'static str,
+        expected: i32,
+        frame: &[u8],
+    ) -> Result<Vec<u8>, SessionError> {
+        send(&mut self.stream, frame, name).await?;
         loop {
             let body = read_frame(&mut self.stream, name).await?;
             let xid = Header::decode(&mut Decoder::new(&body))
@@ -150,17 +188,11 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         }
     }
 
-    fn xid_for(&mut self, request: &Request<'_>) -> i32 {
-        match request {
-            Request::Ping => PING_XID,
-            Request::AuthDigest { .. } => AUTH_XID,
-            _ => {
-                let xid = self.next_xid;
-                // Negative xids are reserved.
-                self.next_xid = xid.checked_add(1).unwrap_or(1);
-                xid
-            }
-        }
+    fn take_xid(&mut self) -> i32 {
+        let xid = self.next_xid;
+        // Negative xids are reserved.
+        self.next_xid = xid.checked_add(1).unwrap_or(1);
+        xid
     }
 }
 

@@ -109,6 +109,16 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         self.call(Request::GetAcl { path }, reply::acl).await
     }
 
+    pub(crate) async fn set_acl(
+        &mut self,
+        path: &str,
+        acl: &[Acl],
+        version: i32,
+    ) -> Result<Stat, SessionError> {
+        self.call(Request::SetAcl { path, acl, version }, reply::stat)
+            .await
+    }
+
     /// Returns the names of a znode's children, unordered.
     pub async fn get_children2(&mut self, path: &str) -> Result<(Vec<String>, Stat), SessionError> {
         self.call(Request::GetChildren2 { path }, reply::children)

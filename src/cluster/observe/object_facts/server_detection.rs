@@ -5,7 +5,14 @@ use k8s_openapi::api::core::v1::Container;
 use k8s_openapi::api::core::v1::Probe;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
+use crate::ensemble::intent::security_settings::AuthScheme;
+use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::ensemble::security::SERVER_LINE_CLIENT_PREFIX;
+use crate::manifest::environment::NAME_VARIABLE;
+use crate::manifest::environment::REQUIRE_AUTH_VARIABLE;
+use crate::manifest::environment::SASL_VARIABLE;
+use crate::manifest::environment::TLS_VARIABLE;
 
 /// Commands that start a server: ZooKeeper's, Kafka's, Pulsar's, and that of Kubernetes' tutorial.
 const START_COMMANDS: [&str; 6] = [
@@ -97,6 +104,33 @@ pub(crate) fn admin_port(container: &Container) -> Option<u16> {
 /// The last `admin.serverPort` that a file, a script or a variable sets.
 pub(crate) fn admin_port_in(text: &str) -> Option<u16> {
     numbers_after(text, &ADMIN_KEYS).pop()
+}
+
+/// Reads the security settings of a managed server from its environment.
+pub(crate) fn security(container: &Container) -> ServerSecurity {
+    let value = |name: &str| {
+        container
+            .env
+            .iter()
+            .flatten()
+            .find(|it| it.name == name)?
+            .value
+            .as_deref()
+    };
+    let Some(ensemble) = value(NAME_VARIABLE).and_then(|it| it.parse().ok()) else {
+        return ServerSecurity::default();
+    };
+    ServerSecurity {
+        ensemble: Some(ensemble),
+        tls: TlsStage::ALL
+            .into_iter()
+            .find(|it| value(TLS_VARIABLE) == Some(it.as_str()))
+            .unwrap_or_default(),
+        has_sasl: value(SASL_VARIABLE).is_some(),
+        require_auth: AuthScheme::ALL
+            .into_iter()
+            .find(|it| value(REQUIRE_AUTH_VARIABLE) == Some(it.as_str())),
+    }
 }
 
 fn command(container: &Container) -> String {

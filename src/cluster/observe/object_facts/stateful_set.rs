@@ -7,6 +7,7 @@ use k8s_openapi::api::core::v1::PodSpec;
 
 use crate::cluster::observe::object_facts::container_ports_and_failures::server;
 use crate::cluster::observe::object_facts::label;
+use crate::cluster::observe::object_facts::server_detection;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
 use k8s_openapi::api::core::v1::Container;
@@ -41,6 +42,10 @@ pub(crate) fn workload(set: &StatefulSet) -> observed::Workload {
             .filter(|it| is_newest(it))
             .and_then(|status| status.update_revision.clone()),
         failed_create: None,
+        tls: template(set)
+            .and_then(server)
+            .map(|it| server_detection::security(it).tls)
+            .unwrap_or_default(),
         unlabelled: false,
         marked: restart_annotation(set).as_deref().and_then(parse_timestamp),
         mark: restart_annotation(set),

@@ -14,34 +14,34 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::refusal::Refusal;
 use crate::poll;
-use crate::verbs::update::args::UpdateArgs;
-use crate::verbs::update::continue_hint;
+use crate::workflow::update::options::UpdateOptions;
+use crate::workflow::update::options::continue_hint;
 
 /// Records that all servers run the desired state. Fails if the intent or the StatefulSets have
 /// changed in the meantime.
 pub(super) async fn record_completion(
     context: &Context<'_>,
-    args: &UpdateArgs,
+    options: &UpdateOptions,
     desired: &Ensemble,
     seen: &mut Observed,
 ) -> Result<(), Error> {
     if !seen.updating {
         return Ok(());
     }
-    let force = args.force_conflicts;
+    let force = options.force_conflicts;
     let compared = context
         .cluster
         .compare(desired, CompareMethod::DryRun { force });
     let compared = Box::pin(compared).await?;
     if compared.iter().any(|it| it.template.is_some()) {
-        return Err(external_edit_error(context, args));
+        return Err(external_edit_error(context, options));
     }
     let (looked, last_fault) = (RefCell::new(seen.clone()), LastTransientFault::default());
-    let ended = poll::until(args.how.timeout, || async {
+    let ended = poll::until(options.how.timeout, || async {
         let last = looked.borrow().clone();
         let set = last_fault.record(context.cluster.end_update(&last, desired).await.map(Some))?;
         if set == Some(Written::Stale) {
-            looked.replace(observe_unchanged(context, args, desired).await?);
+            looked.replace(observe_unchanged(context, options, desired).await?);
         }
         Ok::<_, Error>((set == Some(Written::Done)).then_some(()))
     });
@@ -50,7 +50,7 @@ pub(super) async fn record_completion(
         .map_err(|error| last_fault.attach_to_timeout(error));
     ended.map_err(|error| match error.kind {
         Kind::Deadline | Kind::Interrupted | Kind::Terminated => {
-            error.hint(continue_hint(context, args))
+            error.hint(continue_hint(context, options))
         }
         _ => error,
     })?;
@@ -61,33 +61,35 @@ pub(super) async fn record_completion(
 /// Observes again, and fails if the intent no longer matches `desired`.
 async fn observe_unchanged(
     context: &Context<'_>,
-    args: &UpdateArgs,
+    options: &UpdateOptions,
     desired: &Ensemble,
 ) -> Result<Observed, Error> {
-    let now = context.cluster.observe(&args.name, ProbeOptions::default());
+    let now = context
+        .cluster
+        .observe(&options.name, ProbeOptions::default());
     let now = Box::pin(now).await?;
-    let now = now.ok_or_else(|| deleted_error(context, &args.name))?;
+    let now = now.ok_or_else(|| deleted_error(context, &options.name))?;
     if now.ensemble() == Some(desired) {
         Ok(now)
     } else {
-        Err(refused(context, args, &Refusal::Overtaken.to_string()))
+        Err(refused(context, options, &Refusal::Overtaken.to_string()))
     }
 }
 
-fn external_edit_error(context: &Context<'_>, args: &UpdateArgs) -> Error {
+pub(super) fn external_edit_error(context: &Context<'_>, options: &UpdateOptions) -> Error {
     let error = refused(
         context,
-        args,
+        options,
         "someone else changed its StatefulSets while this command was running",
     );
-    let diff = format!("kubectl zk diff {}", args.name);
+    let diff = format!("kubectl zk diff {}", options.name);
     error
         .hint(context.in_namespace(&diff))
-        .hint(continue_hint(context, args))
+        .hint(continue_hint(context, options))
 }
 
-fn refused(context: &Context<'_>, args: &UpdateArgs, why: &str) -> Error {
-    let text = format!("cannot update ensemble {}: {why}", args.name);
-    let status = context.in_namespace(&format!("kubectl zk status {}", args.name));
+fn refused(context: &Context<'_>, options: &UpdateOptions, why: &str) -> Error {
+    let text = format!("cannot update ensemble {}: {why}", options.name);
+    let status = context.in_namespace(&format!("kubectl zk status {}", options.name));
     Error::new(Kind::Refused, text).hint(status)
 }

@@ -1,0 +1,109 @@
+//! Writes the Secrets with certificates and passwords, and records them in the identity.
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
+use k8s_openapi::api::core::v1::Pod;
+use k8s_openapi::api::core::v1::Secret;
+use kube::ResourceExt as _;
+use kube::api::Patch;
+use kube::api::PatchParams;
+use kube::api::PostParams;
+use serde_json::Value;
+use serde_json::json;
+
+use crate::cluster::Cluster;
+use crate::cluster::change::delete::Kind;
+use crate::cluster::change::delete::owned_object;
+use crate::cluster::fault::Fault;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::intent::labels;
+use crate::manifest::identity_secret;
+
+/// The attempts at a write that races with other commands.
+const ATTEMPTS: usize = 5;
+
+impl Cluster {
+    /// Creates a Secret, or replaces the data of the version that was read as `existing`.
+    pub(crate) async fn write_secret(
+        &self,
+        existing: Option<&Secret>,
+        desired: &Secret,
+    ) -> Result<Secret, Fault> {
+        let Some(existing) = existing else {
+            let params = PostParams {
+                field_manager: Some(labels::MANAGER.to_owned()),
+                ..PostParams::default()
+            };
+            return Ok(self.api().create(&params, desired).await?);
+        };
+        let mut data = json!(desired.data);
+        for key in existing.data.iter().flat_map(BTreeMap::keys) {
+            if data.get(key).is_none() {
+                data[key] = Value::Null;
+            }
+        }
+        self.patch_secret(existing, json!({"data": data})).await
+    }
+
+    /// Deletes the version that was read.
+    pub(crate) async fn delete_secret(&self, secret: &Secret) -> Result<(), Fault> {
+        self.remove(&owned_object(secret, Kind::Identity), false)
+            .await
+    }
+
+    /// Edits the names of the Secrets that the identity records as the ensemble's.
+    pub(crate) async fn register_secrets(
+        &self,
+        name: &EnsembleName,
+        edit: impl Fn(&mut BTreeSet<String>),
+    ) -> Result<(), Fault> {
+        let mut attempts = 0;
+        loop {
+            let identity: Secret = self.api().get(&name.identity()).await?;
+            let mut names = identity_secret::registered(&identity);
+            edit(&mut names);
+            if names == identity_secret::registered(&identity) {
+                return Ok(());
+            }
+            attempts += 1;
+            let patch = json!({"metadata": {"annotations": {labels::SECRETS: Vec::from_iter(names).join(",")}}});
+            match self.patch_secret(&identity, patch).await {
+                Err(fault) if fault.is_conflict() && attempts < ATTEMPTS => {}
+                result => return result.map(drop),
+            }
+        }
+    }
+
+    /// Annotates the servers' pods, which makes their kubelets update mounted Secrets at once
+    /// instead of within a minute or two. Failures only cost that time.
+    pub(crate) async fn refresh_secret_volumes(&self, seen: &Observed) {
+        let patch = Patch::Merge(
+            json!({"metadata": {"annotations": {labels::REFRESHED: Timestamp::now().to_string()}}}),
+        );
+        for (_, pod) in seen.tls_servers() {
+            drop(
+                self.api::<Pod>()
+                    .patch(&pod.name, &patch_params(), &patch)
+                    .await,
+            );
+        }
+    }
+
+    async fn patch_secret(&self, existing: &Secret, mut patch: Value) -> Result<Secret, Fault> {
+        patch["metadata"]["resourceVersion"] = existing.resource_version().into();
+        Ok(self
+            .api()
+            .patch(&existing.name_any(), &patch_params(), &Patch::Merge(patch))
+            .await?)
+    }
+}
+
+fn patch_params() -> PatchParams {
+    PatchParams {
+        field_manager: Some(labels::MANAGER.to_owned()),
+        ..PatchParams::default()
+    }
+}

@@ -1,0 +1,147 @@
+//! Lists the sessions that are connected to a server, and finds the pods that they come from.
+
+use std::collections::BTreeSet;
+use std::net::IpAddr;
+use std::time::Duration;
+
+use k8s_openapi::api::core::v1::Pod;
+use kube::Api;
+use kube::ResourceExt as _;
+use kube::api::ListParams;
+
+use crate::cluster::Cluster;
+use crate::cluster::observe::logs::Container;
+use crate::cluster::observe::logs::LogOptions;
+use crate::cluster::server::access::Access;
+use crate::ensemble::observed;
+use crate::zookeeper::admin;
+use crate::zookeeper::four_letter::cons::Cons;
+use crate::zookeeper::four_letter::query::query_word;
+use crate::zookeeper::four_letter::word::Word;
+
+/// The time allowed for reading one server's log.
+const LOG_TIMEOUT: Duration = Duration::from_secs(30);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ClientConnection {
+    pub(crate) address: IpAddr,
+    pub(crate) session: u64,
+    pub(crate) uses_tls_port: bool,
+}
+
+impl Cluster {
+    /// Returns a server's connections that have a session, from `cons` or else from its AdminServer.
+    pub(crate) async fn client_connections(
+        &self,
+        pod: &observed::Pod,
+    ) -> Result<Vec<ClientConnection>, String> {
+        let dial = self.dial(&self.namespace);
+        let server = Access::new(&*dial, pod, self.deadline());
+        let listed = async {
+            let mut all = from_cons(server, false).await?;
+            if let Some(secure) = server.at_tls_port() {
+                all.extend(from_cons(secure, true).await?);
+            }
+            Ok(all)
+        };
+        match listed.await {
+            Err(why) => from_admin_server(server).await.ok_or(why),
+            listed => listed,
+        }
+    }
+
+    /// Returns the sessions whose SASL login is in a server's log. No command reports logins.
+    pub(crate) async fn sasl_sessions(&self, pod: &observed::Pod) -> Option<BTreeSet<u64>> {
+        let read = async {
+            let container = Container {
+                pod: &pod.name,
+                name: &pod.container,
+            };
+            let mut log = self.open_log(container, LogOptions::default()).await.ok()?;
+            let mut sessions: BTreeSet<u64> = BTreeSet::new();
+            while let Some((_, line)) = log.next().await.ok()? {
+                let login = line.split_once(": adding SASL authorization");
+                sessions
+                    .extend(login.and_then(|(before, _)| session_id(before.rsplit(' ').next()?)));
+            }
+            Some(sessions)
+        };
+        tokio::time::timeout(LOG_TIMEOUT, read).await.ok()?
+    }
+
+    /// Returns `NAMESPACE/NAME` of the running pod with this address, among those that may be listed.
+    pub(crate) async fn pod_with_address(&self, address: IpAddr) -> Option<String> {
+        let params =
+            ListParams::default().fields(&format!("status.podIP={address},status.phase=Running"));
+        for api in [self.api::<Pod>(), Api::all(self.client.clone())] {
+            let pods = api.list(&params).await.ok()?;
+            // A node's address does not identify one of its pods.
+            if let Some(pod) = pods.iter().find(|it| {
+                it.spec
+                    .as_ref()
+                    .is_some_and(|spec| spec.host_network != Some(true))
+            }) {
+                return Some(format!("{}/{}", pod.namespace()?, pod.name_any()));
+            }
+        }
+        None
+    }
+}
+
+async fn from_cons(
+    server: Access<'_>,
+    uses_tls_port: bool,
+) -> Result<Vec<ClientConnection>, String> {
+    let stream = server.client().await.map_err(|it| it.to_string())?;
+    let text = query_word(stream, Word::Cons, server.deadline())
+        .await
+        .map_err(|it| it.to_string())?;
+    let connections = Cons::parse(&String::from_utf8_lossy(&text)).connections;
+    let sessions = connections
+        .iter()
+        .filter_map(|it| Some((&it.client, session_id(it.session()?)?)));
+    sessions
+        .map(|(client, session)| {
+            let address =
+                ip_address(client).ok_or_else(|| format!("{client:?} is not an address"))?;
+            Ok(ClientConnection {
+                address,
+                session,
+                uses_tls_port,
+            })
+        })
+        .collect()
+}
+
+async fn from_admin_server(server: Access<'_>) -> Option<Vec<ClientConnection>> {
+    let report = admin::command(server.admin().await.ok()?, "connections", server.deadline())
+        .await
+        .ok()?;
+    let mut all: Vec<ClientConnection> = Vec::new();
+    for (key, uses_tls_port) in [("connections", false), ("secure_connections", true)] {
+        for entry in report[key].as_array()? {
+            let address = ip_address(entry["remote_socket_address"].as_str()?)?;
+            let session = entry["session_id"].as_i64()?.cast_unsigned();
+            all.extend((session != 0).then_some(ClientConnection {
+                address,
+                session,
+                uses_tls_port,
+            }));
+        }
+    }
+    Some(all)
+}
+
+fn session_id(text: &str) -> Option<u64> {
+    u64::from_str_radix(text.strip_prefix("0x")?, 16).ok()
+}
+
+/// Parses the address in Java's `HOST:PORT`, where IPv6 may have brackets and a scope.
+fn ip_address(socket: &str) -> Option<IpAddr> {
+    let (host, _) = socket.rsplit('/').next()?.rsplit_once(':')?;
+    host.trim_matches(['[', ']'])
+        .split('%')
+        .next()?
+        .parse()
+        .ok()
+}

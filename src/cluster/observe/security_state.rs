@@ -1,0 +1,185 @@
+//! Observes an ensemble's TLS and login Secrets, and the certificates that its servers present.
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use futures::future::OptionFuture;
+use futures::future::join_all;
+use futures::future::try_join_all;
+use k8s_openapi::api::core::v1::Secret;
+use k8s_openapi::api::core::v1::Service;
+use kube::Api;
+use kube::api::ListParams;
+
+use crate::cluster::Cluster;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::lists;
+use crate::cluster::server::access::Access;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::intent::labels;
+use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::security_state::DomainSecrets;
+use crate::ensemble::observed::security_state::Handshakes;
+use crate::ensemble::observed::security_state::SecurityState;
+use crate::ensemble::observed::security_state::StoredCertificates;
+use crate::manifest::credential_secrets;
+use crate::manifest::identity_secret;
+use crate::manifest::identity_secret::PASSWORD;
+
+/// The existing TLS Secrets of an ensemble, with their keys. It has no `Debug`.
+#[derive(Clone)]
+pub(crate) struct TlsSecrets {
+    pub(crate) by_name: BTreeMap<String, Secret>,
+    /// The names that the certificate of the client ports must have.
+    pub(crate) required_names: BTreeSet<String>,
+}
+
+impl TlsSecrets {
+    pub(crate) fn certificates(&self, ensemble: &Ensemble) -> StoredCertificates {
+        let parse = |name: &String| self.by_name.get(name).map(credential_secrets::certificates);
+        let domain = |it: TrustDomain, required_names: BTreeSet<String>| DomainSecrets {
+            ca: parse(&it.ca_secret(&ensemble.name)),
+            server: parse(&it.server_secret(&ensemble.name)),
+            required_names,
+        };
+        StoredCertificates {
+            quorum: domain(TrustDomain::Quorum, BTreeSet::new()),
+            client: domain(TrustDomain::Client, self.required_names.clone()),
+            external: ensemble.security.tls_secret.as_ref().and_then(parse),
+        }
+    }
+}
+
+impl Cluster {
+    /// Gets the existing Secrets among `names`. Permission to list Secrets would expose unrelated ones.
+    pub(crate) async fn secrets(
+        &self,
+        namespace: &str,
+        names: impl IntoIterator<Item = String>,
+    ) -> Result<BTreeMap<String, Secret>, Fault> {
+        let api: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
+        let get =
+            async |name: String| Ok::<_, Fault>(api.get_opt(&name).await?.map(|it| (name, it)));
+        Ok(try_join_all(names.into_iter().map(get))
+            .await?
+            .into_iter()
+            .flatten()
+            .collect())
+    }
+
+    /// Returns the names of the Secrets that the identity records as the ensemble's.
+    pub(crate) async fn registered_secrets(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<BTreeSet<String>, Fault> {
+        let identity: Option<Secret> = self.get(&name.identity()).await?;
+        Ok(identity
+            .as_ref()
+            .map(identity_secret::registered)
+            .unwrap_or_default())
+    }
+
+    /// Returns the ensemble's users, including the plugin's own, each with its Secret if that exists.
+    pub(crate) async fn users(
+        &self,
+        ensemble: &Ensemble,
+    ) -> Result<BTreeMap<String, Option<Secret>>, Fault> {
+        let (name, prefix) = (&ensemble.name, ensemble.name.user_secret(""));
+        let registered = self.registered_secrets(name).await?;
+        let registered = registered.iter().filter_map(|it| it.strip_prefix(&prefix));
+        let users: BTreeSet<&str> = registered
+            .chain(ensemble.security.sasl_users.keys().map(String::as_str))
+            .collect();
+        let mut secrets = self
+            .secrets(&self.namespace, users.iter().map(|it| name.user_secret(it)))
+            .await?;
+        Ok(users
+            .into_iter()
+            .map(|it| (it.to_owned(), secrets.remove(&name.user_secret(it))))
+            .collect())
+    }
+
+    pub(crate) async fn tls_secrets(
+        &self,
+        namespace: &str,
+        ensemble: &Ensemble,
+    ) -> Result<TlsSecrets, Fault> {
+        let names =
+            TrustDomain::all_secrets(&ensemble.name).chain(ensemble.security.tls_secret.clone());
+        let services: Api<Service> = Api::namespaced(self.client.clone(), namespace);
+        let own = ListParams::default().labels(&labels::query(&labels::common(&ensemble.name)));
+        let (by_name, services) =
+            futures::try_join!(self.secrets(namespace, names), lists::list(&services, &own))?;
+        Ok(TlsSecrets {
+            by_name,
+            required_names: credential_secrets::required_names(ensemble, namespace, &services),
+        })
+    }
+
+    /// Performs a handshake in each domain with every running server that has TLS.
+    pub(crate) async fn handshakes(&self, seen: &Observed) -> Handshakes {
+        let dial = self.dial(&seen.namespace);
+        let targets = seen
+            .tls_servers()
+            .flat_map(|server| TrustDomain::ALL.map(|domain| (domain, server)));
+        let handshakes = targets.map(|(domain, (id, pod))| {
+            let server = Access::new(&*dial, pod, self.deadline());
+            async move {
+                (
+                    (domain, id),
+                    server.handshake(domain).await.map_err(|it| it.to_string()),
+                )
+            }
+        });
+        join_all(handshakes).await.into_iter().collect()
+    }
+
+    /// Returns `None` for an ensemble without TLS and SASL. A server logs each handshake at its
+    /// election port, so unless `always_handshake` is set, there is none while the Secrets are
+    /// readable and all servers serve.
+    pub(crate) async fn security_state(
+        &self,
+        seen: &Observed,
+        always_handshake: bool,
+    ) -> Option<SecurityState> {
+        let ensemble = seen.ensemble().filter(|it| it.security.needs_secrets())?;
+        let has_tls = ensemble.security.tls.is_on();
+        let (secrets, missing_logins) = futures::join!(
+            OptionFuture::from(has_tls.then(|| self.tls_secrets(&seen.namespace, ensemble))),
+            self.missing_logins(&seen.namespace, ensemble)
+        );
+        let certificates = secrets
+            .and_then(Result::ok)
+            .map(|it| it.certificates(ensemble));
+        let is_in_doubt = certificates.is_none()
+            || seen
+                .tls_servers()
+                .any(|(id, _)| seen.response_of(id).is_none());
+        Some(SecurityState {
+            handshakes: if always_handshake || is_in_doubt {
+                self.handshakes(seen).await
+            } else {
+                Handshakes::new()
+            },
+            certificates: certificates.map_or(Fact::Unknown, Fact::Known),
+            missing_logins: missing_logins.map_or(Fact::Unknown, Fact::Known),
+        })
+    }
+
+    async fn missing_logins(
+        &self,
+        namespace: &str,
+        ensemble: &Ensemble,
+    ) -> Result<Vec<String>, Fault> {
+        let (name, users) = (&ensemble.name, ensemble.security.sasl_users.keys());
+        let secrets = self
+            .secrets(namespace, users.clone().map(|it| name.user_secret(it)))
+            .await?;
+        let password =
+            |user: &str| credential_secrets::text(secrets.get(&name.user_secret(user))?, PASSWORD);
+        Ok(users.filter(|it| password(it).is_none()).cloned().collect())
+    }
+}

@@ -1,0 +1,199 @@
+//! The flags for TLS and authentication.
+
+use std::net::IpAddr;
+
+use clap::Args;
+use clap::ValueEnum;
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::intent::labels;
+use crate::ensemble::intent::security_settings::AuthScheme;
+use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::setting::keys::PORT_KEYS;
+use crate::ensemble::intent::variable_defaults::OmittedSecurity;
+use crate::ensemble::security::SUPERUSER;
+use crate::ensemble::security::TLS_CLIENT_PORT;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::value_parsers;
+
+const JAAS_FLAG: &str = "-Djava.security.auth.login.config";
+
+/// The flags that describe an ensemble's TLS and authentication.
+#[derive(Args, Clone, Debug, Default, PartialEq)]
+pub struct SecurityFlags {
+    /// Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default
+    /// without a value) also serves plaintext clients, and only does not [default: off]
+    #[arg(long, value_enum, num_args = 0..=1, require_equals = true, default_missing_value = "both", value_name = "MODE", help_heading = "Security options")]
+    tls: Option<TlsMode>,
+    /// TLS Secret with the certificate for the client port, such as one of cert-manager
+    #[arg(long, value_name = "NAME", value_parser = value_parsers::object_name, help_heading = "Security options")]
+    tls_secret: Option<String>,
+    /// Additional DNS name or IP address for the certificate of the client port (can be repeated)
+    #[arg(long = "tls-name", value_name = "HOST", value_parser = certificate_name, help_heading = "Security options")]
+    tls_names: Vec<String>,
+    /// Let the ensemble's users log in with SASL DIGEST-MD5
+    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "BOOL", help_heading = "Security options")]
+    sasl: Option<bool>,
+    /// Close the sessions of clients that do not authenticate this way; sasl implies --sasl
+    /// [default: none]
+    #[arg(
+        long,
+        value_enum,
+        value_name = "SCHEME",
+        help_heading = "Security options"
+    )]
+    require_auth: Option<RequiredAuth>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum TlsMode {
+    Both,
+    Only,
+    Off,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum RequiredAuth {
+    Sasl,
+    X509,
+    None,
+}
+
+impl SecurityFlags {
+    pub(super) fn omitted(&self) -> OmittedSecurity {
+        OmittedSecurity {
+            tls: self.tls.is_none(),
+            sasl: self.sasl().is_none(),
+            require_auth: self.require_auth.is_none(),
+        }
+    }
+
+    fn sasl(&self) -> Option<bool> {
+        self.sasl
+            .or((self.require_auth == Some(RequiredAuth::Sasl)).then_some(true))
+    }
+
+    /// Applies the flags. The result has the mode that an unfinished migration leads to.
+    pub(super) fn apply(self, desired: &mut Ensemble) -> Result<(), Error> {
+        let mut security = desired.security.clone();
+        let mode = self.tls.map(|mode| match mode {
+            TlsMode::Both => TlsStage::Both,
+            TlsMode::Only => TlsStage::Only,
+            TlsMode::Off => TlsStage::Off,
+        });
+        security.tls_goal = mode.or(security.tls_goal);
+        security = security.at_goal();
+        match self.sasl() {
+            Some(true) => {
+                security
+                    .sasl_users
+                    .entry(PLUGIN_USER.to_owned())
+                    .or_insert(1);
+            }
+            Some(false) => security.sasl_users.clear(),
+            None => {}
+        }
+        security.require_auth = match self.require_auth {
+            Some(RequiredAuth::Sasl) => Some(AuthScheme::Sasl),
+            Some(RequiredAuth::X509) => Some(AuthScheme::X509),
+            Some(RequiredAuth::None) => None,
+            None => security.require_auth,
+        };
+        security.tls_secret = self.tls_secret.or(security.tls_secret);
+        if !self.tls_names.is_empty() {
+            security.tls_names = self.tls_names.into_iter().collect();
+        }
+        desired.security = security;
+        check_security(desired)
+    }
+}
+
+/// Checks the security settings against each other and against `--config` and `--jvm-flags`.
+pub(crate) fn check_security(desired: &Ensemble) -> Result<(), Error> {
+    let security = &desired.security;
+    let fail = |text: &str, hint: &str| Err(Error::new(Kind::Usage, text).hint(hint));
+    let has_tls = security.tls.is_on();
+    match (&security.tls_secret, security.tls_names.is_empty()) {
+        (Some(_), _) | (_, false) if !has_tls => {
+            return fail("--tls-secret and --tls-name need TLS", "add --tls");
+        }
+        (Some(_), false) => {
+            return fail(
+                "--tls-name cannot add a name to the certificate of --tls-secret",
+                "leave out one of them; with update, add --unset tls-name or --unset tls-secret",
+            );
+        }
+        (Some(name), _) if TrustDomain::all_secrets(&desired.name).any(|it| it == *name) => {
+            return fail(
+                &format!("the plugin keeps a certificate of its own in Secret {name}"),
+                "give the Secret of --tls-secret another name",
+            );
+        }
+        _ => {}
+    }
+    match security.require_auth {
+        Some(AuthScheme::X509) if !has_tls => {
+            return fail(
+                "--require-auth x509 needs TLS",
+                "use --tls, or --require-auth none",
+            );
+        }
+        Some(AuthScheme::Sasl) if !security.has_sasl() => {
+            return fail(
+                "--require-auth sasl needs SASL",
+                "use --sasl, or --require-auth none",
+            );
+        }
+        _ => {}
+    }
+    if security.has_sasl() && desired.jvm_flags.contains(JAAS_FLAG) {
+        return fail(
+            &format!("--sasl would replace the JAAS file that {JAAS_FLAG} names"),
+            "leave out --sasl to keep your file, or remove that flag from --jvm-flags",
+        );
+    }
+    let is_overridden =
+        |(key, value): &(String, String)| desired.property(key).is_some_and(|it| it != value);
+    if let Some((key, value)) = security.fixed_keys().into_iter().find(is_overridden) {
+        return fail(
+            &format!("the security flags need {key}={value}, but it is set to another value"),
+            &format!("remove it from --config and --jvm-flags; with update, add --config {key}-"),
+        );
+    }
+    let takes_tls_port = |key: &str| {
+        has_tls
+            && key != "secureClientPort"
+            && desired.property(key) == Some(&TLS_CLIENT_PORT.to_string())
+    };
+    match PORT_KEYS.iter().find(|it| takes_tls_port(it)) {
+        Some(key) => fail(
+            &format!("--tls needs port {TLS_CLIENT_PORT}, which {key} uses"),
+            &format!("choose another port with --config {key}=PORT"),
+        ),
+        None => Ok(()),
+    }
+}
+
+fn certificate_name(text: &str) -> Result<String, &'static str> {
+    let name = text.to_ascii_lowercase();
+    match text.parse::<IpAddr>() {
+        Ok(address) => Ok(address.to_string()),
+        Err(_) if labels::is_object_name(name.strip_prefix("*.").unwrap_or(&name)) => Ok(name),
+        Err(_) => Err("expected a DNS name, *.DOMAIN or an IP address, without a port"),
+    }
+}
+
+/// Parses the name of a user, which becomes part of a Secret's name and of the JAAS file.
+pub(crate) fn user_name(text: &str) -> Result<String, &'static str> {
+    match text {
+        SUPERUSER => Err("that name is reserved for the superuser"),
+        PLUGIN_USER => Err("that name is reserved for the plugin"),
+        _ if labels::is_namespace(text) => Ok(text.to_owned()),
+        _ => Err(
+            "a user's name has up to 63 lower-case letters, digits and '-', and starts and ends with a letter or digit",
+        ),
+    }
+}

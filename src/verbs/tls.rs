@@ -1,0 +1,175 @@
+//! `tls`: shows and rotates an ensemble's certificates, and issues certificates for its clients.
+
+mod client;
+mod rotate;
+
+use clap::Args;
+use clap::Subcommand;
+
+use crate::engine::Context;
+use crate::engine::ensemble_lookup::require_intent;
+use crate::engine::plan_output::print_view;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::observed::Fact;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::error::Kind;
+use crate::flags::value_parsers;
+use crate::health::checks::security;
+use crate::health::finding::Finding;
+use crate::rights::requirement::BUDGETS;
+use crate::rights::requirement::DISKS;
+use crate::rights::requirement::Need;
+use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::STATEFUL_SETS;
+use crate::rights::requirement::optional;
+use crate::rights::requirement::required;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::STEP_FORMATS;
+use crate::rights::verb_spec::VerbSpec;
+use crate::ui::Format;
+use crate::view::tls_status::TlsStatus;
+
+const NEEDS: &[Need] = &[
+    required("pods", "list", "the servers"),
+    required("configmaps", "list", "the TLS settings"),
+    required(
+        "services",
+        "list",
+        "the addresses that the certificate must name",
+    ),
+    optional(STATEFUL_SETS, "list", "servers without a pod"),
+    optional(DISKS, "list", "servers without a pod"),
+    optional(BUDGETS, "list", "whether everything is there"),
+    required(PORT_FORWARD, "get", "performs handshakes with the servers"),
+    required(
+        PORT_FORWARD,
+        "create",
+        "performs handshakes with the servers",
+    ),
+    required("secrets", "get", "the certificates and keys"),
+    required("secrets", "create", "a missing certificate, or a client's"),
+    required("secrets", "patch", "a new certificate"),
+    optional(
+        "pods",
+        "patch",
+        "makes the kubelet update mounted Secrets at once",
+    ),
+];
+
+pub(crate) const VERB: VerbSpec = VerbSpec {
+    name: "tls",
+    group: Group::Change,
+    place: 6,
+    examples: &[
+        (
+            "Show the certificate that each server presents",
+            "tls status zk",
+        ),
+        (
+            "Renew the servers' certificates without a restart",
+            "tls rotate zk",
+        ),
+        ("Replace the CAs too", "tls rotate zk --ca"),
+        (
+            "Write a client certificate and the CA's certificate to a directory",
+            "tls client zk kafka -o certs/",
+        ),
+        (
+            "Store them in a Secret instead",
+            "tls client zk kafka --secret",
+        ),
+    ],
+    needs: NEEDS,
+    formats: STEP_FORMATS,
+};
+
+/// `tls status` has the permissions of the verb without its last three, which write.
+pub(crate) const STATUS: VerbSpec =
+    VerbSpec::subcommand("tls.status", NEEDS.split_at(NEEDS.len() - 3).0);
+
+/// Show and rotate an ensemble's certificates, and issue certificates for clients
+///
+/// To turn TLS on or off, use the --tls flag of `create` or `update`.
+#[derive(Args, Debug)]
+pub(crate) struct TlsArgs {
+    #[command(subcommand)]
+    command: TlsCommand,
+}
+
+#[derive(Subcommand, Debug)]
+enum TlsCommand {
+    Status(StatusArgs),
+    Rotate(rotate::RotateArgs),
+    Client(client::ClientArgs),
+}
+
+/// Show the certificate that each server presents, with its issuer, names and dates
+#[derive(Args, Debug)]
+struct StatusArgs {
+    /// Name of the ensemble
+    #[arg(value_parser = value_parsers::ensemble)]
+    name: EnsembleName,
+    /// Output format: table, wide, json, yaml, name, jsonpath=…, custom-columns=…
+    #[arg(
+        short = 'o',
+        long,
+        default_value = "table",
+        hide_default_value = true,
+        value_name = "FORMAT"
+    )]
+    output: Format,
+}
+
+pub(crate) fn spec(args: &TlsArgs) -> &'static VerbSpec {
+    match args.command {
+        TlsCommand::Status(_) => &STATUS,
+        _ => &VERB,
+    }
+}
+
+pub(crate) async fn run(context: &Context<'_>, args: TlsArgs) -> Result<Exit, Error> {
+    let (TlsCommand::Status(StatusArgs { name, .. })
+    | TlsCommand::Rotate(rotate::RotateArgs { name, .. })
+    | TlsCommand::Client(client::ClientArgs { name, .. })) = &args.command;
+    let (mut seen, ensemble) = require_intent(context, name, "manage the certificates of").await?;
+    let enable = format!(
+        "to turn it on: {}",
+        context.in_namespace(&format!("kubectl zk update {name} --tls"))
+    );
+    match &args.command {
+        TlsCommand::Status(args) => {
+            seen.security = context
+                .cluster
+                .security_state(&seen, true)
+                .await
+                .map(Box::new);
+            let findings: Vec<Finding> = security::GROUP
+                .rules
+                .iter()
+                .flat_map(|it| it.findings(&seen))
+                .collect();
+            print_view(
+                context,
+                &args.output,
+                &TlsStatus::new(&seen, &ensemble.security, &findings),
+            )?;
+            if !ensemble.security.tls.is_on() {
+                context.ui.hint(&enable);
+            } else if seen
+                .security
+                .is_some_and(|it| matches!(it.certificates, Fact::Unknown))
+            {
+                context.ui.warning("the Secrets could not be read, so it is unknown what a server will present after a restart");
+            }
+        }
+        _ if !ensemble.security.tls.is_on() => {
+            return Err(
+                Error::new(Kind::Refused, format!("ensemble {name} has no TLS")).hint(enable),
+            );
+        }
+        TlsCommand::Rotate(args) => Box::pin(rotate::run(context, &seen, &ensemble, args)).await?,
+        TlsCommand::Client(args) => Box::pin(client::run(context, &ensemble, args)).await?,
+    }
+    Ok(Exit::Success)
+}

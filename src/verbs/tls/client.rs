@@ -1,0 +1,177 @@
+//! `tls client`: issues a client certificate into a directory or a Secret.
+
+use std::io::Write as _;
+use std::path::Path;
+use std::path::PathBuf;
+
+use clap::Args;
+use k8s_openapi::api::core::v1::Secret;
+
+use crate::cluster::observe::object_facts;
+use crate::engine::Context;
+use crate::engine::output_path_checks;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::certificate::CHAIN_KEY;
+use crate::ensemble::certificate::COMBINED_KEY;
+use crate::ensemble::certificate::Certificate;
+use crate::ensemble::certificate::PRIVATE_KEY;
+use crate::ensemble::certificate::TRUST_KEY;
+use crate::ensemble::certificate::TlsSecret;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::certificate::date;
+use crate::ensemble::certificate::to_pem;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::security::user_name;
+use crate::flags::value_parsers;
+use crate::manifest::credential_secrets;
+use crate::manifest::credential_secrets::with_values;
+use crate::workflow::security::certificate_issuer::Authority;
+use crate::workflow::security::required_secrets;
+use crate::zookeeper::acl_edit::x509_id;
+
+/// Issue a client certificate, for the ACL identity x509:CN=USER
+///
+/// Writes ca.crt, tls.crt and tls.key, and for Java clients tls-combined.pem, which has the key and
+/// the certificate. Run it again to renew them.
+#[derive(Args, Debug)]
+#[command(group(clap::ArgGroup::new("destination").args(["directory", "secret"]).required(true)))]
+pub(super) struct ClientArgs {
+    /// Name of the ensemble
+    #[arg(value_parser = value_parsers::ensemble)]
+    pub(super) name: EnsembleName,
+    /// Name of the client, which becomes the certificate's common name
+    #[arg(value_name = "USER", value_parser = user_name)]
+    login: String,
+    /// Directory to write the files to
+    #[arg(short = 'o', long = "output", value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
+    directory: Option<PathBuf>,
+    /// Store the files in the Secret NAME-tls-USER
+    #[arg(long)]
+    secret: bool,
+    /// Number of days for which the certificate is valid
+    #[arg(long, default_value = "365", value_name = "N", value_parser = clap::value_parser!(u32).range(1..=3650))]
+    days: u32,
+}
+
+pub(super) async fn run(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    args: &ClientArgs,
+) -> Result<(), Error> {
+    let (cluster, name, user) = (context.cluster, &args.name, &args.login);
+    let secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
+    let stored = secrets.certificates(ensemble);
+    let trusted = stored.client_trust();
+    let ca = stored.client.ca.as_ref().and_then(TlsSecret::certificate);
+    let authority = Authority::load(&secrets, name, TrustDomain::Client, cluster.now());
+    let Some(authority) = authority.filter(|_| ca.is_some_and(|it| trusted.contains(&it))) else {
+        let error = Error::new(
+            Kind::Refused,
+            format!("ensemble {name} has no client CA that its servers trust"),
+        );
+        return Err(error.hint(context.in_namespace(&format!("kubectl zk tls rotate {name}"))));
+    };
+    let issued = authority.issue_client(user, args.days)?;
+    let (trust, combined) = (to_pem(trusted), issued.key.clone() + &issued.certificate);
+    let files: [(&str, &str); 4] = [
+        (TRUST_KEY, &trust),
+        (CHAIN_KEY, &issued.certificate),
+        (PRIVATE_KEY, &issued.key),
+        (COMBINED_KEY, &combined),
+    ];
+    let place = if let Some(directory) = &args.directory {
+        write_directory(directory, user, files)?;
+        directory.display().to_string()
+    } else {
+        format!(
+            "Secret {}",
+            write_secret(context, ensemble, user, files).await?
+        )
+    };
+    for certificate in Certificate::all_from_pem(issued.certificate.as_bytes()) {
+        context.ui.status(&format!(
+            "wrote the certificate of x509:{} to {place}; it expires on {}",
+            certificate.subject,
+            date(certificate.not_after)
+        ));
+    }
+    Ok(())
+}
+
+/// Replaces only an earlier certificate of the same user. Every file is readable by its owner alone.
+fn write_directory(directory: &Path, user: &str, files: [(&str, &str); 4]) -> Result<(), Error> {
+    output_path_checks::check_local(directory)?;
+    let earlier =
+        Certificate::all_from_pem(&std::fs::read(directory.join(CHAIN_KEY)).unwrap_or_default());
+    let is_renewal = earlier
+        .first()
+        .is_some_and(|it| it.subject == x509_id(user) && it.issuer.contains(" client CA "));
+    if let Some(path) = files
+        .iter()
+        .map(|(name, _)| directory.join(name))
+        .find(|it| it.exists() && !is_renewal)
+    {
+        let text = format!(
+            "{} exists, and is not from an earlier certificate of {user}",
+            path.display()
+        );
+        return Err(Error::new(Kind::Refused, text).hint("choose another directory"));
+    }
+    let write = || -> std::io::Result<()> {
+        std::fs::create_dir_all(directory)?;
+        let mut complete: Vec<(tempfile::NamedTempFile, &str)> = Vec::new();
+        for (name, text) in files {
+            let mut file = tempfile::NamedTempFile::new_in(directory)?;
+            file.write_all(text.as_bytes())?;
+            complete.push((file, name));
+        }
+        complete.into_iter().try_for_each(|(file, name)| {
+            file.persist(directory.join(name))
+                .map(drop)
+                .map_err(Into::into)
+        })
+    };
+    write().map_err(|why| {
+        Error::new(
+            Kind::Usage,
+            format!("cannot write to {}", directory.display()),
+        )
+        .caused_by(why)
+    })
+}
+
+/// Returns the Secret's name.
+async fn write_secret(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    user: &str,
+    files: [(&str, &str); 4],
+) -> Result<String, Error> {
+    let (cluster, name) = (
+        context.cluster,
+        ensemble.name.client_certificate_secret(user),
+    );
+    let existing: Option<Secret> = cluster.get(&name).await?;
+    if existing
+        .as_ref()
+        .is_some_and(|it| !object_facts::is_ours(&it.metadata, &ensemble.name))
+    {
+        return Err(required_secrets::name_taken_error(
+            context,
+            &ensemble.name,
+            &name,
+        ));
+    }
+    cluster
+        .register_secrets(&ensemble.name, |names| names.extend([name.clone()]))
+        .await?;
+    let empty = credential_secrets::empty_tls(ensemble, name.clone());
+    let secret = with_values(
+        existing.as_ref().unwrap_or(&empty),
+        &files.map(|(key, text)| (key, Some(text))),
+    );
+    cluster.write_secret(existing.as_ref(), &secret).await?;
+    Ok(name)
+}

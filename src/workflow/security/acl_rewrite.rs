@@ -1,0 +1,149 @@
+//! Applies an edit to every ACL of a subtree, as the superuser.
+
+use std::time::Duration;
+
+use crate::cluster::server::access::ServerSession;
+use crate::cluster::server::logins::LoginPolicy;
+use crate::engine::Context;
+use crate::engine::client_session::describe_session_error;
+use crate::engine::client_session::open_any_session;
+use crate::engine::refusal_hints::RUN_AGAIN;
+use crate::ensemble::Observed;
+use crate::ensemble::formatting::count;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::ui::Progress;
+use crate::zookeeper::acl_edit::AclEdit;
+use crate::zookeeper::error::Code;
+use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::stat_and_acl::Acl;
+
+/// The timeout of each request. A list of children can be large.
+pub(super) const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// The attempts at an ACL that another client changes at the same time.
+const ATTEMPTS: usize = 5;
+
+/// Opens a session that sees every acknowledged write, and verifies that it is the superuser's.
+/// Others see no password hashes in ACLs, so an edit would silently match nothing.
+pub(crate) async fn superuser_session(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<ServerSession, Error> {
+    let name = &seen.name;
+    let login = context
+        .cluster
+        .superuser_login(name, LoginPolicy::Required)
+        .await?;
+    let mut session = open_any_session(context, seen, &login, REQUEST_TIMEOUT).await?;
+    session
+        .sync("/")
+        .await
+        .map_err(|why| znode_error("/", why))?;
+    if session
+        .is_superuser()
+        .await
+        .map_err(|why| znode_error("/", why))?
+    {
+        return Ok(session);
+    }
+    let text = format!(
+        "the servers do not accept the password in Secret {}, which they read only when they start",
+        name.identity()
+    );
+    Err(Error::new(Kind::Cluster, text)
+        .hint(context.in_namespace(&format!("kubectl zk restart {name}"))))
+}
+
+/// Edits the ACLs of `root` and its descendants, and prints how many changed.
+pub(crate) async fn rewrite(
+    context: &Context<'_>,
+    seen: &Observed,
+    root: &str,
+    edit: AclEdit<'_>,
+) -> Result<(), Error> {
+    let mut session = superuser_session(context, seen).await?;
+    let mut progress = Progress::new(context.ui);
+    let (mut pending, mut visited, mut changed) = (vec![root.to_owned()], 0_u64, 0_u64);
+    while let Some(path) = pending.pop() {
+        match visit(context, &mut session, &path, edit).await {
+            Ok((is_changed, children)) => {
+                changed += u64::from(is_changed);
+                pending.extend(
+                    children
+                        .iter()
+                        .map(|child| format!("{}/{child}", path.trim_end_matches('/'))),
+                );
+            }
+            Err(SessionError::Server(Code::NoNode)) => {}
+            Err(why) => return Err(znode_error(&path, why)),
+        }
+        visited += 1;
+        progress.count("checked", || count(visited, "ACL"));
+    }
+    drop(session.close().await);
+    context
+        .ui
+        .status(&format!("{changed} of {} changed", count(visited, "ACL")));
+    Ok(())
+}
+
+/// Edits one ACL. Returns whether it changed, and the znode's children.
+async fn visit(
+    context: &Context<'_>,
+    session: &mut ServerSession,
+    path: &str,
+    edit: AclEdit<'_>,
+) -> Result<(bool, Vec<String>), SessionError> {
+    for _ in 0..ATTEMPTS {
+        let (acl, stat) = session.get_acl(path).await?;
+        let edited = edit.apply(&acl);
+        if let Some(edited) = &edited {
+            match set_acl(context, session, path, edited, stat.aversion).await {
+                Err(SessionError::Server(Code::BadVersion)) => continue,
+                result => result?,
+            }
+        }
+        let children = if stat.num_children == 0 {
+            Vec::new()
+        } else {
+            session.get_children2(path).await?.0
+        };
+        return Ok((edited.is_some(), children));
+    }
+    Err(Code::BadVersion.into())
+}
+
+/// Sets an ACL. After TLS or SASL was turned off, servers reject entries of that scheme, which then
+/// match nobody and are left out.
+async fn set_acl(
+    context: &Context<'_>,
+    session: &mut ServerSession,
+    path: &str,
+    acl: &[Acl],
+    version: i32,
+) -> Result<(), SessionError> {
+    for dropped in [&[][..], &["x509"], &["sasl"], &["x509", "sasl"]] {
+        let kept: Vec<Acl> = acl
+            .iter()
+            .filter(|it| !dropped.contains(&it.scheme.as_str()))
+            .cloned()
+            .collect();
+        match session.set_acl(path, &kept, version).await {
+            Err(SessionError::Server(Code::InvalidAcl)) => {}
+            result => {
+                if result.is_ok() && kept.len() < acl.len() {
+                    context.ui.warning(&format!("the ACL of {path:?} lost its {} entries, which the servers no longer support", dropped.join(" and ")));
+                }
+                return result.map(drop);
+            }
+        }
+    }
+    Err(Code::InvalidAcl.into())
+}
+
+pub(crate) fn znode_error(path: &str, why: SessionError) -> Error {
+    Error::new(Kind::Cluster, format!("cannot access znode {path:?}"))
+        .caused_by(describe_session_error(why))
+        .hint(RUN_AGAIN)
+}

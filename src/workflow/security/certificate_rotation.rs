@@ -1,0 +1,259 @@
+//! Runs the certificate planner against an ensemble's Secrets, or against a copy for a dry run.
+
+use std::cell::RefCell;
+use std::time::Duration;
+
+use crate::cluster::observe::security_state::TlsSecrets;
+use crate::cluster::server::probe_options::ProbeOptions;
+use crate::engine::Context;
+use crate::engine::driver::control_loop::Decision;
+use crate::engine::driver::control_loop::Reconciler;
+use crate::engine::driver::control_loop::reconcile;
+use crate::engine::ensemble_lookup::deleted_error;
+use crate::engine::executor::StepOutcome;
+use crate::engine::refusal_hints::RUN_AGAIN;
+use crate::ensemble::Ensemble;
+use crate::ensemble::certificate::KeyProblem;
+use crate::ensemble::certificate::TlsSecret;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::observed::security_state::Handshakes;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::certificates::CertificateDecision;
+use crate::plan::certificates::CertificatePlanner;
+use crate::plan::certificates::CertificateStep;
+use crate::plan::certificates::Rotation;
+use crate::poll::Pace;
+use crate::ui::Progress;
+use crate::ui::terminal::progress::Line;
+use crate::workflow::security::certificate_issuer::secret_after;
+
+/// An upper bound on the steps of any rotation.
+const MAX_STEPS: usize = 20;
+
+/// Performs a rotation in memory, as if the servers loaded each Secret at once.
+pub(crate) fn simulate(
+    ensemble: &Ensemble,
+    secrets: &mut TlsSecrets,
+    rotation: Rotation,
+    now: i64,
+) -> Result<Vec<CertificateStep>, Error> {
+    let mut done: Vec<CertificateStep> = Vec::new();
+    for _ in 0..MAX_STEPS {
+        let stored = &secrets.certificates(ensemble);
+        let planner = CertificatePlanner {
+            stored,
+            loaded: TrustDomain::ALL.into(),
+            rotation,
+            done: &done,
+            now,
+        };
+        let CertificateDecision::Do(step) = planner.next() else {
+            break;
+        };
+        let (name, secret) = secret_after(step, ensemble, secrets, now)?;
+        secrets.by_name.insert(name, secret);
+        done.push(step);
+    }
+    Ok(done)
+}
+
+/// One run of the certificate planner.
+pub(crate) struct CertificateRun<'a> {
+    pub(crate) context: &'a Context<'a>,
+    pub(crate) ensemble: &'a Ensemble,
+    pub(crate) rotation: Rotation,
+    /// Whether to wait for the servers. Otherwise the run ends before any step that depends on them.
+    pub(crate) waits: bool,
+}
+
+impl CertificateRun<'_> {
+    /// Returns the steps that were performed.
+    pub(crate) async fn run(self, timeout: Duration) -> Result<Vec<CertificateStep>, Error> {
+        let (ui, reason) = (self.context.ui, RefCell::new(String::new()));
+        let name = &self.ensemble.name;
+        let reconciler = CertificateReconciler {
+            run: &self,
+            done: Vec::new(),
+            reason: &reason,
+            progress: Progress::new(ui),
+            refreshed_after: None,
+        };
+        let result = Box::pin(reconcile(ui, None, &Pace::default(), timeout, reconciler)).await;
+        result.map_err(|error| match error.kind {
+            Kind::Deadline => Error::new(
+                Kind::Deadline,
+                format!("could not update the certificates of ensemble {name} in time"),
+            )
+            .caused_by(reason.take())
+            .hint(
+                self.context
+                    .in_namespace(&format!("kubectl zk tls status {name}")),
+            )
+            .hint(RUN_AGAIN),
+            Kind::Interrupted | Kind::Terminated => {
+                error.hint(format!("nothing is lost: {RUN_AGAIN}"))
+            }
+            _ => error,
+        })
+    }
+}
+
+struct CertificateReconciler<'a> {
+    run: &'a CertificateRun<'a>,
+    done: Vec<CertificateStep>,
+    /// The most recent reason for waiting.
+    reason: &'a RefCell<String>,
+    progress: Progress<'a>,
+    /// The number of steps after which the kubelets were last asked to update the volumes.
+    refreshed_after: Option<usize>,
+}
+
+impl CertificateReconciler<'_> {
+    fn wait(&mut self, reason: String) -> Decision<Self> {
+        self.progress.update(&[Line {
+            label: "waiting".to_owned(),
+            state: reason.clone(),
+            ..Line::default()
+        }]);
+        self.reason.replace(reason);
+        Decision::Wait
+    }
+}
+
+impl Reconciler for CertificateReconciler<'_> {
+    type Observation = TlsSecrets;
+    type Step = CertificateStep;
+    type Output = Vec<CertificateStep>;
+
+    async fn decide(&mut self) -> Result<Decision<Self>, Error> {
+        let CertificateRun {
+            context,
+            ensemble,
+            rotation,
+            waits,
+        } = *self.run;
+        let cluster = context.cluster;
+        let observed = futures::try_join!(
+            cluster.tls_secrets(&cluster.namespace, ensemble),
+            Box::pin(cluster.observe(&ensemble.name, ProbeOptions::nobody()))
+        );
+        let (secrets, seen) = match observed {
+            Err(fault) if fault.is_transient() => return Ok(self.wait(fault.to_string())),
+            observed => observed?,
+        };
+        let seen = seen.ok_or_else(|| deleted_error(context, &ensemble.name))?;
+        let stored = &secrets.certificates(ensemble);
+        let handshakes = if waits {
+            cluster.handshakes(&seen).await
+        } else {
+            Handshakes::new()
+        };
+        let pending = |domain: TrustDomain| {
+            seen.tls_servers()
+                .find_map(|(id, _)| match handshakes.get(&(domain, id)) {
+                    Some(Ok(handshake)) if stored.is_loaded(domain, handshake) => None,
+                    Some(Err(why)) => Some(format!(
+                        "server {id} completes no TLS handshake at its {} port ({why})",
+                        domain.as_str()
+                    )),
+                    _ => Some(format!(
+                        "server {id} has not loaded Secret {} yet",
+                        domain.server_secret(&ensemble.name)
+                    )),
+                })
+        };
+        let loaded = TrustDomain::ALL
+            .into_iter()
+            .filter(|it| pending(*it).is_none())
+            .collect();
+        let domain = match (CertificatePlanner {
+            stored,
+            loaded,
+            rotation,
+            done: &self.done,
+            now: cluster.now(),
+        })
+        .next()
+        {
+            CertificateDecision::Do(step) => return Ok(Decision::Do(step, secrets)),
+            CertificateDecision::Done => return Ok(Decision::Done(self.done.clone())),
+            CertificateDecision::Wait(domain) => domain,
+        };
+        if (waits || !self.done.is_empty())
+            && self.refreshed_after.replace(self.done.len()) != Some(self.done.len())
+        {
+            cluster.refresh_secret_volumes(&seen).await;
+        }
+        if !waits {
+            return Ok(Decision::Done(self.done.clone()));
+        }
+        if domain == TrustDomain::Client {
+            check_external(context, ensemble, stored.external.as_ref())?;
+        }
+        Ok(self.wait(pending(domain).unwrap_or_default()))
+    }
+
+    fn is_immediate(_: &CertificateStep) -> bool {
+        true
+    }
+
+    async fn perform(
+        &mut self,
+        step: CertificateStep,
+        secrets: TlsSecrets,
+    ) -> Result<StepOutcome, Error> {
+        let cluster = self.run.context.cluster;
+        let (name, secret) = secret_after(step, self.run.ensemble, &secrets, cluster.now())?;
+        match cluster
+            .write_secret(secrets.by_name.get(&name), &secret)
+            .await
+        {
+            Ok(_) => {
+                self.done.push(step);
+                Ok(StepOutcome::Done)
+            }
+            Err(fault)
+                if fault.is_transient() || fault.is_conflict() || fault.is_already_exists() =>
+            {
+                self.reason.replace(fault.to_string());
+                Ok(StepOutcome::Unconfirmed(fault.to_string()))
+            }
+            Err(fault) => Err(fault.into()),
+        }
+    }
+}
+
+/// Fails if the servers cannot use the Secret of `--tls-secret`, whose contents are `external`.
+pub(super) fn check_external(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    external: Option<&TlsSecret>,
+) -> Result<(), Error> {
+    let Some(name) = &ensemble.security.tls_secret else {
+        return Ok(());
+    };
+    let Some(secret) = external else {
+        let text = format!(
+            "Secret {name} of --tls-secret does not exist in namespace {}",
+            context.cluster.namespace
+        );
+        return Err(
+            Error::new(Kind::NotFound, text).hint(context.in_namespace(&format!(
+                "kubectl create secret tls {name} --cert FILE --key FILE"
+            ))),
+        );
+    };
+    let Some(problem) = secret.problem(context.cluster.now()) else {
+        return Ok(());
+    };
+    let error = Error::new(Kind::Refused, format!("Secret {name} {problem}"));
+    if secret.key_problem != Some(KeyProblem::NotPkcs8) {
+        return Err(error.hint("correct the Secret, and run the same command again"));
+    }
+    let [get, patch] =
+        ["get", "patch"].map(|verb| context.in_namespace(&format!("kubectl {verb} secret {name}")));
+    Err(error.hint("with cert-manager, set spec.privateKey.encoding to PKCS8 in the Certificate").hint(format!(
+        r#"or convert the key: {get} -o jsonpath='{{.data.tls\.key}}' | base64 -d | openssl pkcs8 -topk8 -nocrypt | openssl base64 -A | sed 's/.*/{{"data":{{"tls.key":"&"}}}}/' | {patch} --patch-file /dev/stdin"#
+    )))
+}

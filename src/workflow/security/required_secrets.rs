@@ -1,0 +1,250 @@
+//! Checks and creates the Secrets that an ensemble's TLS and SASL settings require.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use jiff::Timestamp;
+use k8s_openapi::api::core::v1::Secret;
+
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::security_state::TlsSecrets;
+use crate::engine::Context;
+use crate::engine::id_generation::new_password;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::certificate::TlsSecret;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::manifest::credential_secrets;
+use crate::manifest::credential_secrets::USERNAME;
+use crate::manifest::identity_secret;
+use crate::manifest::identity_secret::PASSWORD;
+use crate::plan::certificates::Rotation;
+use crate::workflow::security::certificate_rotation;
+use crate::workflow::security::certificate_rotation::CertificateRun;
+
+/// The time allowed for writing the certificates, without waiting for the servers.
+const WRITE_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Fails before anything is changed if a name is taken, or the Secret of `--tls-secret` is unusable.
+pub(crate) async fn check(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+    check_names(context, ensemble)
+        .await
+        .map_err(with_tls_role)?;
+    let Some(name) = &ensemble.security.tls_secret else {
+        return Ok(());
+    };
+    let secret: Option<Secret> = context
+        .cluster
+        .get(name)
+        .await
+        .map_err(|it| with_tls_role(it.into()))?;
+    let external = secret.as_ref().map(credential_secrets::certificates);
+    certificate_rotation::check_external(context, ensemble, external.as_ref())?;
+    let host = format!(
+        "{}.{}.svc",
+        ensemble.name.client_service(),
+        context.cluster.namespace
+    );
+    if external
+        .as_ref()
+        .and_then(TlsSecret::certificate)
+        .is_some_and(|it| !it.covers(&host))
+    {
+        context.ui.warning(&format!("the certificate in Secret {name} does not name {host}, so clients that connect to that name will reject it"));
+    }
+    Ok(())
+}
+
+async fn check_names(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+    if !ensemble.security.needs_secrets() {
+        return Ok(());
+    }
+    let (cluster, name) = (context.cluster, &ensemble.name);
+    let new =
+        &identity_secret::required_secrets(ensemble) - &cluster.registered_secrets(name).await?;
+    for (secret_name, secret) in cluster.secrets(&cluster.namespace, new).await? {
+        let is_login = credential_secrets::text(&secret, USERNAME)
+            .is_some_and(|it| name.user_secret(it) == secret_name);
+        if !is_login && !object_facts::is_ours(&secret.metadata, name) {
+            return Err(name_taken_error(context, name, &secret_name));
+        }
+    }
+    Ok(())
+}
+
+pub(crate) fn name_taken_error(context: &Context<'_>, name: &EnsembleName, secret: &str) -> Error {
+    Error::new(
+        Kind::Refused,
+        format!("Secret {secret} exists, and does not belong to ensemble {name}"),
+    )
+    .hint(context.in_namespace(&format!(
+        "to see whose it is: kubectl describe secret {secret}"
+    )))
+}
+
+/// Issues the certificates that are missing, unusable, due or lack a name. The servers load them
+/// by themselves.
+pub(crate) async fn ensure_certificates(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+) -> Result<(), Error> {
+    if ensemble.security.tls.is_on() {
+        let run = CertificateRun {
+            context,
+            ensemble,
+            rotation: Rotation::Nothing,
+            waits: false,
+        };
+        Box::pin(run.run(WRITE_TIMEOUT))
+            .await
+            .map_err(with_tls_role)?;
+    }
+    Ok(())
+}
+
+/// Records and creates the Secrets. Missing users other than the plugin's own get a new password
+/// only with `all_users`.
+pub(crate) async fn ensure(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    all_users: bool,
+) -> Result<(), Error> {
+    if !ensemble.security.needs_secrets() {
+        return Ok(());
+    }
+    let logins = async {
+        check_names(context, ensemble).await?;
+        let (cluster, required) = (context.cluster, identity_secret::required_secrets(ensemble));
+        cluster
+            .register_secrets(&ensemble.name, |names| names.extend(required.clone()))
+            .await?;
+        for (user, revision) in ensemble
+            .security
+            .sasl_users
+            .iter()
+            .filter(|(user, _)| all_users || *user == PLUGIN_USER)
+        {
+            let name = ensemble.name.user_secret(user);
+            let existing: Option<Secret> = cluster.get(&name).await?;
+            if existing.as_ref().is_some_and(has_password) {
+                continue;
+            }
+            let secret = credential_secrets::user(ensemble, user, &new_password()?, *revision);
+            match cluster.write_secret(existing.as_ref(), &secret).await {
+                Err(fault) if !fault.is_already_exists() => return Err(fault.into()),
+                _ if user == PLUGIN_USER => {}
+                _ => context.ui.warning(&format!("user {user} has a new password in Secret {name}; existing ACLs of the digest scheme do not match it")),
+            }
+        }
+        Ok(())
+    };
+    logins.await.map_err(with_tls_role)?;
+    ensure_certificates(context, ensemble).await
+}
+
+/// Generates all Secrets for a client dry run. The Services have no addresses yet.
+pub(crate) fn generate(ensemble: &Ensemble, namespace: Option<&str>) -> Result<Vec<Secret>, Error> {
+    let mut all: Vec<Secret> = Vec::new();
+    if ensemble.security.tls.is_on() {
+        let unknown = || {
+            Error::new(
+                Kind::Usage,
+                "the names in the certificate depend on the namespace",
+            )
+            .hint("add -n NAMESPACE")
+        };
+        let required_names =
+            credential_secrets::required_names(ensemble, namespace.ok_or_else(unknown)?, &[]);
+        let mut secrets = TlsSecrets {
+            by_name: BTreeMap::new(),
+            required_names,
+        };
+        certificate_rotation::simulate(
+            ensemble,
+            &mut secrets,
+            Rotation::Nothing,
+            Timestamp::now().as_second(),
+        )?;
+        all.extend(secrets.by_name.into_values());
+    }
+    for (user, revision) in &ensemble.security.sasl_users {
+        all.push(credential_secrets::user(
+            ensemble,
+            user,
+            &new_password()?,
+            *revision,
+        ));
+    }
+    Ok(all)
+}
+
+/// With SASL, brings the users and their password revisions up to date with the Secrets.
+pub(crate) async fn with_current_users(
+    context: &Context<'_>,
+    current: &Ensemble,
+    mut desired: Ensemble,
+) -> Result<Ensemble, Error> {
+    if !desired.security.has_sasl() {
+        return Ok(desired);
+    }
+    // An undo must not bring back deleted users.
+    desired
+        .security
+        .sasl_users
+        .clone_from(&current.security.sasl_users);
+    desired
+        .security
+        .sasl_users
+        .entry(PLUGIN_USER.to_owned())
+        .or_insert(0);
+    let found = match context.cluster.users(&desired).await {
+        Err(fault) if fault.is_forbidden() && current.security.has_sasl() => return Ok(desired),
+        found => found.map_err(|it| with_tls_role(it.into()))?,
+    };
+    let users = &mut desired.security.sasl_users;
+    for (user, secret) in found {
+        if let Some(secret) = secret.filter(has_password) {
+            users.insert(user, credential_secrets::password_revision(&secret));
+        } else if user == PLUGIN_USER {
+            // `ensure` creates the Secret with this revision.
+            users.entry(user).and_modify(|it| *it = it.wrapping_add(1));
+        }
+    }
+    Ok(desired)
+}
+
+/// Refuses to restart a server that could not rejoin with the quorum's certificate. Passes if the
+/// Secret cannot be read, because a rollout stops at the first server that does not come back.
+pub(crate) async fn require_quorum_certificate(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<(), Error> {
+    if !seen.ensemble().is_some_and(|it| it.security.tls.is_on()) {
+        return Ok(());
+    }
+    let name = TrustDomain::Quorum.server_secret(&seen.name);
+    let problem = match context.cluster.get::<Secret>(&name).await {
+        Ok(Some(secret)) => credential_secrets::certificates(&secret).mutual_problem(seen.now),
+        Ok(None) => Some("is missing".to_owned()),
+        Err(_) => None,
+    };
+    problem.map_or(Ok(()), |problem| {
+        let error = Error::new(
+            Kind::Refused,
+            format!("no server could rejoin after a restart, because Secret {name} {problem}"),
+        );
+        Err(error.hint(context.in_namespace(&format!("kubectl zk tls rotate {}", seen.name))))
+    })
+}
+
+fn has_password(secret: &Secret) -> bool {
+    credential_secrets::text(secret, PASSWORD).is_some()
+}
+
+fn with_tls_role(error: Error) -> Error {
+    error.with_other_role("tls")
+}

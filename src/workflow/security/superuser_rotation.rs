@@ -1,0 +1,174 @@
+//! Rotates the superuser's password without downtime.
+//!
+//! A server reads the password's digest only when it starts. The identity keeps the previous
+//! password until every server has accepted the new one, and until then sessions send both.
+
+use std::time::Duration;
+
+use k8s_openapi::api::core::v1::Secret;
+use secrecy::SecretString;
+
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::cluster::server::access::Access;
+use crate::cluster::server::logins::Login;
+use crate::engine::Context;
+use crate::engine::client_session;
+use crate::engine::driver::Drive;
+use crate::engine::id_generation::new_password;
+use crate::engine::refusal_hints::Attempt;
+use crate::engine::refusal_hints::RUN_AGAIN;
+use crate::engine::rolling_flags::warn_of_outage;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::security::SUPERUSER;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::manifest::credential_secrets;
+use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
+use crate::manifest::credential_secrets::with_values;
+use crate::manifest::identity_secret;
+use crate::manifest::identity_secret::PASSWORD;
+use crate::plan::rolling::restart;
+use crate::plan::run_state::Run;
+use crate::ui::Format;
+use crate::workflow::security::acl_rewrite;
+use crate::workflow::security::required_secrets;
+
+/// The first rolling restart may only finish one that began before the password changed.
+const RESTARTS: usize = 2;
+
+pub(crate) async fn rotate(
+    context: &Context<'_>,
+    seen: &Observed,
+    timeout: Duration,
+) -> Result<(), Error> {
+    let (cluster, name) = (context.cluster, &seen.name);
+    required_secrets::require_quorum_certificate(context, seen).await?;
+    let goal = ChangeGoal {
+        desired: Some("superuser".to_owned()),
+        ..ChangeGoal::of(Operation::Restart)
+    };
+    let drive = Drive {
+        context,
+        name,
+        attempt: Attempt {
+            action: "change the superuser's password of",
+            stuck_hint: RUN_AGAIN.to_owned(),
+            resume_hint: RUN_AGAIN.to_owned(),
+        },
+        next: |seen: &Observed, run: &Run| restart::next(&restart::Targets::All, seen, run),
+        desired: &Ensemble::clone,
+        apply_options: ApplyOptions::default(),
+        timeout,
+        output: &Format::Table,
+    };
+    let (_, plan) = drive.preview(&goal, seen).await?;
+    warn_of_outage(context, seen, &plan.steps);
+    for _ in 0..RESTARTS {
+        let lease = drive.acquire_lease(&goal, FenceScope::Servers).await?;
+        let work = async {
+            let identity = begin(context, name).await?;
+            let result = Box::pin(drive.run(&lease)).await?;
+            let is_accepted = is_accepted_by_all(context, &result.seen, &identity).await?;
+            if is_accepted {
+                cluster
+                    .write_secret(
+                        Some(&identity),
+                        &with_values(&identity, &[(PREVIOUS_PASSWORD, None)]),
+                    )
+                    .await?;
+            }
+            lease.release().await.map(|()| is_accepted)
+        };
+        if lease.abandon_on_error(Box::pin(work)).await? {
+            return Ok(());
+        }
+    }
+    let text = format!(
+        "not every server of ensemble {name} accepts the new password, so Secret {} keeps both",
+        name.identity()
+    );
+    Err(Error::new(Kind::Cluster, text)
+        .hint(context.in_namespace(&format!("kubectl zk status {name}")))
+        .hint(RUN_AGAIN))
+}
+
+/// Writes a new password unless an interrupted rotation has, and returns the identity.
+async fn begin(context: &Context<'_>, name: &EnsembleName) -> Result<Secret, Error> {
+    let missing = || {
+        Error::new(
+            Kind::NotFound,
+            format!("Secret {} is missing", name.identity()),
+        )
+        .hint(context.in_namespace(&format!("kubectl zk create {name}")))
+    };
+    let identity: Secret = context
+        .cluster
+        .get(&name.identity())
+        .await?
+        .ok_or_else(missing)?;
+    if credential_secrets::text(&identity, PREVIOUS_PASSWORD).is_some() {
+        return Ok(identity);
+    }
+    let password = new_password()?;
+    let digest = identity_secret::digest_id(SUPERUSER, &password);
+    let previous = credential_secrets::text(&identity, PASSWORD);
+    let rotated = with_values(
+        &identity,
+        &[
+            (PASSWORD, Some(&password)),
+            (identity_secret::DIGEST, Some(&digest)),
+            (PREVIOUS_PASSWORD, previous),
+        ],
+    );
+    context.ui.status(&format!(
+        "write a new password to Secret {}",
+        name.identity()
+    ));
+    Ok(context
+        .cluster
+        .write_secret(Some(&identity), &rotated)
+        .await?)
+}
+
+async fn is_accepted_by_all(
+    context: &Context<'_>,
+    seen: &Observed,
+    identity: &Secret,
+) -> Result<bool, Error> {
+    let (cluster, dial) = (context.cluster, context.cluster.dial(&seen.namespace));
+    let superuser =
+        Vec::from_iter(credential_secrets::text(identity, PASSWORD).map(SecretString::from));
+    for pod in seen.members.values().filter_map(|it| it.pod.as_ref()) {
+        let failed = |why: String| {
+            Error::new(
+                Kind::Cluster,
+                format!("cannot try the new password in pod {}", pod.name),
+            )
+            .caused_by(why)
+            .hint(RUN_AGAIN)
+        };
+        let login = Login {
+            superuser: superuser.clone(),
+            ..Login::default()
+        };
+        let login = cluster
+            .with_required_login(login, &seen.namespace, &pod.security)
+            .await?;
+        let server = Access::new(&*dial, pod, acl_rewrite::REQUEST_TIMEOUT).with_login(&login);
+        let mut session = client_session::open(server).await.map_err(failed)?;
+        let is_accepted = session
+            .is_superuser()
+            .await
+            .map_err(|why| failed(why.to_string()))?;
+        drop(session.close().await);
+        if !is_accepted {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}

@@ -1,0 +1,121 @@
+//! Computes what an update must change.
+
+use crate::cluster::Fault;
+use crate::cluster::change::compare::CompareMethod;
+use crate::cluster::change::compare::Compared;
+use crate::cluster::observe::object_facts::qualified_name;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::Quantity;
+use crate::ensemble::ServerId;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::apply_to_intent::disk_size;
+use crate::manifest;
+use crate::plan::rolling::update;
+use crate::plan::rolling::update::Changes;
+use crate::workflow::update::options::UpdateOptions;
+use std::collections::BTreeSet;
+
+/// The differences in the intent and in each object.
+pub(super) async fn changes(
+    context: &Context<'_>,
+    options: &UpdateOptions,
+    seen: &Observed,
+    desired: &Ensemble,
+) -> Result<Changes, Error> {
+    let current = seen.ensemble().map(|current| current.differences(desired));
+    let intent = current.unwrap_or_default();
+    let force = options.force_conflicts;
+    let compared = context
+        .cluster
+        .compare(desired, CompareMethod::DryRun { force });
+    let compared = Box::pin(compared).await?;
+    if let Some(set) = compared.iter().find(|it| it.loses_fields && !force) {
+        let text = format!(
+            "{} must be recreated for this, and would lose what others set in it",
+            set.object
+        );
+        let diff = context.in_namespace(&format!("to see what: kubectl zk diff {}", options.name));
+        return Err(Error::new(Kind::Refused, text)
+            .hint(diff)
+            .hint("add --force-conflicts; what shall stay belongs in --pod-template"));
+    }
+    let (mut templates, mut same) = (BTreeSet::new(), BTreeSet::new());
+    for (id, template) in compared.iter().filter_map(|it| it.template.as_ref()) {
+        let pod = seen.members.get(id).and_then(|it| it.pod.as_ref());
+        let revision = pod.and_then(|pod| pod.revision.as_deref());
+        let known = match revision {
+            Some(revision) => context.cluster.is_revision_of(revision, template).await?,
+            None => false,
+        };
+        if known { &mut same } else { &mut templates }.insert(*id);
+    }
+    let left = if options.force_conflicts {
+        BTreeSet::new()
+    } else {
+        update::left(seen, &templates)
+    };
+    let objects = compared
+        .into_iter()
+        .map(|Compared { object, .. }| object)
+        .collect();
+    Ok(Changes {
+        have: seen.ensemble().cloned().map(Box::new),
+        desired: Some(Box::new(desired.clone())),
+        intent: intent.iter().map(ToString::to_string).collect(),
+        objects,
+        left,
+        templates,
+        same,
+        disks: disks_to_grow(context, desired).await?,
+    })
+}
+
+/// The servers whose disks must grow.
+async fn disks_to_grow(
+    context: &Context<'_>,
+    desired: &Ensemble,
+) -> Result<Option<(BTreeSet<ServerId>, String)>, Error> {
+    let Some(size) = disk_size(desired) else {
+        return Ok(None);
+    };
+    let small = context.cluster.undersized_disks(desired, size).await;
+    let small = small.map_err(|fault| resize_error(fault, size))?;
+    Ok((!small.is_empty()).then(|| (small, size.to_string())))
+}
+
+/// Adds a hint if the StorageClass does not allow resizing (Kubernetes: `allowVolumeExpansion`).
+fn resize_error(fault: Fault, size: &Quantity) -> Error {
+    let fixed = fault.is_resize_unsupported();
+    let error = Error::from(fault);
+    if fixed {
+        error.hint(format!(
+        "the disks cannot grow to {size}: their StorageClass has no allowVolumeExpansion (kubectl get storageclass)"
+    ))
+    } else {
+        error
+    }
+}
+
+/// Names the objects that a later pass of a TLS migration changes.
+pub(super) fn changed_objects(
+    before: &manifest::Objects,
+    after: &manifest::Objects,
+) -> Vec<String> {
+    let policy = after
+        .network_policy
+        .iter()
+        .filter(|_| before.network_policy != after.network_policy);
+    let services = after
+        .services
+        .iter()
+        .filter(|it| !before.services.contains(it));
+    policy
+        .map(qualified_name)
+        .chain(services.map(qualified_name))
+        .chain([qualified_name(&after.config)])
+        .chain(after.stateful_sets.iter().map(qualified_name))
+        .collect()
+}

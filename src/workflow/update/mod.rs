@@ -1,0 +1,278 @@
+//! Moves an ensemble to a new desired state, in one pass over its servers or, for a change of the
+//! TLS mode, in up to three.
+
+mod completion_record;
+mod differences;
+pub(crate) mod options;
+mod security_checks;
+
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::engine::Context;
+use crate::engine::driver::Drive;
+use crate::engine::driver::DriveResult;
+use crate::engine::driver::is_idle;
+use crate::engine::ensemble_lookup::require_managed;
+use crate::engine::lease::ChangeLease;
+use crate::engine::lease::preempted_error;
+use crate::engine::plan_output::print_result;
+use crate::engine::quorum_wait;
+use crate::engine::refusal_hints::Attempt;
+use crate::engine::refusal_hints::refusal_error;
+use crate::engine::rolling_flags::warn_of_outage;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::formatting::hex;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::manifest;
+use crate::plan::rolling::update;
+use crate::plan::rolling::update::Changes;
+use crate::plan::run_state::Run;
+use crate::plan::simulate;
+use crate::plan::simulate::Plan;
+use crate::plan::tls_migration;
+use crate::plan::tls_migration::next_pass;
+use crate::workflow::security::affected_clients;
+use crate::workflow::security::required_secrets;
+use crate::workflow::update::differences::changes;
+use crate::workflow::update::options::UpdateOptions;
+use crate::workflow::update::options::result_word;
+use crate::workflow::update::options::resume_command;
+use crate::workflow::update::options::resume_hint;
+use ring::digest::SHA256;
+use ring::digest::digest;
+use std::cell::RefCell;
+
+/// Applies the update. Stops at the first server that does not come back.
+pub(crate) async fn run(
+    context: &Context<'_>,
+    options: &UpdateOptions,
+    first: &Observed,
+    desired: &Ensemble,
+) -> Result<Exit, Error> {
+    Box::pin(security_checks::check(context, options, first, desired)).await?;
+    let mut pass = next_pass(first, desired);
+    let found = Box::pin(changes(context, options, first, &pass)).await?;
+    // If no setting changes, `--undo` would revert the previous update.
+    let attempt = attempt(context, options, first.updating || !found.intent.is_empty());
+    let planned = RefCell::new(found);
+    let aim = aim(options, desired);
+    let drive = Drive {
+        context,
+        name: &options.name,
+        attempt,
+        next: |seen: &Observed, run: &Run| update::next(&planned.borrow(), seen, run),
+        desired: &Ensemble::clone,
+        apply_options: ApplyOptions {
+            force: options.force_conflicts,
+            ..ApplyOptions::default()
+        },
+        timeout: options.how.timeout,
+        output: &options.how.output,
+    };
+    let (seen, plan) = drive.preview(&aim, first).await?;
+    if options.how.is_dry_run() {
+        let plan = Box::pin(with_later_passes(
+            context,
+            options,
+            seen.clone(),
+            plan,
+            desired,
+        ))
+        .await?;
+        return options
+            .how
+            .print_dry_run(context, &seen, plan, result_word(options));
+    }
+    warn_of_outage(context, first, &plan.steps);
+    Box::pin(required_secrets::ensure(context, &pass, false)).await?;
+    if is_idle(&seen, &plan) && pass == *desired {
+        print_result(
+            context,
+            &options.how.output,
+            &DriveResult::unchanged(seen),
+            result_word(options),
+        )?;
+        return Ok(Exit::Success);
+    }
+    let lease = drive.acquire_lease(&aim, FenceScope::All).await?;
+    let work = async {
+        let (mut have, mut steps) = (first.ensemble().cloned(), Vec::new());
+        let mut seen = loop {
+            // `have` is from before this observation, so that a concurrent change is detected.
+            let seen = require_managed(context, &options.name, "update").await?;
+            let fresh = Box::pin(changes(context, options, &seen, &pass)).await?;
+            let stage = pass.security.tls;
+            if have.as_ref().is_some_and(|it| it.security.tls != stage) {
+                context.ui.status(&format!(
+                    "TLS stage {}: {}",
+                    stage.as_str(),
+                    tls_migration::describe(stage)
+                ));
+            }
+            planned.replace(Changes {
+                have: have.map(Box::new),
+                ..fresh
+            });
+            let result = Box::pin(drive.run(&lease)).await?;
+            steps.extend(result.steps);
+            if pass == *desired {
+                break result.seen;
+            }
+            have = Some(std::mem::replace(
+                &mut pass,
+                next_pass(&result.seen, desired),
+            ));
+            if have.as_ref() == Some(&pass) {
+                return Err(completion_record::external_edit_error(context, options));
+            }
+            // Clients may have connected since the first check.
+            Box::pin(affected_clients::check(
+                context,
+                &result.seen,
+                &pass,
+                options.force,
+            ))
+            .await?;
+        };
+        completion_record::record_completion(context, options, desired, &mut seen).await?;
+        // A Service may have a new address.
+        required_secrets::ensure_certificates(context, desired).await?;
+        finish(
+            context,
+            options,
+            desired,
+            &lease,
+            DriveResult { seen, steps },
+        )
+        .await
+    };
+    lease.abandon_on_error(Box::pin(work)).await
+}
+
+fn attempt(context: &Context<'_>, options: &UpdateOptions, has_way_back: bool) -> Attempt<'static> {
+    let stuck_hint = if options.undo || !has_way_back {
+        format!(
+            "once the cause is fixed: {}",
+            resume_command(context, options)
+        )
+    } else {
+        context.in_namespace(&format!(
+            "to go back: kubectl zk update {} --undo",
+            options.name
+        ))
+    };
+    Attempt {
+        action: "update",
+        stuck_hint,
+        resume_hint: resume_hint(context, options),
+    }
+}
+
+/// Appends the steps of the remaining passes to the plan of the first.
+async fn with_later_passes(
+    context: &Context<'_>,
+    options: &UpdateOptions,
+    mut seen: Observed,
+    mut plan: Plan,
+    desired: &Ensemble,
+) -> Result<Plan, Error> {
+    let (mut pass, mut performed) = (next_pass(&seen, desired), 0);
+    while pass != *desired && plan.waits.is_none() {
+        simulate::complete(&mut seen, &plan.steps[performed..]);
+        performed = plan.steps.len();
+        if std::mem::replace(&mut pass, next_pass(&seen, desired)) == pass {
+            return Err(completion_record::external_edit_error(context, options));
+        }
+        let objects = manifest::build(&pass);
+        let before = manifest::build(seen.ensemble().unwrap_or(desired));
+        let changes = Changes {
+            have: seen.ensemble().cloned().map(Box::new),
+            desired: Some(Box::new(pass.clone())),
+            intent: seen
+                .ensemble()
+                .iter()
+                .flat_map(|it| it.differences(&pass))
+                .map(|it| it.to_string())
+                .collect(),
+            objects: differences::changed_objects(&before, &objects),
+            templates: seen.members.keys().copied().collect(),
+            ..Changes::default()
+        };
+        match simulate::plan(seen.clone(), Run::default(), |seen, run| {
+            update::next(&changes, seen, run)
+        }) {
+            Ok(later) => {
+                plan.steps.extend(later.steps);
+                plan.waits = later.waits;
+            }
+            Err(refusal) => {
+                return Err(refusal_error(
+                    context,
+                    &seen,
+                    &refusal,
+                    &attempt(context, options, false),
+                )
+                .await);
+            }
+        }
+    }
+    Ok(plan)
+}
+
+/// Identifies the change by a hash of the desired state, so that equivalent commands announce the
+/// same change.
+fn aim(options: &UpdateOptions, desired: &Ensemble) -> ChangeGoal {
+    let verb = if options.undo {
+        Operation::Undo
+    } else {
+        Operation::Update
+    };
+    let text = serde_json::to_string(desired).unwrap_or_default();
+    let hash = digest(&SHA256, text.as_bytes());
+    ChangeGoal {
+        desired: Some(hex(&hash.as_ref()[..5])),
+        ..ChangeGoal::of(verb)
+    }
+}
+
+/// Records the current intent on the disks, removes configurations that no server runs any more, and shows the status.
+async fn finish(
+    context: &Context<'_>,
+    options: &UpdateOptions,
+    desired: &Ensemble,
+    lease: &ChangeLease<'_>,
+    mut result: DriveResult,
+) -> Result<Exit, Error> {
+    result.seen = quorum_wait::seal(context, &result.seen).await?;
+    for gone in remove_old_configs(context, desired, lease).await? {
+        context
+            .ui
+            .status(&format!("{gone} deleted: no server runs it any more"));
+    }
+    lease.release_and_update(&mut result.seen).await?;
+    print_result(context, &options.how.output, &result, result_word(options))?;
+    Ok(Exit::Success)
+}
+
+/// Returns the deleted ConfigMaps, or none if a concurrent run of the same update has finished and
+/// deleted them.
+async fn remove_old_configs(
+    context: &Context<'_>,
+    desired: &Ensemble,
+    lease: &ChangeLease<'_>,
+) -> Result<Vec<String>, Error> {
+    let (cluster, id) = (context.cluster, lease.id());
+    let held = lease.fence_token(&id);
+    match cluster.remove_old_configs(desired, held).await {
+        Err(fault) if fault.is_stale() && cluster.has_ended(Some(held)).await => {}
+        removed => return Ok(removed?),
+    }
+    match cluster.announced(&desired.name).await {
+        Ok(None) => Ok(Vec::new()),
+        _ => Err(preempted_error(context, &desired.name, "update").await),
+    }
+}

@@ -1,0 +1,71 @@
+//! Checks a change of the security settings before the first step of an update.
+
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::intent::security_settings::TlsStage;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::workflow::security::affected_clients;
+use crate::workflow::security::required_secrets;
+use crate::workflow::update::options::UpdateOptions;
+
+/// Refuses a change that cannot work or would cut clients off, and warns of side effects.
+pub(super) async fn check(
+    context: &Context<'_>,
+    options: &UpdateOptions,
+    seen: &Observed,
+    desired: &Ensemble,
+) -> Result<(), Error> {
+    let (name, ui) = (&options.name, context.ui);
+    let (current, wanted) = (
+        &seen.ensemble().unwrap_or(desired).security,
+        &desired.security,
+    );
+    if current == wanted {
+        return Ok(());
+    }
+    if desired.is_ephemeral() && (current.tls == TlsStage::Only) != (wanted.tls == TlsStage::Only) {
+        let text = format!(
+            "ensemble {name} has no disks, so its servers cannot change to or from TLS mode only while it runs"
+        );
+        return Err(
+            Error::new(Kind::Refused, text).hint(context.in_namespace(&format!(
+                "copy it instead: kubectl zk clone {name} NEW --tls={}",
+                wanted.tls.as_str()
+            ))),
+        );
+    }
+    required_secrets::check(context, desired).await?;
+    let needs_confirmation = Box::pin(affected_clients::check(
+        context,
+        seen,
+        desired,
+        options.force,
+    ))
+    .await?;
+    if current.tls != wanted.tls {
+        match wanted.tls {
+ TlsStage::Only => ui.warning("the member list will name a loopback address, so Curator clients need ensembleTracker(false)"),
+ TlsStage::Off => ui.warning("without TLS, ACL entries of the x509 scheme match nobody"),
+ _ => {} }
+    }
+    if current.has_sasl() && !wanted.has_sasl() {
+        ui.warning("without SASL, ACL entries of the sasl scheme match nobody");
+    }
+    if current.tls.is_on() && wanted.tls.is_on() && current.tls_secret != wanted.tls_secret {
+        ui.warning("the client port gets another certificate, and TLS clients cannot reconnect unless they trust its issuer");
+    }
+    if seen.has_backup_schedule() && wanted.needs_secrets() && !current.needs_secrets() {
+        ui.warning(&format!("scheduled backups need access to the new Secrets: run `kubectl zk backup {name} --schedule` again afterwards, with an image of this release"));
+    }
+    if needs_confirmation
+        && !options.how.is_dry_run()
+        && !ui.confirm(&format!(
+            "Update ensemble {name}, although those clients may be cut off?"
+        ))?
+    {
+        return Err(Error::new(Kind::Refused, "nothing was changed"));
+    }
+    Ok(())
+}

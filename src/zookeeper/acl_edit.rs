@@ -1,0 +1,70 @@
+//! The changes to an ACL that follow from a user's new password or deletion. An entry of the digest
+//! scheme holds a hash of the password, and ZooKeeper has no list of users.
+
+use crate::zookeeper::message::stat_and_acl::Acl;
+
+/// A change to the entries of one user. `old` and `new` are ids of the digest scheme.
+#[derive(Clone, Copy)]
+pub(crate) enum AclEdit<'a> {
+    /// Gives `new` the permissions of `old`, which keeps them.
+    Add { old: &'a str, new: &'a str },
+    /// Moves the permissions of `old` to `new`.
+    Replace { old: &'a str, new: &'a str },
+    /// Moves the permissions of the user's digest ids to `identities`, as `(scheme, id)`.
+    Reassign {
+        user: &'a str,
+        identities: &'a [(&'a str, String)],
+    },
+    /// Moves the permissions of the user's passwords and certificates to an id that no password
+    /// matches, because an ACL cannot be empty.
+    Revoke { user: &'a str },
+}
+
+/// Whether an entry names the user in the digest scheme, with any password.
+pub(crate) fn is_digest_of(entry: &Acl, user: &str) -> bool {
+    entry.scheme == "digest"
+        && entry
+            .id
+            .split_once(':')
+            .is_some_and(|(name, _)| name == user)
+}
+
+pub(crate) fn x509_id(user: &str) -> String {
+    format!("CN={user}")
+}
+
+impl AclEdit<'_> {
+    /// Returns the new ACL, or `None` if it grants the same as before.
+    pub(crate) fn apply(self, acl: &[Acl]) -> Option<Vec<Acl>> {
+        let mut edited: Vec<Acl> = Vec::new();
+        for entry in acl.iter().flat_map(|it| self.replacements(it)) {
+            if !edited.contains(&entry) {
+                edited.push(entry);
+            }
+        }
+        let is_same =
+            edited.iter().all(|it| acl.contains(it)) && acl.iter().all(|it| edited.contains(it));
+        (!is_same).then_some(edited)
+    }
+
+    fn replacements(self, entry: &Acl) -> Vec<Acl> {
+        let is = |scheme: &str, id: &str| entry.scheme == scheme && entry.id == id;
+        let to = |scheme: &str, id: &str| Acl {
+            perms: entry.perms,
+            scheme: scheme.to_owned(),
+            id: id.to_owned(),
+        };
+        match self {
+            Self::Add { old, new } if is("digest", old) => vec![entry.clone(), to("digest", new)],
+            Self::Replace { old, new } if is("digest", old) => vec![to("digest", new)],
+            Self::Reassign { user, identities } if is_digest_of(entry, user) => identities
+                .iter()
+                .map(|(scheme, id)| to(scheme, id))
+                .collect(),
+            Self::Revoke { user } if is_digest_of(entry, user) || is("x509", &x509_id(user)) => {
+                vec![to("digest", &format!("{user}:revoked"))]
+            }
+            _ => vec![entry.clone()],
+        }
+    }
+}
