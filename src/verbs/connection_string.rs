@@ -1,10 +1,14 @@
 //! `connection-string`: prints an ensemble's client addresses in the format that the client
 //! software expects.
 
+mod certificate_check;
 mod chroot;
 mod endpoint_session;
 mod external;
 mod in_cluster;
+mod secure_session;
+mod security;
+mod security_advice;
 mod third_party;
 mod verify;
 
@@ -23,6 +27,7 @@ use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::flags::security::user_name;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::dns_name;
 use crate::flags::value_parsers::duration;
@@ -36,6 +41,7 @@ use crate::ui::render;
 use crate::view::connection::Connection;
 use crate::view::connection::client_formats;
 use crate::view::connection::client_formats::Software;
+use crate::view::connection::client_security::ClientSecurity;
 use crate::view::connection::objects;
 
 /// Examples and required permissions of `connection-string`.
@@ -51,6 +57,10 @@ pub const VERB: VerbSpec = VerbSpec {
         (
             "Create a chroot, verify the connection and print the setting for Kafka",
             "connection-string zk --chroot /kafka --create-chroot --verify --for kafka",
+        ),
+        (
+            "Print Kafka's settings for TLS and a login",
+            "connection-string zk --for kafka --login kafka --tls-dir /etc/kafka/zk",
         ),
     ],
     needs: &[
@@ -81,7 +91,7 @@ pub const VERB: VerbSpec = VerbSpec {
 ///
 /// Only the string is written to stdout. Without --servers or --external, it names the client
 /// Service, which is reachable inside the cluster and does not change when servers are added or
-/// removed.
+/// removed. If the ensemble has TLS, it names the TLS port.
 #[derive(Args, Debug)]
 pub struct ConnectionStringArgs {
     /// Name of the ensemble
@@ -105,7 +115,8 @@ pub struct ConnectionStringArgs {
     /// Print it in this client's configuration format
     #[arg(long = "for", value_enum, value_name = "FORM")]
     form: Option<ClientFormat>,
-    /// Open a session through every address first; print nothing if one fails
+    /// Open a session through every address first, and check its certificate; print nothing if one
+    /// fails
     #[arg(long)]
     verify: bool,
     /// Wait until there is an external address, and with --verify until every address answers
@@ -124,6 +135,37 @@ pub struct ConnectionStringArgs {
         value_name = "FORMAT"
     )]
     output: Format,
+    #[command(flatten)]
+    security: SecurityArgs,
+}
+
+/// The flags for TLS and logins.
+#[derive(Args, Debug)]
+struct SecurityArgs {
+    /// Use the plaintext port of an ensemble with --tls=both
+    #[arg(long, conflicts_with = "tls_dir")]
+    plaintext: bool,
+    /// Directory in which the client finds the files of "tls client" [default: /etc/zookeeper/tls]
+    #[arg(long, value_name = "DIR", value_parser = client_path)]
+    tls_dir: Option<String>,
+    /// Add the settings that log the client in as this user
+    #[arg(long, value_name = "USER", value_parser = user_name, required_if_eq("form", "jaas"))]
+    login: Option<String>,
+    /// Path at which a Java client finds the output of --for jaas
+    #[arg(long, value_name = "PATH", default_value = "/etc/zookeeper/jaas.conf", value_parser = client_path, requires = "login")]
+    jaas_file: String,
+    /// Print the user's password instead of a reference to it
+    #[arg(long, requires = "login")]
+    show_password: bool,
+}
+
+/// Accepts only paths that need no quoting, because start scripts split JVM flags at spaces.
+fn client_path(text: &str) -> Result<String, &'static str> {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "/._-:@+".contains(c);
+    if text.is_empty() || !text.chars().all(is_plain) {
+        return Err("expected a path of letters, digits and the characters / . _ - : @ +");
+    }
+    Ok(text.to_owned())
 }
 
 /// `--for`.
@@ -151,6 +193,10 @@ enum ClientFormat {
     Spring,
     /// Curator: the string for connectString
     Curator,
+    /// ZooKeeper's Java client: the string and the JVM flags
+    Java,
+    /// Any Java client: the JAAS file for a SASL login
+    Jaas,
     /// Variables for a shell
     Env,
     /// A ConfigMap
@@ -184,19 +230,21 @@ pub async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Result<Ex
     } else {
         in_cluster::resolve_client_service(context, &args).await?
     };
-    let (text, notes) = text(context, &args, &found.string)?;
+    let security = Box::pin(security::resolve(context, &args, &found)).await?;
+    let (text, notes) = text(context, &args, &found.string, &security.client)?;
     if args.create_chroot {
-        chroot::create(context, &args, &found).await?;
+        Box::pin(chroot::create(context, &args, &found)).await?;
     }
     if args.verify {
         let patience = args.timeout.saturating_sub(began.elapsed());
-        verify::verify(context, &args, &found, patience).await?;
+        Box::pin(verify::verify(context, &args, &found, &security, patience)).await?;
     }
     context.print_api_warnings();
     context.ui.data(&text)?;
     for note in notes {
         context.ui.status(&format!("note: {note}"));
     }
+    security_advice::print(context, &args, &found, &security);
     warn_of_trackers(context, &args, &found);
     Ok(Exit::Success)
 }
@@ -220,6 +268,13 @@ fn validate_args(args: &ConnectionStringArgs) -> Result<(), Error> {
         )
         .hint("--external, --verify, or both"));
     }
+    if args.security.show_password && !args.form.is_some_and(ClientFormat::holds_password) {
+        return Err(Error::new(
+            Kind::Usage,
+            "--show-password: this format has no place for a password",
+        )
+        .hint("use --for jaas, env, secret, solr, clickhouse, patroni or druid"));
+    }
     match (args.form.map(ClientFormat::software), &args.output) {
         (None, _) | (Some(_), Format::Table) | (Some(Err(_)), Format::Yaml | Format::Json) => {
             Ok(())
@@ -238,9 +293,11 @@ fn text(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     string: &ConnectString,
+    security: &ClientSecurity,
 ) -> Result<(String, Vec<String>), Error> {
     let namespace = &context.cluster.namespace;
-    let view = Connection::new(args.name.as_str(), namespace, string, args.external);
+    let mut view = Connection::new(args.name.as_str(), namespace, string, args.external);
+    view.security = security.clone();
     let object = |kind| {
         let object = objects::object(kind, &view, string);
         match args.output {
@@ -251,16 +308,31 @@ fn text(
     let text = match args.form.map(ClientFormat::software) {
         None => render(&view, &args.output, true, context.ui.table_style())?,
         Some(Ok(software)) => {
-            let rendered = client_formats::render(software, string)
+            let rendered = client_formats::render(software, string, security)
                 .map_err(|misfit| Error::new(Kind::Refused, misfit.to_string()))?;
             return Ok((rendered.text, rendered.notes));
         }
         Some(Err(kind)) => object(kind)?,
     };
-    Ok((text, Vec::new()))
+    let login = security.login.as_ref().filter(|_| args.form.is_some());
+    let note = login.and_then(|it| client_formats::password_note(Software::Env, it));
+    Ok((text, Vec::from_iter(note)))
 }
 
 impl ClientFormat {
+    fn holds_password(self) -> bool {
+        matches!(
+            self,
+            Self::Jaas
+                | Self::Env
+                | Self::Secret
+                | Self::Solr
+                | Self::Clickhouse
+                | Self::Patroni
+                | Self::Druid
+        )
+    }
+
     /// The software with this format, or the kind of object.
     fn software(self) -> Result<Software, objects::Kind> {
         match self {
@@ -275,6 +347,8 @@ impl ClientFormat {
             Self::Druid => Ok(Software::Druid),
             Self::Spring => Ok(Software::Spring),
             Self::Curator => Ok(Software::Curator),
+            Self::Java => Ok(Software::Java),
+            Self::Jaas => Ok(Software::Jaas),
             Self::Env => Ok(Software::Env),
             Self::ConfigMap => Err(objects::Kind::ConfigMap),
             Self::Secret => Err(objects::Kind::Secret),
@@ -293,8 +367,14 @@ fn warn_of_trackers(context: &Context<'_>, args: &ConnectionStringArgs, found: &
                 | ClientFormat::Pinot
                 | ClientFormat::Pulsar
                 | ClientFormat::Patroni
+                | ClientFormat::Jaas
         )
     );
+    let is_tls_only = |service: &ClientService| service.is_tls && service.plaintext.is_none();
+    if follows && found.services.iter().any(is_tls_only) {
+        context.ui.warning("Curator follows the servers' own list, which has only loopback addresses under --tls=only: build its client with .ensembleTracker(false), or use --tls=both");
+        return;
+    }
     if args.external && follows {
         context.ui.warning("Curator follows the servers' own list, whose addresses answer only inside the cluster: outside, build its client with .ensembleTracker(false)");
         return;

@@ -1,6 +1,7 @@
 //! The output of `connection-string`: the addresses that clients connect to.
 
 pub mod client_formats;
+pub(crate) mod client_security;
 pub mod config_files;
 pub mod objects;
 mod patroni_and_solr_operator;
@@ -17,6 +18,7 @@ use crate::ui::Table;
 use crate::ui::TextOptions;
 use crate::ui::View;
 use crate::view::API_VERSION;
+use crate::view::connection::client_security::ClientSecurity;
 use crate::view::server_status::optional_cell;
 
 /// A connection string and its components.
@@ -42,6 +44,9 @@ pub struct Connection {
     pub chroot: Option<String>,
     /// Whether the addresses are reachable from outside the cluster.
     pub external: bool,
+    /// The client's TLS and login settings; absent if it needs none.
+    #[serde(default, skip_serializing_if = "ClientSecurity::is_empty")]
+    pub(crate) security: ClientSecurity,
 }
 
 /// One address.
@@ -72,6 +77,7 @@ impl Connection {
             hosts: string.routes.iter().map(Host::new).collect(),
             chroot: string.chroot.path().map(str::to_owned),
             external,
+            security: ClientSecurity::default(),
         }
     }
 }

@@ -19,7 +19,9 @@ use crate::cluster::observe::object_facts;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
+use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::ensemble::security::CLIENT_PORT;
+use crate::ensemble::security::TLS_CLIENT;
 
 /// A Service through which clients reach servers.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,6 +35,10 @@ pub(crate) struct ClientService {
     /// The client port, if the Service has one.
     pub port: Option<u16>,
     pub exposure: Exposure,
+    /// Whether `port` is the TLS port of a managed ensemble.
+    pub is_tls: bool,
+    /// The same Service at its plaintext port, if it has one beside the TLS port.
+    pub plaintext: Option<Box<Self>>,
     target: Option<IntOrString>,
     selector: BTreeMap<String, String>,
 }
@@ -60,6 +66,7 @@ pub(crate) struct Endpoint {
     pub port: u16,
     /// The Secrets that the pod mounts. If there are any, the port may use TLS.
     pub secrets: Vec<String>,
+    pub security: ServerSecurity,
 }
 
 impl Cluster {
@@ -127,11 +134,24 @@ impl Exposure {
 }
 
 impl ClientService {
-    /// With `only_clients`, a sole port is taken as the client port regardless of its name.
+    /// Prefers the TLS port of a managed ensemble. With `only_clients`, a sole port is taken as the
+    /// client port regardless of its name.
     fn new(service: &Service, name: &EnsembleName, only_clients: bool) -> Self {
+        let ports = service.spec.as_ref().and_then(|it| it.ports.as_deref());
+        let ports = ports.unwrap_or_default();
+        let at = |port| Self::at_port(service, name, port);
+        match ports.iter().find(|port| is_managed_tls(port)) {
+            Some(tls) if object_facts::is_ours(&service.metadata, name) => Self {
+                is_tls: true,
+                plaintext: client_port(ports, false).map(|port| Box::new(at(Some(port)))),
+                ..at(Some(tls))
+            },
+            _ => at(client_port(ports, only_clients)),
+        }
+    }
+
+    fn at_port(service: &Service, name: &EnsembleName, port: Option<&ServicePort>) -> Self {
         let spec = service.spec.clone().unwrap_or_default();
-        let ports = spec.ports.unwrap_or_default();
-        let port = client_port(&ports, only_clients);
         let kind = spec.type_.unwrap_or_else(|| "ClusterIP".to_owned());
         let exposure = match kind.as_str() {
             "NodePort" => Exposure::NodePort(port.and_then(|port| number(port.node_port?))),
@@ -149,6 +169,8 @@ impl ClientService {
             is_ours: object_facts::is_ours(&service.metadata, name),
             port: port.and_then(|port| number(port.port)),
             exposure,
+            is_tls: false,
+            plaintext: None,
             target: port.and_then(|port| port.target_port.clone()),
             selector,
         }
@@ -161,9 +183,11 @@ impl ClientService {
             Some(IntOrString::String(name)) => named_port(containers.unwrap_or_default(), name),
             None => self.port,
         };
+        let facts = object_facts::pod(pod);
         Endpoint {
             pod: pod.name_any(),
-            ready: object_facts::pod(pod).ready,
+            ready: facts.ready,
+            security: facts.security,
             host_ip: pod
                 .status
                 .as_ref()
@@ -176,6 +200,12 @@ impl ClientService {
                 .unwrap_or_default(),
         }
     }
+}
+
+fn is_managed_tls(port: &ServicePort) -> bool {
+    let (name, number) = TLS_CLIENT;
+    port.port == number
+        && matches!(&port.target_port, Some(IntOrString::String(target)) if target == name)
 }
 
 /// Picks the client port: the one named `client`, else 2181, else a non-TLS port with `client` in

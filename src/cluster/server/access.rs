@@ -14,6 +14,7 @@ use crate::cluster::server::multiplexing_support::Multiplexing;
 use crate::cluster::server::stream::Stream;
 use crate::cluster::server::stream::Unreachable;
 use crate::cluster::server::tls;
+use crate::ensemble::certificate::Certificate;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::Pod;
@@ -208,6 +209,16 @@ impl<'a> Access<'a> {
             .map(|[stream]| stream)
     }
 
+    /// Opens a TLS stream to the client port, and returns the server's chain for the caller to check.
+    pub(crate) async fn tls_client(
+        &self,
+    ) -> Result<(Box<dyn Stream>, Vec<Certificate>), Unreachable> {
+        let stream = self.with_tls(None).client().await?;
+        let handshake = tls::connect_with_chain(stream, self.tls.unwrap_or(&ANONYMOUS_TLS));
+        let secured = tokio::time::timeout(self.deadline, handshake).await;
+        Ok(secured.map_err(|_| Unreachable::TimedOut)??)
+    }
+
     /// Opens several streams to the client port, at little more than the cost of one.
     pub(crate) async fn clients<const N: usize>(
         &self,
@@ -281,6 +292,14 @@ impl<'a> Access<'a> {
     /// Opens a session, and authenticates it if a login is set.
     pub(crate) async fn session(&self) -> Result<ServerSession, OpenSessionError> {
         let stream = self.client().await.map_err(OpenSessionError::Unreachable)?;
+        Ok(self.session_over(stream).await?)
+    }
+
+    /// Like `session`, over a stream that is already open.
+    pub(crate) async fn session_over(
+        &self,
+        stream: Box<dyn Stream>,
+    ) -> Result<ServerSession, SessionError> {
         let options = ConnectOptions {
             deadline: self.deadline,
             ..ConnectOptions::default()

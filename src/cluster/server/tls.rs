@@ -1,8 +1,7 @@
-//! TLS over a stream to a pod.
+//! TLS over a stream to a server.
 //!
-//! For port-forwards only: the API server and the kubelet guarantee which pod responds, so its
-//! certificate is not verified against a CA. The certificate names in-cluster hosts, none of which
-//! was dialled.
+//! The handshake does not verify the server's certificate. Over a port-forward, the API server and
+//! the kubelet guarantee which pod responds. Any other caller must check the presented chain.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -42,11 +41,25 @@ pub(super) async fn connect(stream: Box<dyn Stream>, tls: &Tls) -> io::Result<Bo
     handshake(stream, tls, Arc::default()).await
 }
 
+/// Like `connect`, but also returns the server's certificate, followed by those of its issuers.
+pub(super) async fn connect_with_chain(
+    stream: Box<dyn Stream>,
+    tls: &Tls,
+) -> io::Result<(Box<dyn Stream>, Vec<Certificate>)> {
+    let server = Arc::<AnyCertVerifier>::default();
+    let stream = handshake(stream, tls, server.clone()).await?;
+    let chain = server.chain.get().into_iter().flatten();
+    Ok((
+        stream,
+        chain.map_while(|der| Certificate::from_der(der)).collect(),
+    ))
+}
+
 /// Whether the server presents a certificate, even if it then rejects a client without one.
 pub(crate) async fn offers_tls(stream: Box<dyn Stream>) -> bool {
     let pod = Arc::<AnyCertVerifier>::default();
     drop(handshake(stream, &Tls::default(), pod.clone()).await);
-    pod.certificate.get().is_some()
+    pod.chain.get().is_some()
 }
 
 /// Returns what a server presents and trusts, even if it then rejects a client without a certificate.
@@ -65,9 +78,9 @@ pub(super) async fn inspect(stream: Box<dyn Stream>) -> io::Result<Handshake> {
     };
     Ok(Handshake {
         certificate: pod
-            .certificate
+            .chain
             .get()
-            .and_then(|der| Certificate::from_der(der))
+            .and_then(|chain| Certificate::from_der(chain.first()?))
             .ok_or(failure)?,
         trusted: pod.trusted.get().cloned().unwrap_or_default(),
     })
@@ -99,7 +112,7 @@ fn config(Tls(pem): &Tls, pod: Arc<AnyCertVerifier>) -> Result<ClientConfig, Err
 /// Accepts any certificate whose key the server holds, and records what the server sent.
 #[derive(Debug, Default)]
 struct AnyCertVerifier {
-    certificate: OnceLock<Vec<u8>>,
+    chain: OnceLock<Vec<Vec<u8>>>,
     /// The CAs in the server's request for a client certificate.
     trusted: OnceLock<BTreeSet<String>>,
 }
@@ -124,12 +137,14 @@ impl ServerCertVerifier for AnyCertVerifier {
     fn verify_server_cert(
         &self,
         certificate: &CertificateDer<'_>,
-        _: &[CertificateDer<'_>],
+        issuers: &[CertificateDer<'_>],
         _: &ServerName<'_>,
         _: &[u8],
         _: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        self.certificate.get_or_init(|| certificate.to_vec());
+        let chain = [certificate].into_iter().chain(issuers);
+        self.chain
+            .get_or_init(|| chain.map(|it| it.to_vec()).collect());
         Ok(ServerCertVerified::assertion())
     }
 

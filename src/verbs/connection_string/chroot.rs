@@ -2,6 +2,7 @@
 
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::ServerSession;
+use crate::cluster::server::logins::Login;
 use crate::engine::Context;
 use crate::engine::client_session;
 use crate::ensemble::Chroot;
@@ -68,7 +69,7 @@ pub(crate) async fn create(
             .warning("/zookeeper is reserved for ZooKeeper itself: better choose another --chroot");
     }
     client_session::refuse_standalone(context, seen, &format!("create the znode {path}")).await?;
-    let mut session = connect(context, seen).await.map_err(failed)?;
+    let mut session = connect(context, seen).await?.map_err(failed)?;
     let made = create_missing(&mut session, chroot).await;
     // A failure to close the session does not affect the result.
     let _ = session.close().await;
@@ -79,8 +80,12 @@ pub(crate) async fn create(
     Ok(())
 }
 
-/// A session with a serving server, preferably the leader.
-async fn connect(context: &Context<'_>, seen: &Observed) -> Result<ServerSession, ChrootError> {
+/// A session with a serving server, preferably the leader. The outer error is a failure to read the
+/// credentials that the server requires.
+async fn connect(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<Result<ServerSession, ChrootError>, Error> {
     let leads = |mode| matches!(mode, Mode::Leader | Mode::Standalone);
     let mut serving: Vec<(bool, &Pod)> = seen
         .serving()
@@ -91,12 +96,18 @@ async fn connect(context: &Context<'_>, seen: &Observed) -> Result<ServerSession
     let dial = context.cluster.dial(&seen.namespace);
     let mut last = "no server serves".to_owned();
     for (_, pod) in serving {
-        match client_session::open(Access::new(&*dial, pod, context.cluster.deadline())).await {
-            Ok(session) => return Ok(session),
+        let login = context
+            .cluster
+            .with_required_login(Login::default(), &seen.namespace, &pod.security)
+            .await
+            .map_err(client_session::credentials_error)?;
+        let server = Access::new(&*dial, pod, context.cluster.deadline());
+        match client_session::open(server.with_login(&login)).await {
+            Ok(session) => return Ok(Ok(session)),
             Err(why) => last = format!("pod {}: {why}", pod.name),
         }
     }
-    Err(ChrootError::Other(last))
+    Ok(Err(ChrootError::Other(last)))
 }
 
 /// Creates the missing znodes and reads the last one back. Returns the number created.
@@ -109,17 +120,25 @@ async fn create_missing(
     for node in chroot.nodes() {
         // On a create, the server checks the parent's ACL before it checks whether the znode
         // exists.
-        if session.exists(node).await?.is_none() {
+        if !exists(session, node).await? {
             made += usize::from(create_znode(session, node).await?);
         }
     }
     session.sync("/").await?;
     let path = chroot.path().unwrap_or("/");
-    match session.exists(path).await? {
-        Some(_) => Ok(made),
-        None => Err(ChrootError::Other(
-            "it was created, but is gone again".to_owned(),
-        )),
+    if exists(session, path).await? {
+        return Ok(made);
+    }
+    Err(ChrootError::Other(
+        "it was created, but is gone again".to_owned(),
+    ))
+}
+
+/// Recent servers answer `NoAuth` for an existing znode that the session may not read.
+async fn exists(session: &mut ServerSession, path: &str) -> Result<bool, SessionError> {
+    match session.exists(path).await {
+        Err(SessionError::Server(Code::NoAuth)) => Ok(true),
+        stat => Ok(stat?.is_some()),
     }
 }
 

@@ -36,6 +36,7 @@ pub(crate) async fn find(
 ) -> Result<Resolved, Error> {
     let name = &args.name;
     let service = in_cluster::client_service(context, name).await?;
+    let service = in_cluster::select_port(context, args, service)?;
     let port = in_cluster::port_of(context, name, &service)?;
     let seen = match external_address(context, &service, port).await? {
         ExternalAddress::Pending(_) if args.wait => {
@@ -103,7 +104,13 @@ async fn refresh_external_address(
 ) -> Result<ExternalAddress, Fault> {
     let seen = context.cluster.client_service_named(service, &args.name);
     match seen.await? {
-        Some(service) => external_address(context, &service, port).await,
+        Some(service) => {
+            let plaintext = service
+                .plaintext
+                .as_deref()
+                .filter(|it| it.port == Some(port));
+            external_address(context, plaintext.unwrap_or(&service), port).await
+        }
         None => Ok(ExternalAddress::Pending("it is gone".to_owned())),
     }
 }

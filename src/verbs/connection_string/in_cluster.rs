@@ -32,6 +32,7 @@ pub(crate) async fn resolve_client_service(
     args: &ConnectionStringArgs,
 ) -> Result<Resolved, Error> {
     let service = client_service(context, &args.name).await?;
+    let service = select_port(context, args, service)?;
     let port = port_of(context, &args.name, &service)?;
     let domain = args.cluster_domain.as_deref();
     let route = Route {
@@ -59,6 +60,9 @@ pub(crate) async fn resolve_servers(
     }
     let mut services = context.cluster.peer_services(&args.name).await?;
     services.retain(|id, _| ids.contains(id));
+    for service in services.values_mut() {
+        *service = select_port(context, args, service.clone())?;
+    }
     let mut routes = Vec::new();
     for id in ids {
         match services.get(&id) {
@@ -167,6 +171,28 @@ fn no_service(context: &Context<'_>, name: &EnsembleName) -> Error {
         "each server's own Service: {}",
         context.in_namespace(&list)
     ))
+}
+
+/// Applies `--plaintext` to a Service.
+pub(crate) fn select_port(
+    context: &Context<'_>,
+    args: &ConnectionStringArgs,
+    service: ClientService,
+) -> Result<ClientService, Error> {
+    if !args.security.plaintext || !service.is_tls {
+        return Ok(service);
+    }
+    service.plaintext.map(|it| *it).ok_or_else(|| {
+        let name = &args.name;
+        let update = context.in_namespace(&format!("kubectl zk update {name} --tls=both"));
+        Error::new(
+            Kind::Refused,
+            format!("ensemble {name} serves clients only over TLS"),
+        )
+        .hint(format!(
+            "leave out --plaintext, or open the plaintext port: {update}"
+        ))
+    })
 }
 
 /// Returns the Service's client port.

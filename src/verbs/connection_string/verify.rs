@@ -9,8 +9,6 @@ use std::time::Duration;
 use futures::future::join_all;
 
 use crate::cluster::observe::client_services::ClientService;
-use crate::cluster::server::access::Access;
-use crate::cluster::server::access::Destination;
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::engine::client_session;
@@ -22,28 +20,36 @@ use crate::ui::Line;
 use crate::ui::Progress;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Resolved;
+use crate::verbs::connection_string::certificate_check::Rejection;
 use crate::verbs::connection_string::endpoint_session;
+use crate::verbs::connection_string::secure_session::Connector;
+use crate::verbs::connection_string::secure_session::Failure;
+use crate::verbs::connection_string::security::Security;
 use crate::verbs::connection_string::third_party;
+use crate::zookeeper::error::Code;
+use crate::zookeeper::error::SessionError;
 
-/// The result of one attempt to reach an address: the route, and why it failed if it did.
+/// The result of one attempt to reach an address: the route, and what succeeded or failed.
 struct Check {
     address: String,
     via: String,
-    result: Result<(), String>,
+    result: Result<String, Failure>,
 }
 
 /// Verifies every address and the chroot, and reports the results on stderr. With `--wait`, retries
 /// for `timeout`, because an address may exist before it accepts connections.
-pub(crate) async fn verify(
+pub(super) async fn verify(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     found: &Resolved,
+    security: &Security,
     timeout: Duration,
 ) -> Result<(), Error> {
+    let connector = &Connector::new(context, &args.name, security).await;
     let checks = if args.wait {
-        wait(context, args, found, timeout).await?
+        wait(context, args, found, connector, timeout).await?
     } else {
-        check_all(context, args, found).await?
+        check_all(context, args, found, connector).await?
     };
     for check in checks.iter().filter(|check| check.result.is_ok()) {
         context.ui.status(&check.line());
@@ -58,12 +64,13 @@ async fn wait(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     found: &Resolved,
+    connector: &Connector<'_>,
     timeout: Duration,
 ) -> Result<Vec<Check>, Error> {
     let progress = RefCell::new(Progress::new(context.ui));
     let last = RefCell::new(Vec::new());
     let step = || async {
-        let checks = check_all(context, args, found).await?;
+        let checks = check_all(context, args, found, connector).await?;
         let failed = checks.iter().filter(|check| check.result.is_err());
         let lines: Vec<Line> = failed.map(Check::progress).collect();
         progress.borrow_mut().update(&lines);
@@ -85,13 +92,14 @@ async fn check_all(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     found: &Resolved,
+    connector: &Connector<'_>,
 ) -> Result<Vec<Check>, Error> {
     let mut checks = Vec::new();
     for route in &found.string.routes {
         if args.external {
-            checks.push(check_directly(context, found, route).await);
+            checks.push(check_directly(found, connector, route).await?);
         } else {
-            checks.extend(check_by_port_forward(context, args, found, route).await?);
+            checks.extend(check_by_port_forward(context, args, found, connector, route).await?);
         }
     }
     Ok(checks)
@@ -111,12 +119,27 @@ fn verification_error(
         1 => String::new(),
         total => format!("{} of {total} failed: ", failed.len()),
     };
-    let status = format!("kubectl zk status {}", args.name);
     let message = format!(
         "not printed, as it could not be verified: {count}{}",
         failed.join("; ")
     );
-    Error::new(kind, message).hint(context.in_namespace(&status))
+    let error = Error::new(kind, message);
+    let command = |verb: &str, flags: &str| {
+        context.in_namespace(&format!("kubectl zk {verb} {}{flags}", args.name))
+    };
+    match checks.iter().find_map(|check| check.result.as_ref().err()) {
+        Some(Failure::Certificate(Rejection::Name(host))) => error
+            .hint(format!(
+                "for a new address of a Service: {}",
+                command("tls rotate", "")
+            ))
+            .hint(format!(
+                "for other hosts, list them all: {}",
+                command("update", &format!(" --tls-name {host}"))
+            )),
+        Some(Failure::Certificate(_)) => error.hint(command("tls status", "")),
+        _ => error.hint(command("status", "")),
+    }
 }
 
 impl Check {
@@ -125,35 +148,36 @@ impl Check {
         format!("{} {}: {}", self.address, self.via, self.outcome())
     }
 
-    fn outcome(&self) -> &str {
+    fn outcome(&self) -> String {
         self.result
             .as_ref()
-            .map_or_else(String::as_str, |()| "a session was opened")
+            .map_or_else(ToString::to_string, Clone::clone)
     }
 
     fn progress(&self) -> Line {
         Line {
             label: format!("{} {}", self.address, self.via),
-            state: self.outcome().to_owned(),
+            state: self.outcome(),
             ..Line::default()
         }
     }
 }
 
-async fn check_directly(context: &Context<'_>, found: &Resolved, route: &Route) -> Check {
-    let dial = context.cluster.dial(&context.cluster.namespace);
+async fn check_directly(
+    found: &Resolved,
+    connector: &Connector<'_>,
+    route: &Route,
+) -> Result<Check, Error> {
     let (host, port) = (route.address.host(), route.address.port());
-    let server = Access::new(
-        &*dial,
-        Destination::Host(host, port),
-        context.cluster.deadline(),
-    );
-    let opened = client_session::open(server).await;
-    Check {
+    let login = connector
+        .required_login(&connector.security.servers)
+        .await?;
+    let opened = Box::pin(connector.open(host, None, port, &login)).await;
+    Ok(Check {
         address: route.address.to_string(),
         via: "from this machine".to_owned(),
-        result: check_session(opened, found).await,
-    }
+        result: check_session(opened, found, connector).await,
+    })
 }
 
 /// Tests the route's own server, or else each ready pod of the Service, since only those receive
@@ -162,6 +186,7 @@ async fn check_by_port_forward(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     found: &Resolved,
+    connector: &Connector<'_>,
     route: &Route,
 ) -> Result<Vec<Check>, Error> {
     let of_route = |service: &ClientService| service.name == route.service;
@@ -174,7 +199,7 @@ async fn check_by_port_forward(
         Ok(vec![Check {
             address: address.clone(),
             via: "by port-forward".to_owned(),
-            result: Err(why),
+            result: Err(why.into()),
         }])
     };
     let server = found.seen.as_ref().zip(route.server);
@@ -192,18 +217,25 @@ async fn check_by_port_forward(
     if endpoints.is_empty() {
         return none("no pod is ready behind it".to_owned());
     }
+    let servers = endpoints.iter().map(|it| &it.security);
+    let login = &connector.required_login(servers).await?;
+    let client = &connector.security.client;
     let checks = endpoints.iter().map(|endpoint| {
         let address = address.clone();
         async move {
-            let opened = Box::pin(endpoint_session::open_at_endpoint(
-                context.cluster,
-                endpoint,
-            ))
-            .await;
+            let opened = if client.is_empty() && endpoint.security.require_auth.is_none() {
+                let open = endpoint_session::open_at_endpoint(context.cluster, endpoint);
+                Box::pin(open).await.map_err(Failure::Other)
+            } else if client.tls.is_some() && !endpoint.security.tls.is_on() {
+                Err("it runs without TLS".to_owned().into())
+            } else {
+                let host = route.address.host();
+                Box::pin(connector.open(host, Some(&endpoint.pod), endpoint.port, login)).await
+            };
             Check {
                 address,
                 via: format!("by port-forward to pod {}", endpoint.pod),
-                result: check_session(opened, found).await,
+                result: check_session(opened, found, connector).await,
             }
         }
     });
@@ -213,31 +245,32 @@ async fn check_by_port_forward(
 /// Checks that the session opened, which proves a quorum, and that the chroot exists, since clients
 /// do not create it.
 async fn check_session(
-    opened: Result<ServerSession, String>,
+    opened: Result<ServerSession, Failure>,
     found: &Resolved,
-) -> Result<(), String> {
+    connector: &Connector<'_>,
+) -> Result<String, Failure> {
     let mut session = opened?;
-    let missing = match found.string.chroot.path() {
-        Some(path) => {
-            // A follower may not have applied a recent create yet.
-            session
-                .sync("/")
-                .await
-                .map_err(client_session::describe_session_error)?;
-            let existing = session
-                .exists(path)
-                .await
-                .map_err(client_session::describe_session_error)?;
-            existing.is_none().then_some(path)
-        }
-        None => None,
-    };
+    let mut problem = None;
+    if let Some(path) = found.string.chroot.path() {
+        // A follower may not have applied a recent create yet.
+        session
+            .sync("/")
+            .await
+            .map_err(client_session::describe_session_error)?;
+        problem = match session.exists(path).await {
+            Ok(Some(_)) => None,
+            Ok(None) => Some(format!(
+                "the znode {path} does not exist; --create-chroot creates it"
+            )),
+            // The znode exists. Its ACL matters only if this session has all of the client's identities.
+            Err(SessionError::Server(Code::NoAuth)) => connector
+                .user()
+                .filter(|_| !connector.security.client.has_certificate())
+                .map(|(login, _)| format!("user {} may not read the znode {path}", login.user)),
+            Err(error) => return Err(client_session::describe_session_error(error).into()),
+        };
+    }
     // A failure to close the session does not affect the result.
     let _ = session.close().await;
-    match missing {
-        Some(path) => Err(format!(
-            "the znode {path} does not exist; --create-chroot creates it"
-        )),
-        None => Ok(()),
-    }
+    problem.map_or_else(|| Ok(connector.success()), |why| Err(why.into()))
 }

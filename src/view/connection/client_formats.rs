@@ -2,7 +2,11 @@
 
 use crate::ensemble::ConnectString;
 use crate::ensemble::shell::quote;
+use crate::view::connection::client_security::ClientSecurity;
+use crate::view::connection::client_security::PASSWORD_VARIABLE;
+use crate::view::connection::client_security::PasswordLogin;
 use crate::view::connection::config_files;
+use crate::view::connection::config_files::IDENTITY_VARIABLE;
 use crate::view::connection::patroni_and_solr_operator;
 use crate::view::connection::shell;
 
@@ -31,6 +35,10 @@ pub(crate) enum Software {
     Spring,
     /// `connectString` of Apache Curator.
     Curator,
+    /// ZooKeeper's Java client and `zkCli.sh`.
+    Java,
+    /// The JAAS file of any Java client.
+    Jaas,
     /// Shell variable assignments.
     Env,
 }
@@ -57,25 +65,38 @@ pub(crate) enum FormatError {
 }
 
 /// Renders the connection string in the software's configuration format.
-pub(crate) fn render(software: Software, string: &ConnectString) -> Result<Rendered, FormatError> {
+pub(crate) fn render(
+    software: Software,
+    string: &ConnectString,
+    security: &ClientSecurity,
+) -> Result<Rendered, FormatError> {
     if software == Software::Hbase {
         fits_hbase(string)?;
     }
     let text = match software {
-        Software::Kafka => config_files::property("zookeeper.connect", string),
+        Software::Kafka => config_files::kafka(string, security),
         Software::Spring => config_files::property("spring.cloud.zookeeper.connect-string", string),
-        Software::Hbase => config_files::hbase(string),
-        Software::Clickhouse => config_files::clickhouse(string),
+        Software::Hbase => config_files::hbase(string, security),
+        Software::Clickhouse => config_files::clickhouse(string, security),
         Software::Pinot => config_files::property("pinot.zk.server", string),
         Software::Pulsar => config_files::pulsar(string),
-        Software::Druid => config_files::druid(string),
-        Software::Patroni => patroni_and_solr_operator::patroni(string),
-        Software::SolrOperator => patroni_and_solr_operator::solr_operator(string),
-        Software::Solr => shell::solr(string),
-        Software::Env => shell::env(string),
+        Software::Druid => config_files::druid(string, security),
+        Software::Patroni => patroni_and_solr_operator::patroni(string, security),
+        Software::SolrOperator => patroni_and_solr_operator::solr_operator(string, security),
+        Software::Solr => shell::solr(string, security),
+        Software::Env => shell::env(string, security),
+        Software::Java => shell::java(string, security),
+        Software::Jaas => security.login.iter().map(config_files::jaas).collect(),
         Software::Curator => format!("{string}\n"),
     };
-    let notes = notes(software, string);
+    let mut notes = notes(software, string);
+    notes.extend(jvm_flags_note(software, security));
+    notes.extend(
+        security
+            .login
+            .as_ref()
+            .and_then(|login| password_note(software, login)),
+    );
     Ok(Rendered { text, notes })
 }
 
@@ -111,9 +132,52 @@ fn notes(software: Software, string: &ConnectString) -> Vec<String> {
         (Software::SolrOperator, None) => Some("for a SolrCloud object".to_owned()),
         (Software::Spring, _) => Some("for application.properties".to_owned()),
         (Software::Env, _) if string.port().is_none() => Some("the addresses have several ports, so there is no ZOOKEEPER_CLIENT_PORT".to_owned()),
-        (Software::Curator | Software::Env, _) => None,
+        (Software::Java, _) => Some("for a shell; zkCli.sh reads CLIENT_JVMFLAGS, and any other Java client takes the same flags".to_owned()),
+        (Software::Curator | Software::Env | Software::Jaas, _) => None,
     };
     note.into_iter().collect()
+}
+
+/// Lists the JVM flags for which the software's configuration file has no place.
+fn jvm_flags_note(software: Software, security: &ClientSecurity) -> Option<String> {
+    let (place, flags) = match software {
+        Software::Kafka => ("KAFKA_OPTS", security.sasl_jvm_flags()?),
+        Software::Hbase => ("HBASE_OPTS", security.sasl_jvm_flags()?),
+        Software::Jaas => ("the JVM's flags", security.sasl_jvm_flags()?),
+        Software::Pinot => ("JAVA_OPTS", security.jvm_flags()?),
+        Software::Pulsar => ("PULSAR_EXTRA_OPTS", security.jvm_flags()?),
+        Software::Druid => ("jvm.config", security.jvm_flags()?),
+        Software::Spring | Software::Curator => ("the JVM's flags", security.jvm_flags()?),
+        _ => return None,
+    };
+    Some(format!("add to {place}: {flags}"))
+}
+
+/// Explains how the password gets from its Secret to the client, unless it is printed.
+pub(crate) fn password_note(software: Software, login: &PasswordLogin) -> Option<String> {
+    let PasswordLogin { user, secret, .. } = login;
+    let action = match software {
+        _ if login.password().is_some() => return None,
+        Software::Solr | Software::Druid | Software::Env => {
+            format!("set {PASSWORD_VARIABLE} to PASSWORD")
+        }
+        Software::Clickhouse => format!("set {IDENTITY_VARIABLE} to {user}:PASSWORD"),
+        Software::Patroni => format!(
+            "set PATRONI_ZOOKEEPER_AUTH_DATA to {}",
+            patroni_and_solr_operator::patroni_auth_data(login, "PASSWORD")
+        ),
+        Software::Jaas => format!("replace ${{{PASSWORD_VARIABLE}}} with PASSWORD"),
+        Software::Java if login.digest => {
+            format!(r#"call addAuthInfo("digest", "{user}:PASSWORD".getBytes())"#)
+        }
+        Software::Curator if login.digest => format!(
+            r#"build the client with .authorization("digest", "{user}:PASSWORD".getBytes())"#
+        ),
+        _ => return None,
+    };
+    Some(format!(
+        "{action}, where PASSWORD is the password in Secret {secret}"
+    ))
 }
 
 #[cfg(test)]

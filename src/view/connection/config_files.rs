@@ -3,10 +3,47 @@
 use crate::ensemble::Address;
 use crate::ensemble::ConnectString;
 use crate::ensemble::java_properties;
+use crate::view::connection::client_security::ClientSecurity;
+use crate::view::connection::client_security::PASSWORD_VARIABLE;
+use crate::view::connection::client_security::PasswordLogin;
+
+/// The environment variable from which `ClickHouse` reads `USER:PASSWORD`.
+pub(super) const IDENTITY_VARIABLE: &str = "ZOOKEEPER_IDENTITY";
 
 /// `KEY=STRING`, as Java's `Properties` reads it from a file in any ASCII-like encoding.
 pub(crate) fn property(key: &str, string: &ConnectString) -> String {
     format!("{key}={}\n", java_properties::escape(&string.to_string()))
+}
+
+/// The properties of `server.properties`. Kafka has its own spelling of the Java client's keys.
+pub(crate) fn kafka(string: &ConnectString, security: &ClientSecurity) -> String {
+    let mut lines = vec![property("zookeeper.connect", string)];
+    for (key, value) in security.java_tls_properties() {
+        let key = key
+            .replace("client.secure", "ssl.client.enable")
+            .replace("Store", "store");
+        lines.push(format!("zookeeper.{key}={value}\n"));
+    }
+    if security.login.is_some() || security.has_certificate() {
+        lines.push("zookeeper.set.acl=true\n".to_owned());
+    }
+    lines.concat()
+}
+
+/// The section of a JAAS file that ZooKeeper's Java client reads.
+pub(crate) fn jaas(login: &PasswordLogin) -> String {
+    let escape = |text: &str| {
+        text.replace('\\', r"\\")
+            .replace('"', "\\\"")
+            .replace('\n', r"\n")
+            .replace('\r', r"\r")
+    };
+    let reference = format!("${{{PASSWORD_VARIABLE}}}");
+    format!(
+        "Client {{\n  org.apache.zookeeper.server.auth.DigestLoginModule required\n    username=\"{}\"\n    password=\"{}\";\n}};\n",
+        login.user,
+        login.password().map_or(reference, escape)
+    )
 }
 
 /// Two properties of `broker.conf`: a single Pulsar cluster keeps its configuration in its own metadata store.
@@ -17,17 +54,26 @@ pub(crate) fn pulsar(string: &ConnectString) -> String {
 
 /// The properties of `common.runtime.properties`. The chroot is Druid's base path, which does not move the path of its
 /// service discovery.
-pub(crate) fn druid(string: &ConnectString) -> String {
+pub(crate) fn druid(string: &ConnectString, security: &ClientSecurity) -> String {
+    // Druid interpolates `${…}` unless the dollar sign is doubled.
+    let escape = |text: &str| java_properties::escape(text).replace("${", "$${");
     let paths = string.chroot.path().map_or_else(String::new, |path| {
-        // Druid interpolates `${…}` unless the dollar sign is doubled.
-        let base = java_properties::escape(path).replace("${", "$${");
+        let base = escape(path);
         format!("druid.zk.paths.base={base}\ndruid.discovery.curator.path={base}/discovery\n")
     });
-    format!("druid.zk.service.host={}\n{paths}", string.hosts())
+    let login = security.login.as_ref().map_or_else(String::new, |login| {
+        let reference = format!(r#"{{"type":"environment","variable":"{PASSWORD_VARIABLE}"}}"#);
+        format!(
+            "druid.zk.service.user={}\ndruid.zk.service.pwd={}\ndruid.zk.service.acl=true\n",
+            login.user,
+            login.password().map_or(reference, escape)
+        )
+    });
+    format!("druid.zk.service.host={}\n{paths}{login}", string.hosts())
 }
 
 /// The properties of `hbase-site.xml`. `string` has one port for all hosts, and no IPv6 address.
-pub(crate) fn hbase(string: &ConnectString) -> String {
+pub(crate) fn hbase(string: &ConnectString, security: &ClientSecurity) -> String {
     let hosts: Vec<&str> = string.addresses().map(Address::host).collect();
     let port = string.port().map(|port| port.to_string());
     let values = [
@@ -36,19 +82,25 @@ pub(crate) fn hbase(string: &ConnectString) -> String {
         ("zookeeper.znode.parent", string.chroot.path().map(xml)),
     ];
     let given = values
-        .iter()
-        .filter_map(|(key, value)| Some((key, value.as_ref()?)));
-    let property = |(key, value): (&&str, &String)| {
+        .into_iter()
+        .filter_map(|(key, value)| Some((key.to_owned(), value?)));
+    let tls = security.java_tls_properties().into_iter();
+    let tls = tls.map(|(key, value)| (format!("hbase.zookeeper.property.{key}"), value));
+    let property = |(key, value): (String, String)| {
         format!("<property>\n  <name>{key}</name>\n  <value>{value}</value>\n</property>\n")
     };
-    given.map(property).collect()
+    given.chain(tls).map(property).collect()
 }
 
 /// A complete file for `config.d`, with a `<node>` for each host and the chroot as `<root>`.
-pub(crate) fn clickhouse(string: &ConnectString) -> String {
+pub(crate) fn clickhouse(string: &ConnectString, security: &ClientSecurity) -> String {
+    let secure = security
+        .tls
+        .as_ref()
+        .map_or("", |_| "            <secure>1</secure>\n");
     let node = |(host, port): (String, u16)| {
         format!(
-            "        <node>\n            <host>{host}</host>\n            <port>{port}</port>\n        </node>\n"
+            "        <node>\n            <host>{host}</host>\n            <port>{port}</port>\n{secure}        </node>\n"
         )
     };
     // ClickHouse joins the host and port with a colon, so IPv6 addresses need brackets.
@@ -59,7 +111,29 @@ pub(crate) fn clickhouse(string: &ConnectString) -> String {
     let root = string.chroot.path().map_or_else(String::new, |path| {
         format!("        <root>{}</root>\n", xml(path))
     });
-    format!("<clickhouse>\n    <zookeeper>\n{nodes}{root}    </zookeeper>\n</clickhouse>\n")
+    let identity = security.login.as_ref().map(|login| match login.password() {
+        Some(password) => format!(
+            "        <identity>{}:{}</identity>\n",
+            login.user,
+            xml(password)
+        ),
+        None => format!("        <identity from_env=\"{IDENTITY_VARIABLE}\"/>\n"),
+    });
+    format!(
+        "<clickhouse>\n    <zookeeper>\n{nodes}{root}{}    </zookeeper>\n{}</clickhouse>\n",
+        identity.unwrap_or_default(),
+        clickhouse_tls(security)
+    )
+}
+
+fn clickhouse_tls(security: &ClientSecurity) -> String {
+    let files = security.pem_files(["caConfig", "certificateFile", "privateKeyFile"]);
+    if files.is_empty() {
+        return String::new();
+    }
+    let element = |(key, path): (&str, String)| format!("            <{key}>{path}</{key}>\n");
+    let elements: String = files.into_iter().map(element).collect();
+    format!("    <openSSL>\n        <client>\n{elements}        </client>\n    </openSSL>\n")
 }
 
 /// Escapes XML text. XML cannot hold control characters, but a znode path has none.

@@ -28,7 +28,7 @@ pub fn object(kind: Kind, view: &Connection, string: &ConnectString) -> Value {
         "namespace": view.namespace,
         "labels": labels,
     });
-    let variables = shell::variables(string).into_iter();
+    let variables = shell::variables(string, &view.security).into_iter();
     let data: Map<String, Value> = variables
         .map(|(key, value)| (key.to_owned(), value.into()))
         .collect();

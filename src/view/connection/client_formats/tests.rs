@@ -23,10 +23,14 @@ const ALL: [Software; 12] = [
     Software::SolrOperator,
 ];
 
+fn render_plain(software: Software, string: &ConnectString) -> Result<Rendered, FormatError> {
+    render(software, string, &ClientSecurity::default())
+}
+
 /// Renders a connection string in every format, with the notes.
 fn forms(hosts: &[&str], chroot: &str) -> String {
     let string = string(hosts, chroot);
-    let show = |software: Software| match render(software, &string) {
+    let show = |software: Software| match render_plain(software, &string) {
         Ok(Rendered { text, notes }) => {
             let note = |text: String, note: &String| text + "note: " + note + "\n";
             notes.iter().fold(text, note)
@@ -233,10 +237,12 @@ fn ipv6_and_what_must_be_quoted() {
 fn several_ports() {
     let string = string(&["a:1", "b:2"], "/");
     assert_eq!(
-        render(Software::Hbase, &string).unwrap_err().to_string(),
+        render_plain(Software::Hbase, &string)
+            .unwrap_err()
+            .to_string(),
         "HBase takes one port for all hosts, but these addresses have several: a:1,b:2"
     );
-    let env = render(Software::Env, &string).unwrap();
+    let env = render_plain(Software::Env, &string).unwrap();
     assert!(!env.text.contains("PORT"), "{}", env.text);
     assert_eq!(
         env.notes,
@@ -251,7 +257,7 @@ fn a_shell_reads_what_was_written() {
     let chroot = r#"/a b$(id)`'"\é<&>!#*~%"#;
     let string = string(&["fd00::1:31000"], chroot);
     for (software, key) in [(Software::Env, "ZOOKEEPER"), (Software::Solr, "ZK_HOST")] {
-        let text = render(software, &string).unwrap().text;
+        let text = render_plain(software, &string).unwrap().text;
         let script = format!("set -a\n{text}printf %s \"${key}\"");
         let shell = std::process::Command::new("sh")
             .args(["-c", &script])
@@ -271,7 +277,7 @@ fn a_yaml_parser_reads_what_was_written() {
     let chroot = r#"/a: #b'"\é[&*]"#;
     let string = string(&["fd00::1:31000", "b:2181"], chroot);
     let parsed = |software| -> serde_json::Value {
-        serde_saphyr::from_str(&render(software, &string).unwrap().text).unwrap()
+        serde_saphyr::from_str(&render_plain(software, &string).unwrap().text).unwrap()
     };
     assert_eq!(
         parsed(Software::Patroni),
@@ -285,7 +291,7 @@ fn a_yaml_parser_reads_what_was_written() {
 
 #[test]
 fn druid_does_not_interpolate_the_chroot() {
-    let text = render(Software::Druid, &string(&["a:1"], "/${env:HOME}"));
+    let text = render_plain(Software::Druid, &string(&["a:1"], "/${env:HOME}"));
     assert!(text.unwrap().text.contains("base=/$${env:HOME}\n"));
 }
 

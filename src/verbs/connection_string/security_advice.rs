@@ -1,0 +1,101 @@
+//! Says how to get the files that a client's settings refer to, and warns if the settings will
+//! not be enough.
+
+use crate::cluster::observe::client_services::Exposure;
+use crate::engine::Context;
+use crate::ensemble::intent::security_settings::AuthScheme;
+use crate::verbs::connection_string::ClientFormat;
+use crate::verbs::connection_string::ConnectionStringArgs;
+use crate::verbs::connection_string::Resolved;
+use crate::verbs::connection_string::security::Security;
+use crate::verbs::connection_string::security::requires;
+
+pub(super) fn print(
+    context: &Context<'_>,
+    args: &ConnectionStringArgs,
+    found: &Resolved,
+    security: &Security,
+) {
+    if args.form == Some(ClientFormat::Jaas) {
+        return;
+    }
+    if args.form.is_some() {
+        print_file_hints(context, args, security);
+    } else if !security.client.is_empty() {
+        context.ui.status("note: the string alone is not enough: --for prints a client's settings for TLS and logins");
+    }
+    if security.client.tls.is_some() {
+        warn_of_tls(context, args, found, security);
+    }
+    if requires(&security.servers, AuthScheme::Sasl) && security.client.sasl_login().is_none() {
+        let remedy = match args.form {
+            Some(ClientFormat::Clickhouse) => {
+                "ClickHouse has no SASL, but works with --require-auth x509"
+            }
+            Some(ClientFormat::SolrOperator) => "the Solr Operator has no setting for it",
+            _ => "add --login USER",
+        };
+        context.ui.warning(&format!(
+            "ensemble {} closes sessions without a SASL login: {remedy}",
+            args.name
+        ));
+    }
+}
+
+fn print_file_hints(context: &Context<'_>, args: &ConnectionStringArgs, security: &Security) {
+    let name = &args.name;
+    let user = args.security.login.as_deref().unwrap_or("USER");
+    let hint = |purpose: &str, command: &str| {
+        let command = context.in_namespace(command);
+        context.ui.hint(&format!("{purpose}: {command}"));
+    };
+    if let Some(tls) = &security.client.tls {
+        let directory = &tls.directory;
+        let issue = format!("kubectl zk tls client {name} {user}");
+        hint("to write the TLS files", &format!("{issue} -o {directory}"));
+        hint(
+            &format!("or, for a Secret to mount at {directory}"),
+            &format!("{issue} --secret"),
+        );
+    }
+    match security.client.sasl_login() {
+        Some(_) if args.form == Some(ClientFormat::Patroni) => context
+            .ui
+            .status("note: for SASL, Patroni needs the Python package pure-sasl"),
+        Some(login) => hint(
+            &format!("to print {}", login.jaas_file),
+            &format!(
+                "kubectl zk connection-string {name} --for jaas --login {user} --show-password"
+            ),
+        ),
+        None => {}
+    }
+}
+
+fn warn_of_tls(
+    context: &Context<'_>,
+    args: &ConnectionStringArgs,
+    found: &Resolved,
+    security: &Security,
+) {
+    let ui = context.ui;
+    if security.servers.is_empty() && args.form.is_some() {
+        ui.warning("no pod could be read, so these settings assume that the ensemble has no --require-auth");
+    }
+    if security.servers.iter().any(|it| !it.tls.is_on()) {
+        ui.warning("not every server has TLS: until the update is finished, use --plaintext");
+    }
+    if args.form == Some(ClientFormat::SolrOperator) {
+        ui.warning("the Solr Operator's init container may not get the TLS files (apache/solr-operator#717); if it fails, use --plaintext");
+    }
+    let mut services = found.services.iter();
+    let uses_nodes =
+        args.external && services.any(|it| matches!(it.exposure, Exposure::NodePort(_)));
+    let has_other_domain = args
+        .cluster_domain
+        .as_ref()
+        .is_some_and(|it| it != "cluster.local");
+    if (uses_nodes || has_other_domain) && !args.verify {
+        ui.status("note: the servers' certificate has these hosts only if --tls-name added them; --verify checks it");
+    }
+}
