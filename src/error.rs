@@ -142,7 +142,7 @@ impl Error {
     #[must_use]
     pub(crate) fn with_other_role(mut self, verb: &str) -> Self {
         match self.lacks.take().and_then(|denied| denied.role(verb)) {
-Some(role) => self.hint(format!("an ensemble with TLS or logins needs more rights, which an administrator can grant: {role}")), None => self }
+Some(role) => self.hint(format!("an ensemble with TLS or logins needs access to its Secrets, which an administrator can grant: {role}")), None => self }
     }
 
     /// Returns the exit status for this error.

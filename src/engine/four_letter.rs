@@ -38,7 +38,15 @@ impl FourLetterClient<'_> {
         let dialled = self.server.client().await;
         let stream = dialled.map_err(|why| self.dial_error(word, &why))?;
         match query_word(stream, word, self.server.deadline()).await {
-            Ok(answer) => self.add_tls_port(word, answer).await,
+            Ok(answer) => Ok(self
+                .add_tls_port(word, answer.clone())
+                .await
+                .unwrap_or_else(|why| {
+                    self.context.ui.warning(&format!(
+                        "the connections of the TLS port are missing, because {why}"
+                    ));
+                    answer
+                })),
             Err(QueryError::NotWhitelisted) => {
                 let why = format!("{} is not in 4lw.commands.whitelist", word.as_str());
                 self.query_admin(word, &why, self.not_whitelisted(word))

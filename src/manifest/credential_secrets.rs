@@ -52,6 +52,16 @@ pub(crate) fn certificates(secret: &Secret) -> TlsSecret {
     )
 }
 
+/// Like `certificates`, for a CA. One that `kubectl create secret tls` restored has no `ca.crt`.
+pub(crate) fn ca_certificates(secret: &Secret) -> TlsSecret {
+    let mut ca = certificates(secret);
+    if ca.trusted.is_empty() {
+        ca.chain.truncate(1);
+        ca.trusted.clone_from(&ca.chain);
+    }
+    ca
+}
+
 /// Returns a copy with these keys set, or removed for `None`.
 pub(crate) fn with_values(secret: &Secret, values: &[(&str, Option<&str>)]) -> Secret {
     let mut secret = secret.clone();

@@ -112,7 +112,11 @@ impl CertificatePlanner<'_> {
             .as_ref()
             .filter(|it| it.ca_problem(now).is_none())
         else {
-            return Some(CertificateAction::CreateCa);
+            // The lost CA may yet be restored, so other verbs replace it only if no server depends on it.
+            return match self.rotation {
+                Rotation::Nothing => once_loaded(CertificateAction::CreateCa),
+                _ => Some(CertificateAction::CreateCa),
+            };
         };
         if self.rotation == Rotation::DropOldCa && secrets.retains_old_ca() {
             return Some(CertificateAction::RetireOldCa);

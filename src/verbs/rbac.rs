@@ -111,6 +111,15 @@ pub fn run(
         &documents(&grant)?,
         &args.output,
     )?)?;
+    if !grant.all
+        && grant.ensemble.is_some()
+        && grant
+            .verbs
+            .iter()
+            .any(|it| it.name == "user" || it.name.starts_with("tls"))
+    {
+        ui.warning("RBAC cannot match names by prefix: add the Secrets of users, of `tls client` and of --tls-secret to the Role's resourceNames");
+    }
     if grant.holder.is_none() {
         ui.hint(
             "this grants nothing yet: --for user|group|serviceaccount NAME also prints the binding",

@@ -216,6 +216,7 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
     // New servers need valid certificates that have their names.
     if let Some(current) = seen.ensemble() {
         required_secrets::ensure_certificates(context, &desired(current)).await?;
+        required_secrets::require_mountable(context, Some(current)).await?;
     }
     if is_idle(&seen, &plan) {
         print_result(

@@ -15,7 +15,7 @@ pub(crate) enum AclEdit<'a> {
         user: &'a str,
         identities: &'a [(&'a str, String)],
     },
-    /// Moves the permissions of the user's passwords and certificates to an id that no password
+    /// Moves the permissions of all of the user's identities to an id that no password
     /// matches, because an ACL cannot be empty.
     Revoke { user: &'a str },
 }
@@ -61,10 +61,15 @@ impl AclEdit<'_> {
                 .iter()
                 .map(|(scheme, id)| to(scheme, id))
                 .collect(),
-            Self::Revoke { user } if is_digest_of(entry, user) || is("x509", &x509_id(user)) => {
+            Self::Revoke { user }
+                if is_digest_of(entry, user) || is("sasl", user) || is("x509", &x509_id(user)) =>
+            {
                 vec![to("digest", &format!("{user}:revoked"))]
             }
             _ => vec![entry.clone()],
         }
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -107,17 +107,22 @@ impl Cluster {
             .filter(|secret| object_facts::is_ours(&secret.metadata, name))
         {
             // The identity is last, because it names the others.
-            let others = self
-                .secrets(&self.namespace, identity_secret::registered(&secret))
-                .await?;
-            let others = others
-                .values()
-                .filter(|it| object_facts::is_ours(&it.metadata, name));
-            objects.extend(
-                others
-                    .chain([&secret])
-                    .map(|it| owned_object(it, Kind::Identity)),
-            );
+            for other in identity_secret::registered(&secret) {
+                let found = match self.get::<Secret>(&other).await {
+                    // A Role that is restricted to the ensemble can retain such a Secret, but not delete it.
+                    Err(fault) if fault.is_forbidden() => Some(Secret {
+                        metadata: labels::metadata(other, labels::common(name)),
+                        ..Secret::default()
+                    }),
+                    found => found?,
+                };
+                objects.extend(
+                    found
+                        .filter(|it| object_facts::is_ours(&it.metadata, name))
+                        .map(|it| owned_object(&it, Kind::Identity)),
+                );
+            }
+            objects.push(owned_object(&secret, Kind::Identity));
         }
         let mut maps = self
             .owned_of_kind::<ConfigMap>(name, Kind::ConfigMap)

@@ -134,10 +134,12 @@ pub(crate) fn assemble_ensemble(
     seen
 }
 
-/// Whether the intent ConfigMap is marked with an unfinished update.
-pub(crate) fn is_updating(intent: &ConfigMap) -> bool {
-    let annotations = intent.metadata.annotations.as_ref();
+/// Whether the intent ConfigMap records an unfinished update. An ensemble that was deleted and
+/// created again during a TLS migration has only the migration's goal.
+pub(crate) fn is_updating(map: &ConfigMap) -> bool {
+    let annotations = map.metadata.annotations.as_ref();
     annotations.is_some_and(|all| all.contains_key(labels::UPDATING))
+        || matches!(intent(Some(map)), Intent::Known(it) if it.security.tls_goal.is_some())
 }
 
 /// Returns the announcement on the intent ConfigMap. An unparsable one still counts as a change in

@@ -41,7 +41,10 @@ impl TlsSecrets {
     pub(crate) fn certificates(&self, ensemble: &Ensemble) -> StoredCertificates {
         let parse = |name: &String| self.by_name.get(name).map(credential_secrets::certificates);
         let domain = |it: TrustDomain, required_names: BTreeSet<String>| DomainSecrets {
-            ca: parse(&it.ca_secret(&ensemble.name)),
+            ca: self
+                .by_name
+                .get(&it.ca_secret(&ensemble.name))
+                .map(credential_secrets::ca_certificates),
             server: parse(&it.server_secret(&ensemble.name)),
             required_names,
         };
@@ -139,7 +142,7 @@ impl Cluster {
 
     /// Returns `None` for an ensemble without TLS and SASL. A server logs each handshake at its
     /// election port, so unless `always_handshake` is set, there is none while the Secrets are
-    /// readable and all servers serve.
+    /// readable.
     pub(crate) async fn security_state(
         &self,
         seen: &Observed,
@@ -147,39 +150,52 @@ impl Cluster {
     ) -> Option<SecurityState> {
         let ensemble = seen.ensemble().filter(|it| it.security.needs_secrets())?;
         let has_tls = ensemble.security.tls.is_on();
-        let (secrets, missing_logins) = futures::join!(
+        let (secrets, revisions) = futures::join!(
             OptionFuture::from(has_tls.then(|| self.tls_secrets(&seen.namespace, ensemble))),
-            self.missing_logins(&seen.namespace, ensemble)
+            self.password_revisions(&seen.namespace, ensemble)
         );
         let certificates = secrets
             .and_then(Result::ok)
             .map(|it| it.certificates(ensemble));
-        let is_in_doubt = certificates.is_none()
-            || seen
-                .tls_servers()
-                .any(|(id, _)| seen.response_of(id).is_none());
+        let with_revision = |matches: fn(Option<u32>, u32) -> bool| {
+            let users = ensemble.security.sasl_users.iter();
+            let stored = revisions.as_ref().ok()?;
+            Some(
+                users
+                    .filter(|(user, loaded)| matches(stored.get(*user).copied(), **loaded))
+                    .map(|(user, _)| user.clone())
+                    .collect(),
+            )
+        };
         Some(SecurityState {
-            handshakes: if always_handshake || is_in_doubt {
+            handshakes: if always_handshake || certificates.is_none() {
                 self.handshakes(seen).await
             } else {
                 Handshakes::new()
             },
             certificates: certificates.map_or(Fact::Unknown, Fact::Known),
-            missing_logins: missing_logins.map_or(Fact::Unknown, Fact::Known),
+            missing_logins: with_revision(|stored, _| stored.is_none())
+                .map_or(Fact::Unknown, Fact::Known),
+            outdated_logins: with_revision(|stored, loaded| stored.is_some_and(|it| it != loaded))
+                .unwrap_or_default(),
         })
     }
 
-    async fn missing_logins(
+    /// Returns the revision of each SASL user's password that exists.
+    async fn password_revisions(
         &self,
         namespace: &str,
         ensemble: &Ensemble,
-    ) -> Result<Vec<String>, Fault> {
+    ) -> Result<BTreeMap<String, u32>, Fault> {
         let (name, users) = (&ensemble.name, ensemble.security.sasl_users.keys());
         let secrets = self
             .secrets(namespace, users.clone().map(|it| name.user_secret(it)))
             .await?;
-        let password =
-            |user: &str| credential_secrets::text(secrets.get(&name.user_secret(user))?, PASSWORD);
-        Ok(users.filter(|it| password(it).is_none()).cloned().collect())
+        let revision = |user: &String| {
+            let secret = secrets.get(&name.user_secret(user))?;
+            credential_secrets::text(secret, PASSWORD)?;
+            Some((user.clone(), credential_secrets::password_revision(secret)))
+        };
+        Ok(users.filter_map(revision).collect())
     }
 }

@@ -60,6 +60,8 @@ pub struct SecurityState {
     pub(crate) handshakes: Handshakes,
     /// The SASL users whose Secret is missing or has no password.
     pub(crate) missing_logins: Fact<Vec<String>>,
+    /// The SASL users whose Secret has another password revision than the pod templates.
+    pub(crate) outdated_logins: Vec<String>,
 }
 
 impl StoredCertificates {
@@ -79,8 +81,8 @@ impl StoredCertificates {
             .external
             .as_ref()
             .filter(|_| domain == TrustDomain::Client);
-        let trusted = external.into_iter().chain([own]).flat_map(|it| &it.trusted);
-        handshake.trusted == trusted.map(|it| it.subject.clone()).collect()
+
+        handshake.trusted == own.trusted.iter().map(|it| it.subject.clone()).collect()
             && external.unwrap_or(own).certificate() == Some(&handshake.certificate)
     }
 

@@ -35,10 +35,10 @@ build_stores() {
   local key chain trusted identity authorities
   read_secret "$1" && has_pem CERTIFICATE "$trusted" || return 1
   identity=$key$'\n'$chain authorities=$trusted
+  # The issuer of an external certificate is not trusted for clients: others could get a certificate with any name from it.
   if [[ $1 == client && -d $ZK_SECRETS/external ]]; then
     if read_secret external; then identity=$key$'\n'$chain
     elif [[ -s $stores/client.pem ]]; then load identity "$stores/client.pem"; fi
-    if has_pem CERTIFICATE "$trusted"; then authorities+=$'\n'$trusted; fi
   fi
   put "$stores/$1-ca.pem" "$authorities" && put "$stores/$1.pem" "$identity"
 }

@@ -251,6 +251,8 @@ pub(crate) fn locked_out(data: &DataProfile, ensemble: &Ensemble) -> Vec<String>
         serde_json::json!([ensemble.config, ensemble.jvm_flags, ensemble.pod_template]).to_string();
     let is_offered = |scheme: &String| {
         let markers: &[&str] = match scheme.as_str() {
+            "sasl" if ensemble.security.has_sasl() => return true,
+            "x509" if ensemble.security.tls.is_on() => return true,
             "sasl" => &["java.security.auth.login.config"],
             "x509" => &["secureClientPort", "client.portUnification"],
             _ => &["authProvider."],

@@ -10,6 +10,7 @@ use crate::engine::plan_output::print_view;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::certificate::TlsSecret;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -90,6 +91,23 @@ pub(super) async fn run(
         )
         .await?;
     }
+    let client = secrets.certificates(ensemble).client;
+    let drop = context.in_namespace(&format!("kubectl zk tls rotate {name} --drop-old-ca"));
+    let drop_hint =
+        format!("give every client new files from `tls client`, restart it, and then run: {drop}");
+    if client
+        .server
+        .as_ref()
+        .and_then(TlsSecret::certificate)
+        .is_some_and(|it| it.expires_soon(cluster.now()))
+    {
+        let hint = if client.retains_old_ca() {
+            drop_hint
+        } else {
+            context.in_namespace(&format!("kubectl zk tls rotate {name} --ca"))
+        };
+        return Err(Error::new(Kind::Refused, "the certificate of the client ports expires within 30 days, and its CA cannot renew it").hint(hint));
+    }
     let result = if steps.is_empty() {
         "unchanged"
     } else {
@@ -107,15 +125,11 @@ pub(super) async fn run(
     if let Some(external) = &ensemble.security.tls_secret {
         ui.status(&format!("the client port presents the certificate in Secret {external}, which the plugin does not renew"));
     }
-    let client = secrets.certificates(ensemble).client;
     if client.lacks_cross_certificate() {
         ui.warning("the key of the old client CA is lost, so clients need the new CA before the certificate of the client port can be renewed");
     }
     if client.retains_old_ca() && !is_dry_run {
-        let drop = context.in_namespace(&format!("kubectl zk tls rotate {name} --drop-old-ca"));
-        ui.hint(&format!(
-            "give every client new files from `tls client`, restart it, and then run: {drop}"
-        ));
+        ui.hint(&drop_hint);
     }
     Ok(())
 }

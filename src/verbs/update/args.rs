@@ -13,7 +13,8 @@ use crate::flags::value_parsers;
 ///
 /// Omitted settings keep their values. Servers are restarted only if the change requires it. Stops
 /// at the first server that does not recover, while the others keep serving; --undo rolls back. If
-/// interrupted, run the same command again to continue, or run it with only the name.
+/// interrupted, run the same command again to continue, or run it with only the name. A change of
+/// --tls takes up to three rolling restarts, and --timeout applies to each.
 #[derive(Args, Debug)]
 pub struct UpdateArgs {
     /// Name of the ensemble

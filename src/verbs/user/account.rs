@@ -7,16 +7,25 @@ use k8s_openapi::api::core::v1::Secret;
 use crate::cluster::observe::object_facts;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
+use crate::engine::lease;
+use crate::engine::refusal_hints::Attempt;
+use crate::engine::refusal_hints::RUN_AGAIN;
+use crate::engine::refusal_hints::refusal_error;
 use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::credential_secrets;
 use crate::manifest::credential_secrets::USERNAME;
 use crate::manifest::identity_secret;
 use crate::manifest::identity_secret::PASSWORD;
+use crate::plan::rolling::restart;
+use crate::plan::run_state::Run;
+use crate::plan::simulate;
 use crate::workflow::security::acl_rewrite;
 use crate::workflow::security::required_secrets;
 use crate::workflow::update;
@@ -123,6 +132,28 @@ impl<'a> Account<'a> {
             )
             .unwrap_or(0)
             .wrapping_add(1)
+    }
+
+    /// With SASL, fails unless the servers can be restarted. Otherwise, a Secret would get a password
+    /// that they reject.
+    pub(super) async fn require_restartable(&self) -> Result<(), Error> {
+        let Self { context, seen, .. } = self;
+        if !self.ensemble.security.has_sasl() {
+            return Ok(());
+        }
+        required_secrets::require_mountable(context, Some(&self.ensemble)).await?;
+        let attempt = Attempt {
+            action: "change the users of",
+            stuck_hint: RUN_AGAIN.to_owned(),
+            resume_hint: RUN_AGAIN.to_owned(),
+        };
+        lease::check_conflict(context, seen, &ChangeGoal::of(Operation::Update), &attempt).await?;
+        match simulate::plan(seen.clone(), Run::default(), |seen, run| {
+            restart::next(&restart::Targets::All, seen, run)
+        }) {
+            Ok(_) => Ok(()),
+            Err(refusal) => Err(refusal_error(context, seen, &refusal, &attempt).await),
+        }
     }
 
     pub(super) fn confirm(&self, question: &str) -> Result<(), Error> {

@@ -1,6 +1,7 @@
 //! `user delete`: revokes a user's ACL entries and SASL login, and deletes its Secret.
 
 use crate::cluster::observe::object_facts;
+use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::error::Error;
 use crate::verbs::user::account::Account;
 use crate::zookeeper::acl_edit::AclEdit;
@@ -21,7 +22,10 @@ pub(super) async fn run(account: &Account<'_>) -> Result<(), Error> {
     if !account.is_listed && own_secret.is_none() {
         return Err(account.not_found_error());
     }
-    account.confirm(&format!("Delete user {user} of ensemble {name} in namespace {}? Its clients lose access, and its znodes are kept.", cluster.namespace))?;
+    if own_secret.is_some() {
+        account.require_restartable().await?;
+    }
+    account.confirm(&format!("Delete user {user} of ensemble {name} in namespace {}? Its ACL entries are revoked, and its znodes are kept.", cluster.namespace))?;
     account.rewrite_acls("/", AclEdit::Revoke { user }).await?;
     match own_secret {
         Some(secret) => cluster.delete_secret(secret).await?,
@@ -35,5 +39,8 @@ pub(super) async fn run(account: &Account<'_>) -> Result<(), Error> {
         .register_secrets(name, |names| names.retain(|it| it != secret_name))
         .await?;
     context.ui.status(&format!("user {user} deleted"));
+    if account.ensemble.security.require_auth == Some(AuthScheme::X509) {
+        context.ui.warning("a certificate of that user can still open a session, until the client CA is replaced and the old one is dropped");
+    }
     Ok(())
 }

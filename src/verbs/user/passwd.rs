@@ -26,6 +26,7 @@ pub(super) async fn rotate(account: &Account<'_>) -> Result<(), Error> {
         ));
         extend_acls(account, previous, current).await?;
     } else {
+        account.require_restartable().await?;
         if account.ensemble.security.has_sasl() {
             account.confirm(&format!("Change the password of user {user}? Its SASL clients cannot connect until they have the new one."))?;
         }
@@ -60,7 +61,7 @@ pub(super) async fn rotate(account: &Account<'_>) -> Result<(), Error> {
         "kubectl zk user passwd {} {user} --drop-old",
         account.seen.name
     ));
-    context.ui.hint(&format!("the old password still matches ACLs of the digest scheme; restart the user's clients, and then run: {command}"));
+    context.ui.hint(&format!("the old password still matches ACLs of the digest scheme, and znodes that are created with it match no other; restart the user's clients, and then run: {command}"));
     Ok(())
 }
 

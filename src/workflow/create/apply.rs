@@ -13,6 +13,7 @@ use crate::engine::id_generation::identity_to_create;
 use crate::engine::manifest_output;
 use crate::engine::refusal_hints::create::partial_creation_error;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -41,9 +42,15 @@ pub(super) async fn apply_objects(
     .await;
     if rest.is_ok() && !apply_options.dry_run {
         // A new password would lock out the clients of an ensemble that is only being repaired.
-        let is_new = !found.existing.sealed
-            || found.existing.identity.is_none() && !reservation.created.is_empty();
-        match Box::pin(required_secrets::ensure(context, &found.ensemble, is_new)).await {
+        let is_new = !found.existing.sealed;
+        let mut ensemble = found.ensemble.clone();
+        if found.existing.sealed
+            && let Some(revision) = ensemble.security.sasl_users.get_mut(PLUGIN_USER)
+        {
+            // If its Secret must be recreated, `status` then reports that running servers lack the password.
+            *revision = revision.wrapping_add(1);
+        }
+        match Box::pin(required_secrets::ensure(context, &ensemble, is_new)).await {
             // After a restore, the servers must start again with the Secrets that they had.
             Err(error) if options.must_exist && error.kind == Kind::Cluster => context.ui.warning(
                 &format!("the certificates and logins were not checked: {error}"),

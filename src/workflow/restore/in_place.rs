@@ -43,6 +43,7 @@ use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::workflow::restore::safety_backup;
 use crate::workflow::restore::settings_for_data;
 use crate::workflow::restore::step_report::StepReport;
+use crate::workflow::security::required_secrets;
 
 /// The cleanup timeout. It is short because the user who interrupted the command is waiting.
 const CLEANUP_TIMEOUT: Duration = Duration::from_secs(3);
@@ -257,6 +258,7 @@ impl InPlaceRestore<'_> {
             return Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&update)));
         }
         settings_for_data::require_references(context, intent(seen)?).await?;
+        required_secrets::require_mountable(context, seen.ensemble()).await?;
         preflight::check_can_finish(context, intent(seen)?, folder).await?;
         Ok(match backup {
             Some(it) => {

@@ -23,6 +23,7 @@ use crate::ensemble::certificate::PRIVATE_KEY;
 use crate::ensemble::certificate::TRUST_KEY;
 use crate::ensemble::certificate::TlsSecret;
 use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::certificate::date;
 use crate::ensemble::certificate::to_pem;
 use crate::error::Error;
 use crate::error::Kind;
@@ -58,7 +59,7 @@ impl Authority {
         now: i64,
     ) -> Option<Self> {
         let secret = secrets.by_name.get(&domain.ca_secret(name))?;
-        let certificates = Some(credential_secrets::certificates(secret))
+        let certificates = Some(credential_secrets::ca_certificates(secret))
             .filter(|it| it.ca_problem(now).is_none())?;
         let key = KeyPair::from_pem(credential_secrets::text(secret, PRIVATE_KEY)?).ok()?;
         let issuer =
@@ -118,6 +119,20 @@ pub(super) fn secret_after(
         _ => domain.server_secret(&ensemble.name),
     };
     let stored = secrets.certificates(ensemble).of(domain).clone();
+    if stored
+        .ca
+        .as_ref()
+        .and_then(TlsSecret::certificate)
+        .is_some_and(|it| now < it.not_before)
+    {
+        let text = format!(
+            "the CA in Secret {} is not valid yet on {}",
+            domain.ca_secret(&ensemble.name),
+            date(now)
+        );
+        return Err(Error::new(Kind::Refused, text)
+            .hint("correct this machine's clock, or delete that Secret"));
+    }
     let mut trusted = stored.server.map(|it| it.trusted).unwrap_or_default();
     trusted.retain(|it| it.validity_problem(now).is_none());
     let authority = Authority::load(secrets, &ensemble.name, domain, now);

@@ -12,7 +12,6 @@ use crate::engine::Context;
 use crate::engine::id_generation::new_password;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::Observed;
 use crate::ensemble::certificate::TlsSecret;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
@@ -93,6 +92,9 @@ pub(crate) async fn ensure_certificates(
     ensemble: &Ensemble,
 ) -> Result<(), Error> {
     if ensemble.security.tls.is_on() {
+        // A Role that is restricted to the ensemble cannot read the user's Secret, which is not needed here.
+        let ensemble = &mut ensemble.clone();
+        ensemble.security.tls_secret = None;
         let run = CertificateRun {
             context,
             ensemble,
@@ -217,28 +219,47 @@ pub(crate) async fn with_current_users(
     Ok(desired)
 }
 
-/// Refuses to restart a server that could not rejoin with the quorum's certificate. Passes if the
-/// Secret cannot be read, because a rollout stops at the first server that does not come back.
-pub(crate) async fn require_quorum_certificate(
+/// Refuses to stop or add a server that could not start or join with the Secrets that it mounts.
+/// Secrets that cannot be read pass, because a rollout stops at the first server that fails.
+pub(crate) async fn require_mountable(
     context: &Context<'_>,
-    seen: &Observed,
+    ensemble: Option<&Ensemble>,
 ) -> Result<(), Error> {
-    if !seen.ensemble().is_some_and(|it| it.security.tls.is_on()) {
+    let Some(Ensemble { name, security, .. }) = ensemble.filter(|it| it.security.tls.is_on())
+    else {
         return Ok(());
-    }
-    let name = TrustDomain::Quorum.server_secret(&seen.name);
-    let problem = match context.cluster.get::<Secret>(&name).await {
-        Ok(Some(secret)) => credential_secrets::certificates(&secret).mutual_problem(seen.now),
-        Ok(None) => Some("is missing".to_owned()),
-        Err(_) => None,
     };
-    problem.map_or(Ok(()), |problem| {
-        let error = Error::new(
+    let refuse = |secret: &str, problem: &str, hint: &str| {
+        Err(Error::new(
             Kind::Refused,
-            format!("no server could rejoin after a restart, because Secret {name} {problem}"),
+            format!("a server that starts now could not serve, because Secret {secret} {problem}"),
+        )
+        .hint(context.in_namespace(hint)))
+    };
+    for secret in TrustDomain::ALL.map(|it| it.server_secret(name)) {
+        let problem = match context.cluster.get::<Secret>(&secret).await {
+            Ok(Some(found)) => {
+                credential_secrets::certificates(&found).mutual_problem(context.cluster.now())
+            }
+            Ok(None) => Some("is missing".to_owned()),
+            Err(_) => None,
+        };
+        if let Some(problem) = problem {
+            return refuse(&secret, &problem, &format!("kubectl zk tls rotate {name}"));
+        }
+    }
+    if let Some(secret) = &security.tls_secret
+        && let Ok(None) = context.cluster.get::<Secret>(secret).await
+    {
+        return refuse(
+            secret,
+            "is missing",
+            &format!(
+                "restore it, or first switch to the ensemble's own CA: kubectl zk update {name} --unset tls-secret"
+            ),
         );
-        Err(error.hint(context.in_namespace(&format!("kubectl zk tls rotate {}", seen.name))))
-    })
+    }
+    Ok(())
 }
 
 fn has_password(secret: &Secret) -> bool {

@@ -47,7 +47,7 @@ pub(crate) async fn rotate(
     timeout: Duration,
 ) -> Result<(), Error> {
     let (cluster, name) = (context.cluster, &seen.name);
-    required_secrets::require_quorum_certificate(context, seen).await?;
+    required_secrets::require_mountable(context, seen.ensemble()).await?;
     let goal = ChangeGoal {
         desired: Some("superuser".to_owned()),
         ..ChangeGoal::of(Operation::Restart)

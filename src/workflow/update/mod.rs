@@ -98,6 +98,7 @@ pub(crate) async fn run(
         )?;
         return Ok(Exit::Success);
     }
+    required_secrets::require_mountable(context, Some(&pass)).await?;
     let lease = drive.acquire_lease(&aim, FenceScope::All).await?;
     let work = async {
         let (mut have, mut steps) = (first.ensemble().cloned(), Vec::new());

@@ -36,6 +36,18 @@ pub(super) async fn check(
             ))),
         );
     }
+    if !current.tls.is_on()
+        && wanted.tls.is_on()
+        && seen.ensemble().is_some_and(|it| {
+            it.property("sslQuorum")
+                .is_some_and(|it| it.eq_ignore_ascii_case("true"))
+        })
+    {
+        let text = format!(
+            "the servers of ensemble {name} use quorum TLS from --config, and would refuse the plugin's certificates"
+        );
+        return Err(Error::new(Kind::Refused, text).hint("turn it off first, with one update for --config portUnification=true and another for --config sslQuorum=false"));
+    }
     required_secrets::check(context, desired).await?;
     let needs_confirmation = Box::pin(affected_clients::check(
         context,
@@ -47,7 +59,7 @@ pub(super) async fn check(
     if current.tls != wanted.tls {
         match wanted.tls {
  TlsStage::Only => ui.warning("the member list will name a loopback address, so Curator clients need ensembleTracker(false)"),
- TlsStage::Off => ui.warning("without TLS, ACL entries of the x509 scheme match nobody"),
+ TlsStage::Off => ui.warning("without TLS, ACL entries of the x509 scheme match nobody; TLS clients that Curator's ensemble tracker moved to the plaintext port cannot be listed, and are cut off"),
  _ => {} }
     }
     if current.has_sasl() && !wanted.has_sasl() {
@@ -55,6 +67,9 @@ pub(super) async fn check(
     }
     if current.tls.is_on() && wanted.tls.is_on() && current.tls_secret != wanted.tls_secret {
         ui.warning("the client port gets another certificate, and TLS clients cannot reconnect unless they trust its issuer");
+    }
+    if !current.has_sasl() && 1 < wanted.sasl_users.len() {
+        ui.warning("a SASL login does not match ACL entries of the digest scheme; afterwards, run `user create` with --path again to add it to a user's znodes");
     }
     if seen.has_backup_schedule() && wanted.needs_secrets() && !current.needs_secrets() {
         ui.warning(&format!("scheduled backups need access to the new Secrets: run `kubectl zk backup {name} --schedule` again afterwards, with an image of this release"));

@@ -394,5 +394,20 @@ fn no_login(seen: &Observed) -> Vec<Case> {
         );
         Case::new(what).with_fix(in_namespace(seen, &fix))
     };
-    missing.iter().map(case).collect()
+    let outdated = seen
+        .security
+        .iter()
+        .flat_map(|it| &it.outdated_logins)
+        .map(|user| {
+            Case::new(format!(
+                "the servers have not loaded the password in Secret {}",
+                name.user_secret(user)
+            ))
+            .with_fix(in_namespace(seen, &format!("kubectl zk update {name}")))
+            .with_severity(Severity::Warning)
+        });
+    missing.iter().map(case).chain(outdated).collect()
 }
+
+#[cfg(test)]
+mod tests;
