@@ -67,7 +67,12 @@ impl Cli {
             .iter()
             .skip(1)
             .filter_map(|word| command.find_subcommand(word))
-            .map(|verb| verb.get_name().to_owned())
+            .map(
+                |verb| match words.iter().find_map(|word| verb.find_subcommand(word)) {
+                    Some(sub) => format!("{} {}", verb.get_name(), sub.get_name()),
+                    None => verb.get_name().to_owned(),
+                },
+            )
             .next();
         let read = command
             .try_get_matches_from(words)

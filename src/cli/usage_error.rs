@@ -39,6 +39,14 @@ const IMMUTABLE_HINT: &str =
 
 /// Converts a clap error to a usage error with a hint. `verb` is the verb that was typed, if any.
 pub(crate) fn usage_error(error: &clap::Error, verb: Option<&str>) -> Error {
+    if let (ErrorKind::InvalidSubcommand, Some(verb @ ("tls" | "user"))) = (error.kind(), verb) {
+        let typed = context_value(error, ContextKind::InvalidSubcommand);
+        return Error::new(
+            Kind::Usage,
+            format!("unknown command {typed:?} for \"kubectl zk {verb}\""),
+        )
+        .hint(format!("see {}", help_command(Some(verb))));
+    }
     let told = Error::new(Kind::Usage, message(error));
     if let Some(other) = misplaced_flag_hint(error) {
         return told.hint(other);
@@ -181,6 +189,9 @@ fn suggestion(error: &clap::Error) -> Option<String> {
     match error.kind() {
         ErrorKind::TooManyValues if negated(&context_value(error, ContextKind::InvalidValue)) => {
             Some("--no-wait".to_owned())
+        }
+        ErrorKind::UnknownArgument if ["both", "only", "off"].contains(&argument.as_str()) => {
+            Some(format!("--tls={argument}"))
         }
         ErrorKind::UnknownArgument => context_values(error, ContextKind::SuggestedArg).pop(),
         ErrorKind::InvalidValue => context_values(error, ContextKind::SuggestedValue).pop(),

@@ -38,9 +38,9 @@ const NEEDS: &[Need] = &[
         "list",
         "the addresses that the certificate must name",
     ),
-    optional(STATEFUL_SETS, "list", "servers without a pod"),
-    optional(DISKS, "list", "servers without a pod"),
-    optional(BUDGETS, "list", "whether everything is there"),
+    required(STATEFUL_SETS, "list", "servers without a pod"),
+    required(DISKS, "list", "servers without a pod"),
+    required(BUDGETS, "list", "whether everything is there"),
     required(PORT_FORWARD, "get", "performs handshakes with the servers"),
     required(
         PORT_FORWARD,

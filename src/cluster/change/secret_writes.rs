@@ -78,18 +78,17 @@ impl Cluster {
     }
 
     /// Annotates the servers' pods, which makes their kubelets update mounted Secrets at once
-    /// instead of within a minute or two. Failures only cost that time.
-    pub(crate) async fn refresh_secret_volumes(&self, seen: &Observed) {
+    /// instead of within a minute or two.
+    pub(crate) async fn refresh_secret_volumes(&self, seen: &Observed) -> Result<(), Fault> {
         let patch = Patch::Merge(
             json!({"metadata": {"annotations": {labels::REFRESHED: Timestamp::now().to_string()}}}),
         );
         for (_, pod) in seen.tls_servers() {
-            drop(
-                self.api::<Pod>()
-                    .patch(&pod.name, &patch_params(), &patch)
-                    .await,
-            );
+            self.api::<Pod>()
+                .patch(&pod.name, &patch_params(), &patch)
+                .await?;
         }
+        Ok(())
     }
 
     async fn patch_secret(&self, existing: &Secret, mut patch: Value) -> Result<Secret, Fault> {

@@ -21,7 +21,10 @@ impl Ensemble {
         if self.is_ephemeral() {
             advice.push("--ephemeral keeps the data in the pods: if all of them are lost at once, the data is gone, and only a new ensemble can take its place".to_owned());
         }
-        if self.service.kind != ServiceType::ClusterIp && self.service.source_ranges.is_empty() {
+        if self.service.kind != ServiceType::ClusterIp
+            && self.service.source_ranges.is_empty()
+            && self.security.require_auth.is_none()
+        {
             advice.push(format!(
                 "a {:?} Service opens the ensemble to everyone who can reach it, and ZooKeeper does not authenticate clients: restrict it with --load-balancer-source-range or a firewall",
                 self.service.kind

@@ -13,6 +13,7 @@ use crate::engine::ensemble_lookup::deleted_error;
 use crate::engine::executor::StepOutcome;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
 use crate::ensemble::certificate::KeyProblem;
 use crate::ensemble::certificate::TlsSecret;
 use crate::ensemble::certificate::TrustDomain;
@@ -110,6 +111,19 @@ struct CertificateReconciler<'a> {
 }
 
 impl CertificateReconciler<'_> {
+    /// Asks the kubelets to update the volumes after a write. A failure only costs time.
+    async fn refresh_volumes(&mut self, seen: &Observed) {
+        let context = self.run.context;
+        let before = self.refreshed_after.replace(self.done.len());
+        if before != Some(self.done.len())
+            && let Err(fault) = context.cluster.refresh_secret_volumes(seen).await
+            && fault.is_forbidden()
+            && before.is_none()
+        {
+            context.ui.warning("the servers can take two minutes to receive each certificate; this right is missing: patch pods");
+        }
+    }
+
     fn wait(&mut self, reason: String) -> Decision<Self> {
         self.progress.update(&[Line {
             label: "waiting".to_owned(),
@@ -180,10 +194,8 @@ impl Reconciler for CertificateReconciler<'_> {
             CertificateDecision::Done => return Ok(Decision::Done(self.done.clone())),
             CertificateDecision::Wait(domain) => domain,
         };
-        if (waits || !self.done.is_empty())
-            && self.refreshed_after.replace(self.done.len()) != Some(self.done.len())
-        {
-            cluster.refresh_secret_volumes(&seen).await;
+        if waits || !self.done.is_empty() {
+            self.refresh_volumes(&seen).await;
         }
         if !waits {
             return Ok(Decision::Done(self.done.clone()));
