@@ -3,6 +3,7 @@
 
 mod application;
 mod journal;
+mod secure_kafka;
 
 use std::collections::BTreeSet;
 use std::time::Instant;
@@ -52,7 +53,7 @@ fn loses_nothing(kind: &'static Kind, flags: &[&str]) {
         &chroot,
     ];
     let connection = namespace.zk(&[&print, flags].concat()).ok();
-    let mut application = Application::start(kind, &connection);
+    let mut application = Application::start(kind, &connection, Vec::new());
     application.start_load("first");
     application.await_progress("its start");
     let before = sessions(&zk, &chroot);

@@ -3,6 +3,7 @@
 mod chroot;
 mod client_formats;
 mod external;
+mod security;
 mod servers;
 mod verify;
 

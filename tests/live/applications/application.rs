@@ -26,7 +26,7 @@ const TAIL: usize = 30;
 /// An application, by its name for `--for` and for `testbed/apps/app`.
 pub(crate) struct Kind {
     pub(crate) name: &'static str,
-    /// The offset of its four ports among this run's twelve.
+    /// The offset of its four ports among this run's sixteen.
     ports: u32,
 }
 
@@ -41,6 +41,10 @@ pub(crate) const SOLR: Kind = Kind {
 pub(crate) const PATRONI: Kind = Kind {
     name: "patroni",
     ports: 8,
+};
+pub(crate) const SECURE_KAFKA: Kind = Kind {
+    name: "kafka",
+    ports: 12,
 };
 
 impl Kind {
@@ -58,18 +62,25 @@ impl Kind {
 pub(crate) struct Application {
     kind: &'static Kind,
     folder: TempDir,
+    /// Additional variables for the servers.
+    environment: Vec<(&'static str, String)>,
     servers: Vec<Running>,
     load: Option<Running>,
 }
 
 impl Application {
     /// Starts both servers with this output of `connection-string`, and does not wait for them.
-    pub(crate) fn start(kind: &'static Kind, connection: &str) -> Self {
+    pub(crate) fn start(
+        kind: &'static Kind,
+        connection: &str,
+        environment: Vec<(&'static str, String)>,
+    ) -> Self {
         let folder = tempfile::tempdir().unwrap();
         std::fs::write(folder.path().join("connection"), connection).unwrap();
         let mut application = Self {
             kind,
             folder,
+            environment,
             servers: Vec::new(),
             load: None,
         };
@@ -133,6 +144,7 @@ impl Application {
     fn serve(&mut self) {
         let start = |id: &str| {
             let mut server = self.command("serve", LIFETIME);
+            server.envs(self.environment.clone());
             let log = self.log(&format!("server-{id}"));
             server.arg(id).stdout(log.try_clone().unwrap()).stderr(log);
             Running::start(server)
@@ -149,7 +161,7 @@ impl Application {
 
     fn command(&self, verb: &str, seconds: &str) -> Command {
         // Another run may use the same cluster, and so the same loopback address.
-        let port = 11_000 + std::process::id() % 400 * 12 + self.kind.ports;
+        let port = 11_000 + std::process::id() % 300 * 16 + self.kind.ports;
         let mut command = killed_after(seconds, &testbed::on_host("in", Path::new(APP)));
         command.args([verb, self.kind.name]).arg(self.folder.path());
         command.arg(port.to_string());
