@@ -56,3 +56,6 @@ pub(crate) fn restate(
     }
     joining
 }
+
+#[cfg(test)]
+mod tests;

@@ -72,3 +72,6 @@ impl Restriction {
         })
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -2,6 +2,7 @@
 
 use super::*;
 
+use crate::rights::requirement::IfDenied;
 use crate::rights::requirement::Need;
 use crate::rights::requirement::REMOVE_FROM_ENDPOINTS;
 use crate::verbs::ALL;
@@ -50,16 +51,17 @@ fn each_right_is_there_once_and_known() {
 
 /// No verb needs to list Secrets, which would expose all of them, or any permission that allows
 /// taking over a pod. `restore` and `clone` create a pod, which gives no more power than the
-/// StatefulSets of `create`. The one exception is optional: the verbs that stop servers patch a
-/// terminating pod's labels, and RBAC cannot restrict a patch to labels.
+/// StatefulSets of `create`. The exceptions are optional: the verbs that stop servers patch a
+/// terminating pod's labels, `tls` patches an annotation, and RBAC cannot restrict a patch to those.
 #[test]
 fn what_is_never_needed() {
     for (verb, need) in all_needs() {
         let rule = need.rule();
         let is_safe = rule != "list secrets" && need.resource != "pods/exec";
         let makes = ["restore", "clone"].contains(&verb) && need.right == "create";
-        let stops = ["restart", "update", "replace", "scale"].contains(&verb);
-        let is_exception = stops && *need == REMOVE_FROM_ENDPOINTS;
+        let stops = ["restart", "update", "replace", "scale", "user"].contains(&verb);
+        let refreshes = verb == "tls" && need.right == "patch" && need.without == IfDenied::Less;
+        let is_exception = refreshes || stops && *need == REMOVE_FROM_ENDPOINTS;
         let is_for_pods = makes || is_exception || ["list", "get", "delete"].contains(&need.right);
         assert!(
             is_safe && (need.resource != "pods" || is_for_pods),

@@ -134,7 +134,7 @@ mod tests {
                 .map(|id| ServerId::try_from(*id).unwrap())
                 .collect()
         };
-        for (remembered, ids, expected) in [
+        let cases = vec![
             (of(3, 1), &[1, 2, 3][..], of(3, 1)),
             (of(3, 0), &[], of(3, 0)),
             (of(5, 0), &[1, 2, 3], of(3, 0)),
@@ -145,7 +145,8 @@ mod tests {
             (of(3, 0), &[1], of(1, 0)),
             (of(3, 1).with_single_bootstrap_server(), &[1], of(3, 1)),
             (of(3, 0).with_single_bootstrap_server(), &[1, 2], of(2, 0)),
-        ] {
+        ];
+        for (remembered, ids, expected) in cases {
             let told = format!("{remembered:?} {ids:?}");
             assert_eq!(
                 remembered.resized_to_voters(&voted(ids)).roles(),

@@ -124,6 +124,7 @@ mod tests {
     #[test]
     fn an_existing_ensemble_keeps_its_defaults_but_not_what_was_chosen() {
         let omitted = OmittedFlags {
+            security: OmittedSecurity::default(),
             policy: PolicyDetection::None,
             image: true,
             user: true,

@@ -6,3 +6,5 @@ pub(crate) mod certificate_issuer;
 pub(crate) mod certificate_rotation;
 pub(crate) mod required_secrets;
 pub(crate) mod superuser_rotation;
+#[cfg(test)]
+pub(crate) mod tests;

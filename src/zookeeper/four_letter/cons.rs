@@ -98,6 +98,19 @@ mod tests {
     use super::*;
 
     #[test]
+    fn merging_adds_only_the_connections_of_the_other_port() {
+        let (plain, tls) = (" /10.0.0.1:1[1](sid=0x1)\n", " /10.0.0.2:2[1](sid=0x2)\n");
+        let cons = |lines: &str| format!("{lines}\n");
+        let stat = |lines: &str| format!("Clients:\n{lines}\nMode: leader\n");
+        let both = [plain, tls].concat();
+        assert_eq!(merge(&cons(plain), &cons(tls)), cons(&both));
+        assert_eq!(merge(&stat(plain), &stat(tls)), stat(&both));
+        assert_eq!(merge(&cons(""), &cons(tls)), cons(tls));
+        assert_eq!(merge(plain, tls), both);
+        assert_eq!(merge(&cons(plain), "not serving\n"), cons(plain));
+    }
+
+    #[test]
     fn sessions_and_bare_connections() {
         let text = " /[0:0:0:0:0:0:0:1]:53900[1](queued=0,recved=4,sid=0x1000023eaea0000,lop=GETC)\r\n /127.0.0.1:1[0](queued=0,recved=1,sent=0)\n\n";
         let cons = Cons::parse(text);

@@ -1,0 +1,319 @@
+//! Tests the rules for certificates and logins, and that each suggested rotation clears its finding.
+
+use super::*;
+
+use crate::cluster::observe::security_state::TlsSecrets;
+use crate::ensemble::certificate::DAY_SECONDS;
+use crate::ensemble::intent::security_settings::SecuritySettings;
+use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::observed::Intent;
+use crate::ensemble::observed::fixture;
+use crate::ensemble::observed::security_state::SecurityState;
+use crate::health::checks::tests::finding_lines;
+use crate::health::rule_outcomes::Outcome;
+use crate::health::rule_outcomes::review;
+use crate::plan::certificates::Rotation;
+use crate::workflow::security::certificate_rotation::simulate;
+use crate::workflow::security::tests::NOW;
+use crate::workflow::security::tests::handshake;
+use crate::workflow::security::tests::secrets_aged;
+
+fn settings(seen: &mut Observed) -> &mut SecuritySettings {
+    let Intent::Known(ensemble) = &mut seen.intent else {
+        panic!("no intent")
+    };
+    &mut ensemble.security
+}
+
+fn state(seen: &mut Observed) -> &mut SecurityState {
+    seen.security.as_mut().unwrap()
+}
+
+/// A Secret named `own` is that of `--tls-secret`.
+fn observe(secrets: &TlsSecrets) -> Observed {
+    let mut seen = fixture::ensemble(3, 3);
+    seen.now = NOW;
+    settings(&mut seen).tls = TlsStage::Both;
+    settings(&mut seen).tls_secret = secrets.by_name.keys().find(|it| *it == "own").cloned();
+    seen.security = Some(Box::new(SecurityState {
+        certificates: Fact::Known(secrets.certificates(seen.ensemble().unwrap())),
+        handshakes: BTreeMap::new(),
+        missing_logins: Fact::Known(Vec::new()),
+        outdated_logins: Vec::new(),
+    }));
+    seen
+}
+
+fn serve(seen: &mut Observed, domain: TrustDomain, ids: &[u8], secrets: &TlsSecrets) {
+    let stored = secrets.certificates(seen.ensemble().unwrap());
+    let served = handshake(stored.of(domain).server.as_ref().unwrap()).unwrap();
+    for id in ids {
+        state(seen).handshakes.insert(
+            (domain, ServerId::try_from(*id).unwrap()),
+            Ok(served.clone()),
+        );
+    }
+}
+
+/// Returns the group's findings, without the random part of a CA's name.
+fn lines(seen: &Observed) -> Vec<String> {
+    let random = regex::Regex::new(r"(CN=zk \w+ CA) \w{8}").unwrap();
+    let lines = GROUP.rules.iter().flat_map(|it| finding_lines(it, seen));
+    lines
+        .map(|it| random.replace_all(&it, "$1").into_owned())
+        .collect()
+}
+
+/// Runs the first finding's command until there is no finding, and returns all that were reported.
+fn follow_fixes(mut secrets: TlsSecrets) -> Vec<String> {
+    let mut reported = Vec::new();
+    for _ in 0..4 {
+        let seen = observe(&secrets);
+        let found = lines(&seen);
+        let Some(first) = found.first() else {
+            return reported;
+        };
+        let rotation = match first.split_once("[kubectl zk tls rotate zk ").unwrap().1 {
+            "--ca -n default]" => Rotation::Authorities,
+            "--drop-old-ca -n default]" => Rotation::DropOldCa,
+            _ => Rotation::Certificates,
+        };
+        simulate(seen.ensemble().unwrap(), &mut secrets, rotation, NOW).unwrap();
+        reported.extend(found);
+    }
+    panic!("the fixes do not help: {reported:#?}");
+}
+
+fn without(name: &str) -> TlsSecrets {
+    let mut secrets = secrets_aged(1);
+    secrets.by_name.remove(name).unwrap();
+    secrets
+}
+
+/// Returns healthy Secrets in which `name` is the client certificate of another ensemble.
+fn with_foreign(name: &str, days: i64) -> TlsSecrets {
+    let mut secrets = secrets_aged(1);
+    secrets.by_name.insert(
+        name.to_owned(),
+        secrets_aged(days).by_name["zk-client-tls"].clone(),
+    );
+    secrets
+}
+
+fn outcomes(seen: &Observed) -> BTreeMap<&'static str, Outcome> {
+    let own = review(seen)
+        .into_iter()
+        .filter(|it| it.group == GROUP.title);
+    own.map(|it| (it.rule.id, it.outcome)).collect()
+}
+
+const RETAINED_CA: &str = "old-ca: the servers still accept the old client CA; drop it once every client has new files from `tls client` [kubectl zk tls rotate zk --drop-old-ca -n default]";
+
+#[test]
+fn rules_are_listed_only_where_they_apply() {
+    assert_eq!(outcomes(&fixture::ensemble(3, 3)), BTreeMap::new());
+    let mut seen = observe(&secrets_aged(335));
+    assert_eq!(
+        outcomes(&seen).into_values().collect::<Vec<_>>(),
+        vec![Outcome::Fine; 7]
+    );
+    settings(&mut seen).tls = TlsStage::Off;
+    settings(&mut seen)
+        .sasl_users
+        .insert(PLUGIN_USER.to_owned(), 1);
+    assert_eq!(outcomes(&seen), [("no-login", Outcome::Fine)].into());
+}
+
+#[test]
+fn missing_expired_and_foreign_certificates() {
+    assert_eq!(
+        follow_fixes(without("zk-quorum-tls")),
+        [
+            "bad-certificate: Secret zk-quorum-tls is missing: no pod can start [kubectl zk tls rotate zk -n default]"
+        ]
+    );
+    assert_eq!(
+        follow_fixes(secrets_aged(366)),
+        [
+            "bad-certificate: Secret zk-client-tls has a certificate that expired on 2027-01-14: clients cannot connect over TLS [kubectl zk tls rotate zk -n default]"
+        ]
+    );
+    assert_eq!(
+        follow_fixes(with_foreign("zk-client-tls", 1)),
+        [
+            "bad-certificate: Secret zk-client-tls has a certificate that the client CA did not issue: clients cannot connect over TLS [kubectl zk tls rotate zk -n default]",
+            "old-ca: Secret zk-client-tls trusts CN=zk client CA, which is not the ensemble's current CA [kubectl zk tls rotate zk -n default]",
+        ]
+    );
+    assert_eq!(
+        follow_fixes(with_foreign("zk-quorum-tls", 366))[0],
+        "bad-certificate: Secret zk-quorum-tls has a certificate that expired on 2027-01-14: the servers will refuse each other at the next restart or election [kubectl zk tls rotate zk -n default]"
+    );
+}
+
+#[test]
+fn an_external_secret() {
+    assert_eq!(
+        lines(&observe(&with_foreign("own", 340))),
+        ["expiring-certificate: the certificate in Secret own expires on 2027-02-09 [-]"]
+    );
+    assert_eq!(
+        lines(&observe(&with_foreign("own", 366))),
+        [
+            "bad-certificate: Secret own has a certificate that expired on 2027-01-14: clients cannot connect over TLS; restore it, or switch to the ensemble's own CA [kubectl zk update zk --unset tls-secret -n default]"
+        ]
+    );
+    let mut seen = observe(&secrets_aged(1));
+    settings(&mut seen).tls_secret = Some("own".to_owned());
+    assert_eq!(
+        lines(&seen),
+        [
+            "bad-certificate: Secret own is missing: no pod can start; restore it, or switch to the ensemble's own CA [kubectl zk update zk --unset tls-secret -n default]"
+        ]
+    );
+}
+
+#[test]
+fn a_short_lived_external_certificate_is_reported_only_when_overdue() {
+    for (age, left, findings) in [(8, 4, 0), (10, 2, 1)] {
+        let mut seen = observe(&with_foreign("own", 1));
+        let Fact::Known(stored) = &mut state(&mut seen).certificates else {
+            panic!("no certificates")
+        };
+        let certificate = &mut stored.external.as_mut().unwrap().chain[0];
+        certificate.not_before = NOW - age * DAY_SECONDS;
+        certificate.not_after = NOW + left * DAY_SECONDS;
+        assert_eq!(lines(&seen).len(), findings, "{left} days left");
+    }
+}
+
+#[test]
+fn presented_certificates() {
+    let secrets = secrets_aged(1);
+    let mut seen = observe(&secrets);
+    for domain in TrustDomain::ALL {
+        serve(&mut seen, domain, &[1, 2, 3], &secrets);
+    }
+    assert_eq!(lines(&seen), [""; 0]);
+    serve(&mut seen, TrustDomain::Quorum, &[3], &secrets_aged(1));
+    serve(&mut seen, TrustDomain::Client, &[2], &secrets_aged(366));
+    let mut found = lines(&seen);
+    found.sort();
+    assert_eq!(
+        found,
+        [
+            "served-certificate: the certificate on the client ports of server 2 expired on 2027-01-14: clients cannot connect over TLS [kubectl zk tls rotate zk -n default]",
+            "served-certificate: the certificate on the quorum ports of server 3 is from CN=zk quorum CA, which is not trusted by servers 1 and 2: the servers will refuse each other at the next restart or election [kubectl zk tls rotate zk -n default]",
+            "served-certificate: the certificate on the quorum ports of servers 1 and 2 is from CN=zk quorum CA, which is not trusted by server 3: the servers will refuse each other at the next restart or election [kubectl zk tls rotate zk -n default]",
+        ]
+    );
+}
+
+#[test]
+fn expiring_certificates_and_cas() {
+    assert_eq!(
+        follow_fixes(secrets_aged(336)),
+        [
+            "expiring-certificate: the certificate in Secret zk-client-tls expires on 2027-02-13 [kubectl zk tls rotate zk -n default]"
+        ]
+    );
+    assert_eq!(
+        follow_fixes(secrets_aged(3640))[2..],
+        [
+            "expiring-certificate: the certificate in Secret zk-quorum-tls expires on 2027-01-25 [kubectl zk tls rotate zk --ca -n default]",
+            "expiring-certificate: the certificate in Secret zk-client-tls expires on 2027-01-25 [kubectl zk tls rotate zk --ca -n default]",
+            RETAINED_CA,
+        ]
+    );
+}
+
+#[test]
+fn unreadable_secrets_and_failed_handshakes_are_no_pass() {
+    let secrets = secrets_aged(340);
+    let mut seen = observe(&secrets);
+    state(&mut seen).certificates = Fact::Unknown;
+    serve(&mut seen, TrustDomain::Client, &[1, 2], &secrets);
+    state(&mut seen).handshakes.insert(
+        (TrustDomain::Client, ServerId::try_from(3_u8).unwrap()),
+        Err("reset".to_owned()),
+    );
+    assert_eq!(
+        lines(&seen),
+        [
+            "expiring-certificate: the certificate on the client ports of servers 1 and 2 expires on 2027-02-09 [kubectl zk tls rotate zk -n default]"
+        ]
+    );
+    let outcomes = outcomes(&seen);
+    assert_eq!(
+        outcomes["served-certificate"],
+        Outcome::Unknown("server 3: reset".to_owned())
+    );
+    for id in ["bad-certificate", "certificate-names", "no-ca", "old-ca"] {
+        assert!(matches!(outcomes[id], Outcome::Unknown(_)), "{id}");
+    }
+}
+
+#[test]
+fn a_missing_name() {
+    let mut secrets = secrets_aged(1);
+    secrets.required_names.insert("203.0.113.7".to_owned());
+    assert_eq!(
+        follow_fixes(secrets),
+        [
+            "certificate-names: clients reject the servers' certificate if they connect to 203.0.113.7 [kubectl zk tls rotate zk -n default]"
+        ]
+    );
+}
+
+#[test]
+fn a_lost_ca() {
+    assert_eq!(
+        follow_fixes(without("zk-quorum-ca")),
+        [
+            "no-ca: Secret zk-quorum-ca is missing: the next certificate needs a new CA [kubectl zk tls rotate zk -n default]"
+        ]
+    );
+    assert_eq!(follow_fixes(without("zk-client-ca"))[1..], [RETAINED_CA]);
+}
+
+#[test]
+fn client_addresses_of_another_mode() {
+    let mut seen = observe(&secrets_aged(1));
+    for member in seen.members.values_mut() {
+        member.pod.as_mut().unwrap().security.tls = TlsStage::Only;
+    }
+    assert_eq!(
+        lines(&seen),
+        [
+            "client-addresses: the member list has the client addresses of another TLS mode [kubectl zk update zk -n default]"
+        ]
+    );
+    seen.updating = true;
+    assert_eq!(lines(&seen), [""; 0]);
+}
+
+#[test]
+fn missing_logins() {
+    let mut seen = observe(&secrets_aged(1));
+    state(&mut seen).missing_logins = Fact::Known(vec!["kafka".to_owned(), PLUGIN_USER.to_owned()]);
+    assert_eq!(
+        lines(&seen),
+        [
+            "no-login: Secret zk-user-kafka is missing or has no password: a server that restarts refuses that user [kubectl zk user create zk kafka -n default]",
+            "no-login: Secret zk-user-kubectl-zk is missing or has no password: a server that restarts refuses that user [kubectl zk update zk -n default]",
+        ]
+    );
+}
+
+#[test]
+fn a_password_that_the_servers_have_not_loaded() {
+    let mut seen = observe(&secrets_aged(1));
+    state(&mut seen).outdated_logins = vec!["kafka".to_owned()];
+    assert_eq!(
+        lines(&seen),
+        [
+            "no-login: the servers have not loaded the password in Secret zk-user-kafka [kubectl zk update zk -n default]"
+        ]
+    );
+    assert_eq!(NO_LOGIN.findings(&seen)[0].severity, Severity::Warning);
+}
