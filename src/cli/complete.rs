@@ -129,12 +129,17 @@ impl CompletionRequest {
                 prefix,
             } => {
                 let again = typed.value(arg.get_id().as_str()).is_some();
-                let existing = match flag_values::source_for(typed.command.get_name(), arg, again) {
-                    ValueSource::Files => return (Vec::new(), FILES),
-                    ValueSource::Directories => return (Vec::new(), DIRECTORIES),
-                    ValueSource::Fixed(candidates) => candidates,
-                    ValueSource::Lookup(wanted) => look_up(&typed, wanted, reach).await,
-                };
+                // A subcommand can have the name of a verb, as in `tls status`.
+                let verb = program
+                    .get_subcommands()
+                    .find(|it| std::ptr::eq(*it, typed.command));
+                let existing =
+                    match flag_values::source_for(verb.map(Command::get_name), arg, again) {
+                        ValueSource::Files => return (Vec::new(), FILES),
+                        ValueSource::Directories => return (Vec::new(), DIRECTORIES),
+                        ValueSource::Fixed(candidates) => candidates,
+                        ValueSource::Lookup(wanted) => look_up(&typed, wanted, reach).await,
+                    };
                 let put = |candidate: Candidate| Candidate {
                     value: format!("{prefix}{}", candidate.value),
                     ..candidate

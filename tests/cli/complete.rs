@@ -2,6 +2,7 @@
 
 pub(crate) mod credential_plugins;
 mod rolling;
+mod subcommands;
 
 use std::ffi::OsString;
 
@@ -50,6 +51,8 @@ async fn verbs() {
     repair	Fix a lost quorum or the addresses in the member list
     restore	Restore a backup
     clone	Copy an ensemble's data and settings to a new ensemble
+    tls	Show and rotate an ensemble's certificates
+    user	Manage the logins of an ensemble's clients
     delete	Delete an ensemble
     connection-string	Print the connection string for clients
     rbac	Print the Role that verbs need

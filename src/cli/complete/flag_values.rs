@@ -23,8 +23,9 @@ pub(crate) enum ValueSource {
     Lookup(CandidateKind),
 }
 
-/// Returns the candidate source for a verb's argument. `again` means that it already has a value.
-pub(crate) fn source_for(verb: &str, arg: &Arg, again: bool) -> ValueSource {
+/// Returns the candidate source for an argument of a verb, or of a subcommand if `verb` is `None`.
+/// `again` means that it already has a value.
+pub(crate) fn source_for(verb: Option<&str>, arg: &Arg, again: bool) -> ValueSource {
     let possible = arg.get_possible_values();
     if !possible.is_empty() {
         let known = possible.iter().filter(|value| !value.is_hide_set());
@@ -50,7 +51,7 @@ pub(crate) fn source_for(verb: &str, arg: &Arg, again: bool) -> ValueSource {
         "words" => ValueSource::Fixed(words()),
         "verbs" => ValueSource::Fixed(names()),
         "replicas" | "current_replicas" => ValueSource::Fixed(sizes()),
-        "output" => ValueSource::Fixed(formats(verb)),
+        "output" => ValueSource::Fixed(verb.map_or_else(|| formats_in_help(arg), formats)),
         "color" => ValueSource::Fixed(plain_candidates(&["auto", "always", "never"])),
         // KIND, and then a name that cannot be completed.
         "holder" if !again => {
@@ -62,10 +63,10 @@ pub(crate) fn source_for(verb: &str, arg: &Arg, again: bool) -> ValueSource {
 
 /// Read-only verbs and `clone` also accept third-party ensembles. `diff` does not, since they have
 /// no desired state to compare.
-fn ensembles(verb: &str) -> CandidateKind {
+fn ensembles(verb: Option<&str>) -> CandidateKind {
     let only_looks =
         |verb: &VerbSpec| !verb.changes() && verb.name != "diff" || verb.name == "clone";
-    if verbs::named(verb).is_some_and(only_looks) {
+    if verb.and_then(verbs::named).is_some_and(only_looks) {
         CandidateKind::AnyEnsembles
     } else {
         CandidateKind::Ensembles
@@ -101,6 +102,17 @@ fn sizes() -> Vec<Candidate> {
 /// The `-o` formats that a verb supports.
 fn formats(verb: &str) -> Vec<Candidate> {
     plain_candidates(verbs::named(verb).map_or(&[], |verb| verb.formats))
+}
+
+/// The `-o` formats of a subcommand, which can differ from those of its verb.
+fn formats_in_help(arg: &Arg) -> Vec<Candidate> {
+    let help = arg.get_help().map(ToString::to_string).unwrap_or_default();
+    let is_format = |word: &&str| ALL.iter().any(|verb| verb.formats.contains(word));
+    let listed: Vec<&str> = help
+        .split([' ', ',', ';', '.', '…', ']'])
+        .filter(is_format)
+        .collect();
+    plain_candidates(&listed)
 }
 
 fn plain_candidates(values: &[&str]) -> Vec<Candidate> {
