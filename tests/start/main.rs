@@ -15,6 +15,7 @@ mod member_lists;
 mod pod;
 mod restore_scripts;
 mod script_process;
+mod secure;
 mod settings;
 mod sigkill;
 mod sigterm;

@@ -26,6 +26,8 @@ pub(crate) const ENSEMBLE: &str = "0d9a4d5e-8a1c-4f0e-9a1b-0a8f4c3b2d1e";
 pub(crate) struct Pod {
     dir: TempDir,
     env: BTreeMap<String, String>,
+    /// The command that `run` passes to the script.
+    pub(crate) command: &'static [&'static str],
 }
 
 impl Pod {
@@ -37,6 +39,7 @@ impl Pod {
         let mut pod = Self {
             dir,
             env: BTreeMap::new(),
+            command: ENDS,
         };
         for (name, folder) in [
             ("ZK_DATA", "data"),
@@ -186,7 +189,7 @@ impl Pod {
     }
 
     pub(crate) fn run(&self) -> End {
-        self.start(ENDS).end()
+        self.start(self.command).end()
     }
 
     pub(crate) fn refused(&self, reason: &str) {

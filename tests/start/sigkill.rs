@@ -8,8 +8,9 @@ use crate::pod::Pod;
 use crate::standalone::standalone;
 
 /// Sourced by bash before the script: copies the disk before every command, subshells included. A kill runs no trap, so that is
-/// all that it would leave. A copy counts once it has its mark.
+/// all that it would leave. A copy counts once it has its mark. `HOOKED` selects a script that the start script runs.
 const HOOK: &str = r#"
+[[ $0 == "${HOOKED:-$0}" ]] || return 0
 unset BASH_ENV
 copies=0
 step() {
@@ -51,7 +52,7 @@ fn with_each_disk(mut pod: Pod, check: impl Fn(&Pod, &str)) {
 }
 
 /// Asserts that a rerun after any kill leaves the same disk as an uninterrupted run.
-fn survives_every_kill(pod: fn() -> Pod) {
+pub(crate) fn survives_every_kill(pod: fn() -> Pod) {
     let uninterrupted = pod();
     uninterrupted.starts();
     with_each_disk(pod(), |victim, moment| {
@@ -73,7 +74,7 @@ fn never_founds_after_the_seal(pod: fn() -> Pod) {
 
 /// A member of three whose Services were all recreated, and which went down with a proposed member
 /// list.
-fn member() -> Pod {
+pub(crate) fn member() -> Pod {
     let mut pod = Pod::new();
     pod.claims();
     let list = (1..=3).map(|number| {
