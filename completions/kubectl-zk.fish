@@ -66,6 +66,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "replace" -d '
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "repair" -d 'Fix a lost quorum or the addresses in the member list'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "restore" -d 'Restore a backup, or a part of it'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "clone" -d 'Copy an ensemble\'s data and settings to a new ensemble'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "tls" -d 'Show and rotate an ensemble\'s certificates, and issue certificates for clients'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "user" -d 'Manage the logins of an ensemble\'s clients, and the superuser\'s password'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "delete" -d 'Delete an ensemble; its disks and identity are kept unless --delete-data is given'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "connection-string" -d 'Print the connection string for clients'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "rbac" -d 'Print the Role that verbs need, and its binding, to pipe into `kubectl apply -f -`'
@@ -115,6 +117,16 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
+only\t''
+off\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l tls-secret -d 'TLS Secret with the certificate for the client port, such as one of cert-manager' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l tls-name -d 'Additional DNS name or IP address for the certificate of the client port (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l sasl -d 'Let the ensemble\'s users log in with SASL DIGEST-MD5' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]' -r -f -a "sasl\t''
+x509\t''
+none\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Backup to take the data and settings from; flags override its settings. Also accepts s3://BUCKET/KEY, a server\'s data directory, an archive of one, a snapshot, or - for standard input. Also requires the permissions of `restore`, and fails if the ensemble is already complete' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l dry-run -d 'Only show what would be created: client (the default without a value) prints it, server validates it on the API server' -r -f -a "none\t'Apply the changes'
@@ -146,7 +158,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l color -
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l ephemeral -d 'Use no persistent disks; the data is lost with the pods'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l allow-inexact -d 'Accept an inexact backup, which mixes older and newer znodes or may lack data'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l discard-data -d 'Discard the data of a deleted ensemble of the same name, and start over'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l with-identity -d 'With --dry-run=client, also print a fresh identity (a Secret)'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l with-identity -d 'With --dry-run=client, also print a fresh identity and any certificates and passwords (Secrets)'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l force-conflicts -d 'Take ownership of fields that other field managers own'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l wait -d 'Wait until the quorum is verified (the default)'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l no-wait -d 'Do not wait; run the command again, or `status`, to see the progress'
@@ -239,6 +251,16 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
+only\t''
+off\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l tls-secret -d 'TLS Secret with the certificate for the client port, such as one of cert-manager' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l tls-name -d 'Additional DNS name or IP address for the certificate of the client port (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l sasl -d 'Let the ensemble\'s users log in with SASL DIGEST-MD5' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]' -r -f -a "sasl\t''
+x509\t''
+none\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s o -l output -d 'Output format: table, wide, json, yaml, jsonpath=…, custom-columns=…' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l fail-on -d 'Exit with 3 if there is a finding of this severity or higher' -r -f -a "warning\t'Warnings and critical findings'
 critical\t'Critical findings only'"
@@ -636,6 +658,16 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
+only\t''
+off\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l tls-secret -d 'TLS Secret with the certificate for the client port, such as one of cert-manager' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l tls-name -d 'Additional DNS name or IP address for the certificate of the client port (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l sasl -d 'Let the ensemble\'s users log in with SASL DIGEST-MD5' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]' -r -f -a "sasl\t''
+x509\t''
+none\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l unset -d 'Reset a flag to its default (can be repeated)' -r -f -a "image\t'The plugin\'s default'
 image-pull-policy\t'Kubernetes\' default'
 image-pull-secret\t'None'
@@ -660,7 +692,9 @@ label\t'None'
 annotation\t'None'
 pod-label\t'None'
 pod-annotation\t'None'
-pod-template\t'None'"
+pod-template\t'None'
+tls-secret\t'The plugin\'s certificate'
+tls-name\t'None'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"
@@ -689,6 +723,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s v -l v 
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l undo -d 'Roll back to the settings before the last update; the size is unchanged'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l force-conflicts -d 'Take ownership of fields that other field managers own'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l force -d 'Change the TLS mode or the required login even if connected clients are cut off'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l disable-compression -d 'Do not request compressed responses'
@@ -733,6 +768,16 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
+only\t''
+off\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l tls-secret -d 'TLS Secret with the certificate for the client port, such as one of cert-manager' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l tls-name -d 'Additional DNS name or IP address for the certificate of the client port (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l sasl -d 'Let the ensemble\'s users log in with SASL DIGEST-MD5' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]' -r -f -a "sasl\t''
+x509\t''
+none\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l unset -d 'Reset a flag to its default (can be repeated)' -r -f -a "image\t'The plugin\'s default'
 image-pull-policy\t'Kubernetes\' default'
 image-pull-secret\t'None'
@@ -757,7 +802,9 @@ label\t'None'
 annotation\t'None'
 pod-label\t'None'
 pod-annotation\t'None'
-pod-template\t'None'"
+pod-template\t'None'
+tls-secret\t'The plugin\'s certificate'
+tls-name\t'None'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s o -l output -d 'Output format: table, json, yaml, name, jsonpath=…, custom-columns=…' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l context -d 'The kubeconfig context to use' -r
@@ -945,6 +992,16 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
+only\t''
+off\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l tls-secret -d 'TLS Secret with the certificate for the client port, such as one of cert-manager' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l tls-name -d 'Additional DNS name or IP address for the certificate of the client port (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l sasl -d 'Let the ensemble\'s users log in with SASL DIGEST-MD5' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]' -r -f -a "sasl\t''
+x509\t''
+none\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"
@@ -978,6 +1035,265 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l insecure
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -f -a "status" -d 'Show the certificate that each server presents, with its issuer, names and dates'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -f -a "rotate" -d 'Replace the servers\' certificates, without a restart'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -f -a "client" -d 'Issue a client certificate, for the ACL identity x509:CN=USER'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -s o -l output -d 'Output format: table, wide, json, yaml, name, jsonpath=…, custom-columns=…' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s o -l output -d 'Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the status by default' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l timeout -d 'Maximum time for the operation' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l ca -d 'Replace both CAs too. Clients can use the old client CA until --drop-old-ca'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l drop-old-ca -d 'Stop accepting the old client CA, once every client has new files from `tls client`'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s o -l output -d 'Directory to write the files to' -r -f -a "(__fish_complete_directories)"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l days -d 'Number of days for which the certificate is valid' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l secret -d 'Store the files in the Secret NAME-tls-USER'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -f -a "create" -d 'Create a user with a random password; an existing Secret keeps its password'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -f -a "list" -d 'List the users'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -f -a "passwd" -d 'Give a user a new password, and add it to the user\'s ACLs beside the old one'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -f -a "delete" -d 'Delete a user and revoke its ACL entries; its znodes are kept'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l timeout -d 'Maximum time for restarting the servers' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l path -d 'Znode to create for this user alone; if it is the user\'s already, update the ACLs of its subtree' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s o -l output -d 'Output format: table, json, yaml, name, jsonpath=…, custom-columns=…' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l timeout -d 'Maximum time for restarting the servers' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l drop-old -d 'Remove the old password from all ACLs, once no client uses it'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l superuser -d 'Rotate the superuser\'s password, with a rolling restart'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l timeout -d 'Maximum time for restarting the servers' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l dry-run -d 'Only show what would be deleted: client (the default without a value) only reads, server validates it on the API server' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"
@@ -1024,11 +1340,16 @@ patroni\t'Patroni: patroni.yaml'
 druid\t'Druid: common.runtime.properties'
 spring\t'Spring Cloud: application.properties'
 curator\t'Curator: the string for connectString'
+java\t'ZooKeeper\'s Java client: the string and the JVM flags'
+jaas\t'Any Java client: the JAAS file for a SASL login'
 env\t'Variables for a shell'
 configmap\t'A ConfigMap'
 secret\t'A Secret'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l timeout -d 'Maximum time to wait' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s o -l output -d 'Output format: json, yaml, wide, name, jsonpath=…, custom-columns=… [default: only the string]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l tls-dir -d 'Directory in which the client finds the files of "tls client" [default: /etc/zookeeper/tls]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l login -d 'Add the settings that log the client in as this user' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l jaas-file -d 'Path at which a Java client finds the output of --for jaas' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -1053,8 +1374,10 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l servers -d 'List every server by its own address: the members of the committed configuration'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l external -d 'Use the external addresses of the load balancer or of the Kubernetes nodes'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l create-chroot -d 'Create the missing znodes of the chroot, with an ACL that lets everyone change them'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l verify -d 'Open a session through every address first; print nothing if one fails'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l verify -d 'Open a session through every address first, and check its certificate; print nothing if one fails'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l wait -d 'Wait until there is an external address, and with --verify until every address answers'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l plaintext -d 'Use the plaintext port of an ensemble with --tls=both'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l show-password -d 'Print the user\'s password instead of a reference to it'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l disable-compression -d 'Do not request compressed responses'

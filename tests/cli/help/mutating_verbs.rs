@@ -48,8 +48,8 @@ fn of_create() {
           --dry-run[=<none|client|server>]  Only show what would be created: client (the default without
                                             a value) prints it, server validates it on the API server
                                             [possible values: none, client, server]
-          --with-identity                   With --dry-run=client, also print a fresh identity (a
-                                            Secret)
+          --with-identity                   With --dry-run=client, also print a fresh identity and any
+                                            certificates and passwords (Secrets)
           --force-conflicts                 Take ownership of fields that other field managers own
       -o, --output <FORMAT>                 Output format for the created objects: yaml, json, name,
                                             jsonpath=…, custom-columns=… [default: the ensemble's
@@ -112,6 +112,20 @@ fn of_create() {
                                         repeated)
           --pod-label <KEY=VALUE>       Label of the pods, KEY=VALUE (can be repeated)
           --pod-annotation <KEY=VALUE>  Annotation of the pods, KEY=VALUE (can be repeated)
+
+    Security options:
+          --tls[=<MODE>]           Encrypt and authenticate the quorum ports, and serve clients over
+                                   TLS: both (the default without a value) also serves plaintext
+                                   clients, and only does not [default: off] [possible values: both,
+                                   only, off]
+          --tls-secret <NAME>      TLS Secret with the certificate for the client port, such as one of
+                                   cert-manager
+          --tls-name <HOST>        Additional DNS name or IP address for the certificate of the client
+                                   port (can be repeated)
+          --sasl[=<BOOL>]          Let the ensemble's users log in with SASL DIGEST-MD5 [possible
+                                   values: true, false]
+          --require-auth <SCHEME>  Close the sessions of clients that do not authenticate this way; sasl
+                                   implies --sasl [default: none] [possible values: sasl, x509, none]
 
     Examples:
       # Create three servers with a disk each

@@ -10,7 +10,8 @@ fn of_connection_string() {
     Print the connection string for clients
 
     Only the string is written to stdout. Without --servers or --external, it names the client Service,
-    which is reachable inside the cluster and does not change when servers are added or removed.
+    which is reachable inside the cluster and does not change when servers are added or removed. If the
+    ensemble has TLS, it names the TLS port.
 
     Usage: kubectl zk connection-string [OPTIONS] <NAME>
 
@@ -29,14 +30,22 @@ fn of_connection_string() {
                                      cluster.local
           --for <FORM>               Print it in this client's configuration format [possible values:
                                      kafka, solr, solr-operator, hbase, clickhouse, pinot, pulsar,
-                                     patroni, druid, spring, curator, env, configmap, secret]
-          --verify                   Open a session through every address first; print nothing if one
-                                     fails
+                                     patroni, druid, spring, curator, java, jaas, env, configmap,
+                                     secret]
+          --verify                   Open a session through every address first, and check its
+                                     certificate; print nothing if one fails
           --wait                     Wait until there is an external address, and with --verify until
                                      every address answers
           --timeout <DURATION>       Maximum time to wait [default: 5m]
       -o, --output <FORMAT>          Output format: json, yaml, wide, name, jsonpath=…, custom-columns=…
                                      [default: only the string]
+          --plaintext                Use the plaintext port of an ensemble with --tls=both
+          --tls-dir <DIR>            Directory in which the client finds the files of "tls client"
+                                     [default: /etc/zookeeper/tls]
+          --login <USER>             Add the settings that log the client in as this user
+          --jaas-file <PATH>         Path at which a Java client finds the output of --for jaas
+                                     [default: /etc/zookeeper/jaas.conf]
+          --show-password            Print the user's password instead of a reference to it
       -h, --help                     Print help
 
     Examples:
@@ -45,6 +54,9 @@ fn of_connection_string() {
 
       # Create a chroot, verify the connection and print the setting for Kafka
       kubectl zk connection-string zk --chroot /kafka --create-chroot --verify --for kafka
+
+      # Print Kafka's settings for TLS and a login
+      kubectl zk connection-string zk --for kafka --login kafka --tls-dir /etc/kafka/zk
 
     Use "kubectl zk options" for flags that every verb accepts.
     --- stderr
