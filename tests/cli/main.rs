@@ -34,6 +34,7 @@ mod scale;
 mod schemas;
 mod search;
 mod secrets;
+mod security;
 mod status;
 mod subprocess;
 mod third_party;

@@ -80,6 +80,9 @@ impl Controllers {
 
     /// Reconciles an object that was created, changed or deleted.
     pub(crate) fn run(store: &mut Store, key: &Key) {
+        if let Some(object) = store.objects.get(key) {
+            store.controllers.zoo.notice(key, object);
+        }
         if key.0 == "pods" && !store.objects.contains_key(key) {
             return recreate_pod(store, key);
         }

@@ -14,9 +14,11 @@ use kubectl_zk::cluster::Dial;
 use kubectl_zk::cluster::Unreachable;
 use kubectl_zk::cluster::fault::forbidden::Denied;
 use kubectl_zk::cluster::server::stream::Stream;
+use serde_json::Value;
 use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWriteExt as _;
 use tokio::io::DuplexStream;
+use tokio_rustls::TlsAcceptor;
 
 use crate::fake::closed_port::ClosedPort;
 use crate::fake::helper_pod;
@@ -24,11 +26,13 @@ use crate::fake::helper_pod::FakeHelperPod;
 use crate::fake::leader_sync;
 use crate::fake::members::Members;
 use crate::fake::notifier::Notifier;
+use crate::fake::objects::Key;
 use crate::fake::server::Server;
 use crate::fake::server::Writes;
 use crate::fake::server::id;
 use crate::fake::server_responses;
 use crate::fake::session;
+use crate::fake::tls::TlsState;
 use crate::fake::tree;
 use crate::fake::tree::Tree;
 
@@ -62,6 +66,7 @@ struct Inner {
     /// Addresses outside the cluster at which a server answers.
     outside: BTreeSet<String>,
     tree: Tree,
+    tls: TlsState,
     /// The member list, if reconfiguration is simulated.
     members: Option<Members>,
     /// The running servers, if `members` is set.
@@ -99,6 +104,26 @@ impl FakeServers {
     /// Gives access to the helper pod's state.
     pub(crate) fn helper_pod<T>(&self, change: impl FnOnce(&mut FakeHelperPod) -> T) -> T {
         change(&mut self.0.lock().unwrap().filler)
+    }
+
+    /// Gives access to the TLS state.
+    pub(crate) fn tls(&self, change: impl FnOnce(&mut TlsState)) {
+        change(&mut self.0.lock().unwrap().tls);
+    }
+
+    /// Passes a new or changed Secret or pod on to the servers.
+    pub(crate) fn notice(&self, (resource, _, name): &Key, object: &Value) {
+        let inner = &mut *self.0.lock().unwrap();
+        match (resource.as_str(), id(name).parse()) {
+            ("secrets", _) => drop(inner.tls.secrets.insert(name.clone(), object.clone())),
+            ("pods", Ok(id)) if name.starts_with("zk-server-") => {
+                let stage = inner.tls.start(id, object);
+                if let Some(members) = &mut inner.members {
+                    members.listens_on_loopback.insert(id, stage == "only");
+                }
+            }
+            _ => {}
+        }
     }
 
     /// Delays every response.
@@ -212,6 +237,14 @@ impl FakeServers {
             self.change(pod, |server| server.behaviour = next);
         }
         server
+    }
+
+    async fn talk_tls(self, pod: String, acceptor: TlsAcceptor, stream: DuplexStream) {
+        if let Ok(mut secured) = acceptor.accept(stream).await {
+            let (mut near, far) = tokio::io::duplex(1 << 20);
+            tokio::spawn(self.talk(pod, 2181, far));
+            let _ = tokio::io::copy_bidirectional(&mut secured, &mut near).await;
+        }
     }
 
     async fn talk(self, pod: String, port: u16, mut stream: DuplexStream) {
@@ -334,7 +367,11 @@ impl FakeServers {
             }
             _ => {
                 let (near, far) = tokio::io::duplex(1 << 20);
-                tokio::spawn(self.clone().talk(pod.to_owned(), port, far));
+                let acceptor = |id| self.0.lock().unwrap().tls.acceptor(id, port);
+                match id(pod).parse().ok().and_then(acceptor) {
+                    Some(tls) => tokio::spawn(self.clone().talk_tls(pod.to_owned(), tls, far)),
+                    None => tokio::spawn(self.clone().talk(pod.to_owned(), port, far)),
+                };
                 Ok(Box::new(near))
             }
         })

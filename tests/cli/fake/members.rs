@@ -2,6 +2,7 @@
 //! once.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use crate::fake::server::Server;
@@ -19,6 +20,12 @@ pub(crate) struct Members {
     pub(crate) refusals: Vec<i32>,
     /// The next reconfiguration succeeds, but its response is lost.
     pub(crate) drops_answer: bool,
+    /// The members whose line has the loopback address as its client address.
+    pub(crate) listed_on_loopback: BTreeSet<u8>,
+    /// Whether each server listens only on that address.
+    pub(crate) listens_on_loopback: BTreeMap<u8, bool>,
+    /// Whether a reconfiguration listed a server with an address on which it does not listen.
+    pub(crate) has_moved_a_port: bool,
 }
 
 impl Members {
@@ -31,6 +38,9 @@ impl Members {
             leader,
             refusals: Vec::new(),
             drops_answer: false,
+            listed_on_loopback: BTreeSet::new(),
+            listens_on_loopback: BTreeMap::new(),
+            has_moved_a_port: false,
         }
     }
 
@@ -53,9 +63,16 @@ impl Members {
                 .unwrap()
                 .split_once('=')
                 .unwrap();
-            self.votes
-                .insert(id.parse().unwrap(), rest.contains(":participant"));
+            let id = id.parse().unwrap();
+            self.votes.insert(id, rest.contains(":participant"));
+            self.listed_on_loopback.remove(&id);
+            self.listed_on_loopback
+                .extend(rest.contains(";127.0.0.1:").then_some(id));
         }
+        self.has_moved_a_port |= self
+            .votes
+            .keys()
+            .any(|id| self.is_on_loopback(*id, Some(*id)) != self.is_on_loopback(*id, None));
         self.version += 1;
         if self.votes.get(&self.leader) != Some(&true) {
             self.leader = *self.votes.iter().find(|(_, votes)| **votes).unwrap().0;
@@ -65,10 +82,29 @@ impl Members {
 
     /// The list in ZooKeeper's format.
     pub(crate) fn lines(&self) -> String {
+        self.lines_at(None)
+    }
+
+    /// In its own list, a server has the address on which it listens.
+    fn is_on_loopback(&self, id: u8, server: Option<u8>) -> bool {
+        let own = self
+            .listens_on_loopback
+            .get(&id)
+            .filter(|_| server == Some(id));
+        own.copied()
+            .unwrap_or(self.listed_on_loopback.contains(&id))
+    }
+
+    fn lines_at(&self, server: Option<u8>) -> String {
         let mut text = String::new();
         for (id, votes) in &self.votes {
             let role = if *votes { "participant" } else { "observer" };
-            let _ = writeln!(text, "server.{id}=10.96.0.{id}:2888:3888:{role};2181");
+            let host = if self.is_on_loopback(*id, server) {
+                "127.0.0.1:"
+            } else {
+                ""
+            };
+            let _ = writeln!(text, "server.{id}=10.96.0.{id}:2888:3888:{role};{host}2181");
         }
         text + &format!("version={:x}", self.version)
     }
@@ -78,7 +114,7 @@ impl Members {
         let voters = self.votes.values().filter(|votes| **votes).count();
         let outside = running.saturating_sub(self.votes.len());
         Server {
-            lines: Some(self.lines()),
+            lines: Some(self.lines_at(Some(id))),
             observes: self.votes.get(&id) == Some(&false),
             outside,
             ..Server::new(id == self.leader, u8::try_from(voters).unwrap())

@@ -23,6 +23,7 @@ pub(crate) mod schema;
 pub(crate) mod server;
 pub(crate) mod server_responses;
 pub(crate) mod session;
+pub(crate) mod tls;
 pub(crate) mod trace;
 pub(crate) mod tree;
 

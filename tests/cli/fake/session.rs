@@ -17,6 +17,7 @@ const MULTI: i32 = 14;
 const RECONFIG: i32 = 16;
 const AUTH: i32 = 100;
 const DESCENDANTS: i32 = 104;
+const WHO_AM_I: i32 = 107;
 const CLOSE: i32 = -11;
 
 /// A decoded session request.
@@ -142,6 +143,7 @@ impl std::fmt::Display for Request {
             CREATE => write!(f, "create {}", self.path),
             DELETE => write!(f, "delete {}", self.path),
             RECONFIG => write!(f, "reconfig {}", self.path),
+            WHO_AM_I => f.write_str("whoami"),
             AUTH => f.write_str("auth"),
             EXISTS => write!(f, "exists {}", self.path),
             SYNC => write!(f, "sync {}", self.path),

@@ -80,6 +80,7 @@ pub(crate) fn answer(tree: &mut Tree, request: &str) -> Vec<u8> {
             reply(0, &[&[0; 56], &count.to_be_bytes()[..], &[0; 8]].concat())
         }
         "get" | "acl" | "children" | "exists" => reply(NO_NODE, &[]),
+        "whoami" => reply(0, &[vec![0, 0, 0, 1], text("super"), text("")].concat()),
         "sync" => reply(0, &text(path)),
         _ => reply(0, &[]),
     }

@@ -128,6 +128,21 @@ const CONNECTION_STRING: [Case; 3] = [
     on("", "connection-string zk --chroot /app --create-chroot"),
 ];
 
+const TLS: [Case; 3] = [
+    on("--tls", "tls rotate zk"),
+    after("--tls", stale_volumes, "tls rotate zk --timeout 3s"),
+    after("--tls", without_certificate, "tls rotate zk"),
+];
+
+const USER: [Case; 6] = [
+    after("--sasl", unsealed, "user create zk app"),
+    after("", with_user, "user delete zk app --yes"),
+    on("", "user passwd zk --superuser"),
+    after("--sasl", with_old_config, "user create zk app"),
+    after("", silent, "user passwd zk --superuser"),
+    after("", denied, "user passwd zk --superuser --timeout 40s"),
+];
+
 pub(super) fn cases(verb: &str) -> &'static [Case] {
     match verb {
         "create" => &CREATE,
@@ -145,6 +160,8 @@ pub(super) fn cases(verb: &str) -> &'static [Case] {
         "repair" => &REPAIR,
         "restore" => &RESTORE,
         "clone" => &CLONE,
+        "tls" => &TLS,
+        "user" => &USER,
         "delete" => &DELETE,
         "connection-string" => &CONNECTION_STRING,
         _ => &[],
@@ -193,6 +210,39 @@ fn unsealed(world: &World) {
             });
         }
     });
+}
+
+fn stale_volumes(world: &World) {
+    world
+        .servers
+        .tls(|tls| tls.stale = Some((3, tls.secrets.clone())));
+}
+
+fn without_certificate(world: &World) {
+    world
+        .api
+        .store(|store| store.remove("secrets", "zk-client-tls"));
+}
+
+fn with_old_config(world: &World) {
+    let names = world.api.names();
+    let current = names.iter().find(|it| it.contains("/zk-config-")).unwrap();
+    let mut old = world
+        .api
+        .object("configmaps", current.trim_start_matches("configmaps/"))
+        .unwrap();
+    old["metadata"]["name"] = "zk-config-0123456789".into();
+    world
+        .api
+        .store(|store| store.put("configmaps", "default", old));
+}
+
+fn with_user(world: &World) {
+    let labels = world.api.object("secrets", "zk-identity").unwrap()["metadata"]["labels"].take();
+    let secret = json!({"metadata": {"name": "zk-user-app", "labels": labels}});
+    world
+        .api
+        .store(|store| store.put("secrets", "default", secret));
 }
 
 fn looking(world: &World) {

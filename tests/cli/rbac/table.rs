@@ -100,6 +100,8 @@ hold! {
     of_repair: "repair",
     of_restore: "restore",
     of_clone: "clone",
+    of_tls: "tls",
+    of_user: "user",
     of_delete: "delete",
     of_connection_string: "connection-string",
 }

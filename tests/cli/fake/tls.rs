@@ -1,0 +1,90 @@
+//! The TLS side of the fake servers of `zk`: their stages, and real handshakes with the
+//! certificates in their Secrets.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use base64::prelude::*;
+use rustls::RootCertStore;
+use rustls::ServerConfig;
+use rustls::pki_types::CertificateDer;
+use rustls::pki_types::PrivateKeyDer;
+use rustls::pki_types::pem::PemObject as _;
+use rustls::server::WebPkiClientVerifier;
+use serde_json::Value;
+use tokio_rustls::TlsAcceptor;
+
+#[derive(Default)]
+pub(crate) struct TlsState {
+    /// The stage of each server's latest pod.
+    pub(crate) stages: BTreeMap<u8, String>,
+    /// The stages that ran at the same time, although such servers cannot connect to each other.
+    pub(crate) conflicts: Vec<String>,
+    /// The last version of each Secret.
+    pub(crate) secrets: BTreeMap<String, Value>,
+    /// A server whose kubelet does not update its volumes, and the Secrets that it still has.
+    pub(crate) stale: Option<(u8, BTreeMap<String, Value>)>,
+}
+
+impl TlsState {
+    /// Records a server's pod, and returns its stage.
+    pub(crate) fn start<'a>(&mut self, id: u8, pod: &'a Value) -> &'a str {
+        let mut variables = pod["spec"]["containers"][0]["env"]
+            .as_array()
+            .into_iter()
+            .flatten();
+        let stage = variables
+            .find(|it| it["name"] == "ZK_TLS")
+            .map_or("off", |it| it["value"].as_str().unwrap());
+        self.stages.insert(id, stage.to_owned());
+        let connects = |from: &str, to: &str| match from {
+            "off" | "accepting" => !["both", "only"].contains(&to),
+            _ => to != "off",
+        };
+        if !self
+            .stages
+            .values()
+            .all(|it| connects(it, stage) && connects(stage, it))
+        {
+            self.conflicts.push(format!("{:?}", self.stages));
+        }
+        stage
+    }
+
+    /// Returns `None` unless the port has TLS and a usable certificate.
+    pub(crate) fn acceptor(&self, id: u8, port: u16) -> Option<TlsAcceptor> {
+        self.stages.get(&id).filter(|it| *it != "off")?;
+        let stale = self.stale.as_ref().filter(|it| it.0 == id);
+        let secret = stale.map_or(&self.secrets, |it| &it.1).get(match port {
+            2182 => "zk-client-tls",
+            3888 => "zk-quorum-tls",
+            _ => return None,
+        })?;
+        let certificates = |key| {
+            Vec::from_iter(
+                CertificateDer::pem_slice_iter(decoded(secret, key).as_bytes()).flatten(),
+            )
+        };
+        let key = PrivateKeyDer::from_pem_slice(decoded(secret, "tls.key").as_bytes()).ok()?;
+        let provider = Arc::new(rustls::crypto::ring::default_provider());
+        let mut roots = RootCertStore::empty();
+        roots.add_parsable_certificates(certificates("ca.crt"));
+        let mut verifier =
+            WebPkiClientVerifier::builder_with_provider(roots.into(), provider.clone());
+        if port == 2182 {
+            verifier = verifier.allow_unauthenticated();
+        }
+        let config = ServerConfig::builder_with_provider(provider)
+            .with_safe_default_protocol_versions()
+            .unwrap()
+            .with_client_cert_verifier(verifier.build().ok()?)
+            .with_single_cert(certificates("tls.crt"), key);
+        Some(Arc::new(config.ok()?).into())
+    }
+}
+
+/// A value of a Secret, which is empty if the key is missing.
+pub(crate) fn decoded(secret: &Value, key: &str) -> String {
+    let encoded = secret["data"][key].as_str().unwrap_or_default();
+    String::from_utf8(BASE64_STANDARD.decode(encoded).unwrap()).unwrap()
+}

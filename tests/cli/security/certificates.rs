@@ -1,0 +1,138 @@
+//! `tls`, against servers that perform real handshakes.
+
+use kubectl_zk::error::Exit;
+
+use crate::security::created;
+use crate::security::findings;
+use crate::security::refusal;
+use crate::security::restarts;
+use crate::security::value;
+
+#[tokio::test(start_paused = true)]
+async fn both_cas_are_rotated_without_a_restart() {
+    let world = created("--tls").await;
+    let planned = world.zk("tls rotate zk --ca --dry-run -o json").await;
+    assert_eq!(world.api.changes(), "");
+    let done = world.zk("tls rotate zk --ca -o json").await;
+    assert_eq!(
+        done.succeeded().stdout,
+        planned
+            .stdout
+            .replace("\"dryRun\": true", "\"dryRun\": false")
+    );
+    insta::assert_snapshot!(done.stderr, @"
+    create a quorum CA
+    make the servers trust the quorum CA
+    issue the certificate of the quorum ports
+    make the servers reject the old quorum CA
+    create a client CA
+    make the servers trust the client CA
+    issue the certificate of the client ports
+    ensemble/zk: certificates rotated
+    hint: give every client new files from `tls client`, restart it, and then run: kubectl zk tls rotate zk --drop-old-ca -n default
+    ");
+    assert_eq!(findings(&world, "status zk").await, ["old-ca"]);
+    refusal(&world, "tls rotate zk --drop-old-ca").await;
+    world
+        .zk("tls rotate zk --drop-old-ca --yes")
+        .await
+        .succeeded();
+    assert_eq!(findings(&world, "tls status zk").await, [""; 0]);
+    assert_eq!(restarts(&world), 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_certificate_changes_until_every_server_trusts_its_ca() {
+    let world = created("--tls").await;
+    let certificates = || ["zk-quorum-tls", "zk-client-tls"].map(|it| value(&world, it, "tls.crt"));
+    let before = certificates();
+    world
+        .servers
+        .tls(|tls| tls.stale = Some((3, tls.secrets.clone())));
+    let stuck = world.zk("tls rotate zk --ca --timeout 5s -q").await;
+    assert_eq!(stuck.exit, Exit::Deadline, "{stuck}");
+    insta::assert_snapshot!(stuck.stderr, @"
+    error: could not update the certificates of ensemble zk in time: server 3 has not loaded Secret zk-quorum-tls yet
+    hint: kubectl zk tls status zk -n default
+    hint: run the same command again to continue
+    ");
+    assert_eq!(certificates(), before);
+    world.servers.tls(|tls| tls.stale = None);
+    world.zk("tls rotate zk --ca").await.succeeded();
+    assert!(certificates().iter().all(|it| !before.contains(it)));
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_server_is_restarted_without_the_quorum_secret() {
+    let world = created("--tls").await;
+    world
+        .api
+        .store(|store| store.remove("secrets", "zk-quorum-tls"));
+    assert_eq!(findings(&world, "status zk").await, ["bad-certificate"]);
+    for line in [
+        "restart zk",
+        "replace zk --id 2 --yes",
+        "user passwd zk --superuser",
+    ] {
+        let said = refusal(&world, line).await;
+        assert!(said.contains("kubectl zk tls rotate zk"), "{said}");
+    }
+    world.zk("tls rotate zk").await.succeeded();
+    assert_eq!(findings(&world, "status zk").await, [""; 0]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_a_rotation_replaces_a_lost_ca() {
+    let world = created("--tls").await;
+    world
+        .api
+        .store(|store| store.remove("secrets", "zk-quorum-ca"));
+    for line in ["update zk", "create zk"] {
+        world.zk(line).await.succeeded();
+        assert_eq!(findings(&world, "status zk").await, ["no-ca"], "{line}");
+    }
+    world.zk("tls rotate zk").await.succeeded();
+    assert_eq!(findings(&world, "status zk").await, [""; 0]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn update_and_scale_first_replace_a_missing_certificate() {
+    let world = created("--tls").await;
+    for line in ["update zk --memory 2Gi", "scale zk --replicas 5 --yes"] {
+        world
+            .api
+            .store(|store| store.remove("secrets", "zk-quorum-tls"));
+        world.api.reset();
+        world.zk(line).await.succeeded();
+        let changes = world.api.applied_changes();
+        assert!(
+            changes.starts_with("create secrets/zk-quorum-tls"),
+            "{changes}"
+        );
+    }
+}
+
+#[cfg(unix)]
+#[tokio::test(start_paused = true)]
+async fn client_keys_are_private_even_if_the_file_existed() {
+    use std::fs;
+    use std::os::unix::fs::PermissionsExt as _;
+
+    let (world, dir) = (created("--tls").await, tempfile::tempdir().unwrap());
+    let path = |name: &str| dir.path().join(name);
+    let read = |name: &str| fs::read_to_string(path(name)).unwrap();
+    let line = format!("tls client zk app --yes -o {}", dir.path().display());
+    for _ in 0..2 {
+        world.zk(&line).await.succeeded();
+        assert_eq!(read("ca.crt"), value(&world, "zk-client-ca", "tls.crt"));
+        assert_eq!(read("tls-combined.pem"), read("tls.key") + &read("tls.crt"));
+        for file in ["tls.key", "tls-combined.pem"].map(path) {
+            assert_eq!(
+                fs::metadata(&file).unwrap().permissions().mode() & 0o777,
+                0o600
+            );
+            fs::set_permissions(file, fs::Permissions::from_mode(0o644)).unwrap();
+        }
+    }
+    assert_eq!(world.api.changes(), "");
+}

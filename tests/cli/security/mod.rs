@@ -1,0 +1,94 @@
+//! TLS and logins: flags, objects, migrations, and the verbs `tls` and `user`.
+
+mod certificates;
+mod migration;
+mod objects;
+mod refusals;
+mod users;
+
+use std::collections::BTreeMap;
+
+use base64::prelude::*;
+use serde_json::Value;
+use serde_json::json;
+
+use crate::fake::World;
+use crate::fake::members::Members;
+use crate::fake::tls::decoded;
+
+/// A cluster on which `create zk FLAGS` was run.
+async fn created(flags: &str) -> World {
+    let world = World::default();
+    let mut members = Members::new(3, 0, 1);
+    if flags.contains("--tls=only") {
+        members.listed_on_loopback = [1, 2, 3].into();
+    }
+    world.servers.set_members(members);
+    world.zk(&format!("create zk -q {flags}")).await.succeeded();
+    world.api.reset();
+    world
+}
+
+/// The data of all Secrets, by name.
+fn secrets(world: &World) -> BTreeMap<String, Value> {
+    let names = world.api.names();
+    let names = names.iter().filter_map(|it| it.strip_prefix("secrets/"));
+    names
+        .map(|it| {
+            (
+                it.to_owned(),
+                world.api.object("secrets", it).unwrap()["data"].take(),
+            )
+        })
+        .collect()
+}
+
+fn value(world: &World, secret: &str, key: &str) -> String {
+    decoded(&world.api.object("secrets", secret).unwrap(), key)
+}
+
+/// Stores a Secret that the plugin did not create.
+fn put_secret(world: &World, name: &str, values: &[(&str, &str)]) {
+    let data: BTreeMap<&str, String> = values
+        .iter()
+        .map(|(key, text)| (*key, BASE64_STANDARD.encode(text)))
+        .collect();
+    let secret =
+        json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "data": data});
+    world
+        .api
+        .store(|store| store.put("secrets", "default", secret));
+}
+
+/// The number of pods that were started after the first three.
+fn restarts(world: &World) -> usize {
+    let mut pods = 0;
+    world.api.store(|store| {
+        pods = store
+            .controllers
+            .made
+            .iter()
+            .filter(|it| it.starts_with("zk-"))
+            .count();
+    });
+    pods - 3
+}
+
+/// Asserts that a command fails without changing anything, and returns its exit code and message.
+async fn refusal(world: &World, line: &str) -> String {
+    world.api.reset();
+    let outcome = world.zk(line).await;
+    assert_ne!(outcome.exit as u8, 0, "{line}: {outcome}");
+    assert_eq!(world.api.applied_changes(), "", "{line}");
+    format!("$ {line} (exit {})\n{}", outcome.exit as u8, outcome.stderr)
+}
+
+/// The ids of the findings that a command reports.
+async fn findings(world: &World, line: &str) -> Vec<String> {
+    let view: Value =
+        serde_json::from_str(&world.zk(&format!("{line} -o json")).await.stdout).unwrap();
+    let findings = view["findings"].as_array().unwrap().iter();
+    findings
+        .map(|it| it["id"].as_str().unwrap().to_owned())
+        .collect()
+}
