@@ -88,7 +88,7 @@ fn told(status: &Value) -> Option<String> {
 }
 
 fn typed(words: &[&str]) -> Option<String> {
-    let [verb, "zk", flags @ ..] = words else {
+    let ([verb, "zk", flags @ ..] | ["tls", verb @ "rotate", "zk", flags @ ..]) = words else {
         return None;
     };
     let asks = !["create", "exec"].contains(verb);
@@ -113,5 +113,7 @@ fn the_first_command_of_the_plugins_is_typed() {
     assert_eq!(told(&[logs]), None);
     assert_eq!(told(&[logs, scale]).unwrap(), "scale zk --replicas 5 --yes");
     assert_eq!(told(&[create, scale]).unwrap(), "create zk");
+    let rotate = "kubectl zk tls rotate zk -n it";
+    assert_eq!(told(&[rotate]).unwrap(), "tls rotate zk --yes");
     assert_eq!(told(&["kubectl zk status -n it"]), None);
 }

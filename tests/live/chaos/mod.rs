@@ -9,6 +9,9 @@
 //! Other rounds restore a backup in place, or lose a majority of the servers and repair the quorum,
 //! under the same faults. They count the lost acknowledged writes that the backup or the surviving
 //! disks had.
+//!
+//! Some rounds turn TLS on or off, or rotate certificates. `VERBS=tlson,rotate,tlsoff` runs only the
+//! rounds of those verbs.
 
 mod backups;
 mod command_runner;
@@ -27,12 +30,14 @@ use std::time::Instant;
 use crate::backup::acknowledged;
 use crate::chaos::command_runner::CommandRunner;
 use crate::chaos::faults::drift;
+use crate::chaos::plan::ENABLE_TLS;
 use crate::chaos::plan::Fault;
 use crate::chaos::plan::Kind;
 use crate::chaos::plan::Plan;
 use crate::chaos::plan::RECOVERIES;
 use crate::chaos::plan::Verb;
 use crate::chaos::plan::kinds;
+use crate::chaos::plan::kinds_of;
 use crate::chaos::plan::voters;
 use crate::chaos::statistics::Statistics;
 use crate::harness::ensemble::Ensemble;
@@ -82,7 +87,17 @@ fn rounds() {
     // Even on a slow machine, a run of 15 minutes has each recovery twice.
     let least = if minutes < 15 { 0 } else { 8 };
     let goes_on = |(round, _): &(u32, Kind)| *round <= least || Instant::now() < end;
-    for (round, kind) in (1..).zip(kinds()).take_while(goes_on) {
+    let verbs = std::env::var("VERBS").unwrap_or_default();
+    let kinds: Box<dyn Iterator<Item = Kind>> = if verbs.is_empty() {
+        Box::new(kinds())
+    } else {
+        Box::new(kinds_of(&verbs))
+    };
+    for (round, kind) in (1..).zip(kinds).take_while(goes_on) {
+        if kind.0 == Verb::Rotate {
+            // A concurrent command may have kept an earlier round from turning TLS on.
+            hands.retry_until_healthy(hands.run(ENABLE_TLS), ENABLE_TLS);
+        }
         let play = match kind.0 {
             Verb::Restore => restore,
             Verb::Repair => repair,

@@ -12,6 +12,12 @@ pub(crate) enum Verb {
     Restart,
     Update,
     Replace,
+    /// `update --tls=both`. The writers use plaintext, which rules out `only`.
+    TlsOn,
+    /// `tls rotate`, with or without the CAs.
+    Rotate,
+    /// `update --tls=off`.
+    TlsOff,
     /// `restore` in place.
     Restore,
     /// `repair --quorum`.
@@ -56,8 +62,22 @@ const SCALED: [Fault; 9] = [
     Fault::Crash,
 ];
 
-/// The verbs between `scale` rounds, in rotation.
-const ROLLED: [Verb; 3] = [Verb::Restart, Verb::Update, Verb::Replace];
+/// The verbs between `scale` rounds, in rotation. The general ones run with TLS and without.
+const ROLLED: [Verb; 10] = [
+    Verb::Restart,
+    Verb::TlsOn,
+    Verb::Rotate,
+    Verb::Update,
+    Verb::Replace,
+    Verb::Restart,
+    Verb::Rotate,
+    Verb::TlsOff,
+    Verb::Update,
+    Verb::Replace,
+];
+
+/// The command of [`Verb::TlsOn`].
+pub(crate) const ENABLE_TLS: &str = "update zk --tls=both";
 
 /// The faults to choose from at random.
 const ANY: [Fault; 7] = [
@@ -87,6 +107,15 @@ pub(crate) fn kinds() -> impl Iterator<Item = Kind> {
         let is_due = number < 4 || number % 2 == 1;
         let recovery = if is_due { recoveries.next() } else { None };
         std::iter::once(kind).chain(recovery)
+    })
+}
+
+/// The rounds for a list of verbs such as `tlson,rotate,tlsoff`, in rotation and with random faults.
+pub(crate) fn kinds_of(names: &str) -> impl Iterator<Item = Kind> {
+    names.split(',').cycle().map(|name| {
+        let mut all = ROLLED.into_iter().chain(RECOVERIES).chain([Verb::Scale]);
+        let verb = all.find(|verb| word(verb) == name);
+        (verb.unwrap_or_else(|| panic!("unknown verb {name}")), None)
     })
 }
 
@@ -159,6 +188,7 @@ impl Plan {
         match self.verb {
             Verb::Scale => (3, 6),
             Verb::Restore | Verb::Repair => (3, 20),
+            Verb::TlsOn | Verb::TlsOff => (4, 30),
             _ => (2, 10),
         }
     }
@@ -204,6 +234,9 @@ fn first(verb: Verb, now: u64, goal: u64, chance: &mut Rng) -> String {
             format!("{} --image zookeeper:3.9.{release}", update(chance))
         }
         Verb::Replace if 1 < now => format!("replace zk --id {}", chance.between(2, now)),
+        Verb::TlsOn => ENABLE_TLS.to_owned(),
+        Verb::TlsOff => "update zk --tls=off".to_owned(),
+        Verb::Rotate => rotate(chance),
         Verb::Restore => "restore zk --confirm zk".to_owned(),
         Verb::Repair => "repair zk --quorum --confirm zk".to_owned(),
         Verb::Restart | Verb::Replace => "restart zk".to_owned(),
@@ -214,15 +247,21 @@ fn update(chance: &mut Rng) -> String {
     format!("update zk --memory {}Mi", chance.between(384, 400))
 }
 
+fn rotate(chance: &mut Rng) -> String {
+    let flags = ["", " --ca", " --ca", " --drop-old-ca"];
+    format!("tls rotate zk{}", chance.pick(&flags).unwrap())
+}
+
 /// A random concurrent command.
 fn another(now: u64, chance: &mut Rng) -> String {
     let id = chance.between(1, now);
-    match chance.below(6) {
+    match chance.below(7) {
         0 => "restart zk".to_owned(),
         1 => format!("restart zk --id {id}"),
         2 => update(chance),
         3 => format!("replace zk --id {id}"),
         4 => format!("scale zk --replicas {}", voters(chance)),
+        5 => rotate(chance),
         _ => "create zk".to_owned(),
     }
 }
