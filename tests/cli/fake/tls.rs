@@ -61,9 +61,9 @@ impl TlsState {
             _ => return None,
         })?;
         let certificates = |key| {
-            Vec::from_iter(
-                CertificateDer::pem_slice_iter(decoded(secret, key).as_bytes()).flatten(),
-            )
+            CertificateDer::pem_slice_iter(decoded(secret, key).as_bytes())
+                .flatten()
+                .collect::<Vec<_>>()
         };
         let key = PrivateKeyDer::from_pem_slice(decoded(secret, "tls.key").as_bytes()).ok()?;
         let provider = Arc::new(rustls::crypto::ring::default_provider());
