@@ -58,7 +58,7 @@ fn offered(kubectl: &Path, dir: &Path, line: &str) -> String {
 const SITUATIONS: &[(&str, &str)] = &[
     (
         "",
-        "create status check exec logs report backup scale restart update diff replace repair restore clone delete connection-string rbac version completion options :4",
+        "create status check exec logs report backup scale restart update diff replace repair restore clone tls user delete connection-string rbac version completion options :4",
     ),
     ("s", "status scale :4"),
     ("sta", "status :4"),
@@ -82,6 +82,11 @@ const SITUATIONS: &[(&str, &str)] = &[
     ("diff -n NS z", "zk :4"),
     ("replace -n NS z", "zk :4"),
     ("connection-string -n NS z", "zk :4"),
+    ("tls ", "status rotate client :4"),
+    ("tls rotate -n NS z", "zk :4"),
+    ("user ", "create list passwd delete :4"),
+    ("user passwd -n NS z", "zk :4"),
+    ("update zk --require-auth ", "sasl x509 none :4"),
     ("status -n NS zk ", ":4"),
     ("status -n nowhere ", ":4"),
     ("exec -n NS zk ru", "ruok :4"),

@@ -63,6 +63,7 @@ mod scale_pod_deletion;
 mod scale_refusals;
 mod schemas;
 mod secrets;
+mod security;
 mod service_links;
 mod slow_volumes;
 mod terminating_disks;

@@ -124,6 +124,13 @@ fn of_the_verbs_that_change_it() {
     let made = create("zk", &ONE);
     tried("create").lacks("create statefulsets.apps", &made);
     tried("create").works(&[&made]);
+    let add_user = ["user", "create", "zk", "app", "--path", "/app"];
+    tried("user").lacks("create secrets", &add_user);
+    tried("user").works(&[
+        &add_user,
+        &["user", "passwd", "zk", "app"],
+        &["user", "delete", "zk", "app", "--yes"],
+    ]);
     let restart = ["restart", "zk"];
     tried("restart").lacks("create pods/eviction", &restart);
     tried("restart").works(&[&restart]);
@@ -171,6 +178,8 @@ fn of_the_verbs_that_look() {
     let chroot = [&plain[..], &["--chroot", "/app", "--create-chroot"]].concat();
     tried("connection-string").lacks("list services", &plain);
     tried("connection-string").works(&[&plain, &servers, &chroot]);
+    tried("tls").lacks("list pods", &["tls", "rotate", "zk"]);
+    tried("tls").works(&[&["tls", "status", "zk"]]);
     tried("diff").lacks("list services", &["diff", "zk"]);
     tried("diff").works(&[&["diff", "zk"]]);
     let viewer = namespace.user_for("viewer", &["status"]);

@@ -28,6 +28,9 @@ fn no_verb_tells_the_password() {
     zk(&["create", "zk", "-o", "yaml"]);
     zk(&["status", "zk", "-o", "yaml"]);
     zk(&["exec", "zk", "conf", "envi", "mntr"]);
+    zk(&["user", "create", "zk", "app", "--path", "/app"]);
+    zk(&["user", "passwd", "zk", "app"]);
+    zk(&["user", "delete", "zk", "app", "--yes"]);
     let report = Path::new(env!("CARGO_TARGET_TMPDIR")).join("secrets.tgz");
     zk(&["report", "zk", "-o", report.to_str().unwrap()]);
     let mut texts = String::new();

@@ -39,6 +39,7 @@ const TIMES: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/live-times");
 /// they are.
 const LONGEST: &[&str] = &[
     "transcripts::of_the_verbs",
+    "security::operations::with_tls_only_and_sasl",
     "backup::exact_while_clients_write",
     "restore_in_place::a_backup_and_then_the_last_disk",
     "restart::all_and_one_and_one_that_is_down",
@@ -46,6 +47,7 @@ const LONGEST: &[&str] = &[
     "applications::kafka_loses_nothing",
     "hints::each_is_healed_by_what_is_printed",
     "scale::up_and_down_through_all_sizes",
+    "security::certificates::protect_the_ports_and_are_healed_by_the_printed_commands",
     "restore_data_limits::a_large_znode_on_a_snappy_disk",
     "update_failures::an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses",
     "transcripts::of_the_tour",
@@ -65,6 +67,7 @@ const LONGEST: &[&str] = &[
     "repair_addresses::a_followers_service_and_the_leaders_made_again",
     "connection_limit::no_answer_is_no_word_against_the_quorum",
     "rbac::of_the_verbs_that_change_it",
+    "security::logins::digest_sasl_and_the_superuser",
     "manual_ensemble::the_example_is_read_and_left_alone",
     "scale_observers::observers_come_vote_and_go",
     "lost_disk::a_disk_wiped_under_a_pod_while_the_one_with_the_data_is_away",

@@ -1,0 +1,13 @@
+//! TLS and logins on real servers: who is refused, how certificates are repaired, and that every
+//! verb works on a secure ensemble.
+
+mod certificate_faults;
+mod certificates;
+mod client;
+mod external_certificate;
+mod fixture;
+mod leak_search;
+mod logins;
+mod manual_sasl;
+mod operations;
+mod quorum_ports;
