@@ -69,6 +69,7 @@ mod slow_volumes;
 mod terminating_disks;
 mod terminating_namespace;
 mod third_party;
+mod tls_migration;
 mod transcripts;
 mod unwritable_disks;
 mod update;

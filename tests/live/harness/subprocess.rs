@@ -62,6 +62,21 @@ pub(crate) fn killed_after(seconds: &str, command: &Command) -> Command {
     killed
 }
 
+/// The same command as a direct child, so that a signal reaches it without delay.
+pub(crate) fn without_deadline(command: &Command) -> Command {
+    let mut words = command.get_args().skip(2);
+    let mut direct = Command::new(words.next().unwrap());
+    let variables = command
+        .get_envs()
+        .filter_map(|(name, value)| Some((name, value?)));
+    direct
+        .args(words)
+        .env_clear()
+        .envs(variables)
+        .stdin(Stdio::null());
+    direct
+}
+
 /// Runs it, with `input` if there is any.
 pub(crate) fn run(mut command: Command, input: Option<&str>) -> Run {
     let Some(input) = input else {

@@ -38,6 +38,7 @@ const TIMES: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/live-times");
 /// The longest tests, longest first, so that none of them starts last. `hack/live` reports which
 /// they are.
 const LONGEST: &[&str] = &[
+    "tls_migration::there_and_back_killed_at_every_step",
     "transcripts::of_the_verbs",
     "security::operations::with_tls_only_and_sasl",
     "backup::exact_while_clients_write",
