@@ -57,7 +57,7 @@ lint: ## formatting, clippy, documentation, shell scripts, licences, duplicate c
 	hack/lint-workflows
 	cargo deny --locked check -D warnings bans licenses sources
 
-chaos: ## scaling, restarts, updates under writers while everything breaks, at random: make chaos MINUTES=20 [SEED=…]
+chaos: ## scaling, restarts, updates under writers while everything breaks, at random: make chaos MINUTES=20 [SEED=…] [VERBS=scale,restart]
 	testbed/testbed up
 	MINUTES=$(MINUTES) SEED=$(SEED) cargo test --locked --test live chaos::rounds -- --nocapture
 

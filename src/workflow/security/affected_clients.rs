@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 use std::net::IpAddr;
 use std::net::Ipv4Addr;
 use std::net::Ipv6Addr;
+use std::time::Duration;
 
 use crate::engine::Context;
+use crate::engine::ensemble_lookup::require_managed;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::formatting::count;
@@ -17,12 +19,16 @@ use crate::error::Kind;
 use crate::plan::client_impact::ClientFacts;
 use crate::plan::client_impact::Impact;
 use crate::plan::client_impact::Restriction;
+use crate::poll;
 
 /// The sources of port-forwards, including the plugin's own. A service mesh has another loopback address.
 const OWN_POD: [IpAddr; 2] = [
     IpAddr::V4(Ipv4Addr::LOCALHOST),
     IpAddr::V6(Ipv6Addr::LOCALHOST),
 ];
+
+/// The time allowed for every server to list its clients.
+const SETTLE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Prints the affected clients, and fails if any would be cut off, unless `force` is set. Returns
 /// whether the user must confirm, because the effect on some clients is unknown.
@@ -38,7 +44,7 @@ pub(crate) async fn check(
         return Ok(false);
     }
     let name = &seen.name;
-    let affected = find(context, seen, &restrictions, force).await?;
+    let affected = find_when_settled(context, seen, &restrictions, force).await?;
     for (Impact::CutOff(why) | Impact::Unknown(why), address) in &affected {
         let pod = context.cluster.pod_with_address(*address).await;
         let client = pod.map_or_else(
@@ -85,6 +91,33 @@ pub(crate) async fn check(
     Err(error.hint(
         "reconfigure those clients and run the same command again, or add --force to cut them off",
     ))
+}
+
+/// Retries while servers start or elect a leader, as they do right after an interrupted update.
+async fn find_when_settled(
+    context: &Context<'_>,
+    seen: &Observed,
+    restrictions: &[Restriction],
+    force: bool,
+) -> Result<BTreeSet<(Impact, IpAddr)>, Error> {
+    let first = match find(context, seen, restrictions, force).await {
+        Err(error) => error,
+        found => return found,
+    };
+    context
+        .ui
+        .status("waiting until every server lists its clients");
+    let retried = poll::until(SETTLE_TIMEOUT, || async {
+        let seen = Box::pin(require_managed(context, &seen.name, "update")).await?;
+        Ok::<_, Error>(find(context, &seen, restrictions, force).await.ok())
+    });
+    retried.await.map_err(|error| {
+        if error.kind == Kind::Deadline {
+            first
+        } else {
+            error
+        }
+    })
 }
 
 async fn find(

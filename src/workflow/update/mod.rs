@@ -83,6 +83,11 @@ pub(crate) async fn run(
             desired,
         ))
         .await?;
+        if desired.security.tls.is_on()
+            && !seen.ensemble().is_some_and(|it| it.security.tls.is_on())
+        {
+            context.ui.status("before these steps, any missing CA or certificate is issued and stored in a Secret");
+        }
         return options
             .how
             .print_dry_run(context, &seen, plan, result_word(options));
