@@ -239,7 +239,7 @@ fn resource_names(ensemble: &EnsembleName, resource: &str) -> Option<Vec<String>
 }
 
 /// Returns the named verbs that need permissions, without duplicates and in the order of `all`.
-/// Empty `names` selects every verb.
+/// Empty `names` selects every verb but `adopt`, whose wider permissions must be asked for.
 ///
 /// # Errors
 /// Returns the first unknown name.
@@ -252,7 +252,8 @@ pub fn verbs<'a>(
         return Err(unknown);
     }
     let wanted = |verb: &VerbSpec| {
-        names.is_empty() && !verb.is_subcommand() || names.iter().any(|name| name == verb.name)
+        names.is_empty() && !verb.is_subcommand() && !verb.changes_other_tools_objects()
+            || names.iter().any(|name| name == verb.name)
     };
     let needing = all.iter().copied().filter(|verb| !verb.needs.is_empty());
     Ok(needing.filter(|it| wanted(it)).collect())

@@ -2,7 +2,7 @@
 //! for each wait. `control_loop` is the part that a restore shares.
 
 pub(crate) mod control_loop;
-mod endpoint_removal;
+pub(crate) mod endpoint_removal;
 mod observation;
 mod state;
 

@@ -1,6 +1,6 @@
 //! Performs one step of a plan. An unknown outcome is reported to the driver, which observes again.
 
-mod reconfig_and_write_barrier;
+pub(crate) mod reconfig_and_write_barrier;
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -262,7 +262,7 @@ async fn delete_disk_and_pod(
     }
 }
 
-fn outcome_of(result: Result<(), Fault>) -> Result<StepOutcome, Error> {
+pub(crate) fn outcome_of(result: Result<(), Fault>) -> Result<StepOutcome, Error> {
     match result {
         Ok(()) => Ok(StepOutcome::Done),
         Err(fault) if fault.is_transient() || fault.is_stale() => {
@@ -272,7 +272,9 @@ fn outcome_of(result: Result<(), Fault>) -> Result<StepOutcome, Error> {
     }
 }
 
-fn outcome_of_intent_write(result: Result<Written, Fault>) -> Result<StepOutcome, Error> {
+pub(crate) fn outcome_of_intent_write(
+    result: Result<Written, Fault>,
+) -> Result<StepOutcome, Error> {
     match result {
         Ok(Written::Stale) => {
             let why = "someone else has changed the ensemble's intent";
@@ -299,7 +301,10 @@ fn incremental(
 
 /// Builds member list entries. A joining server gets its Service's address, and an existing member
 /// keeps its entry with the new role.
-fn joining_entries(seen: &Observed, join: &Roles) -> Result<BTreeMap<ServerId, ServerLine>, Error> {
+pub(crate) fn joining_entries(
+    seen: &Observed,
+    join: &Roles,
+) -> Result<BTreeMap<ServerId, ServerLine>, Error> {
     let listed = |id: &ServerId| Some(seen.committed()?.servers.get(id)?.clone());
     let line = |(id, role): (&ServerId, &Role)| {
         let line = match listed(id) {

@@ -179,6 +179,21 @@ impl ChangeGoal {
         }
     }
 
+    /// Creates the goal of adopting an ensemble. Earlier releases read it as a `create`.
+    pub(crate) fn adoption(source: &str) -> Self {
+        Self {
+            desired: Some(source.to_owned()),
+            ..Self::of(Operation::Create)
+        }
+    }
+
+    /// Returns the name of the source if the goal is an adoption.
+    pub(crate) fn adopted_source(&self) -> Option<&str> {
+        self.desired
+            .as_deref()
+            .filter(|_| self.verb == Operation::Create)
+    }
+
     /// Whether both goals lead to the same result.
     pub fn is_same(&self, other: &Self) -> bool {
         let changes = |goal: &Self| matches!(goal.verb, Operation::Update | Operation::Undo);
@@ -192,6 +207,9 @@ impl ChangeGoal {
 
     /// Describes the change in progress: "server 1 is being replaced".
     pub(crate) fn describe_progress(&self) -> String {
+        if let Some(source) = self.adopted_source() {
+            return format!("it is adopting ensemble {source}");
+        }
         let named = if self.servers.is_empty() {
             "it".to_owned()
         } else {
@@ -220,6 +238,9 @@ impl ChangeGoal {
 
     /// Returns the command that resumes the change, or `None` if that needs a newer release.
     pub fn command(&self, name: &EnsembleName) -> Option<String> {
+        if let Some(source) = self.adopted_source() {
+            return Some(format!("kubectl zk adopt {source} --name {name}"));
+        }
         let ids: Vec<String> = self
             .servers
             .iter()

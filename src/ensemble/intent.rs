@@ -27,6 +27,7 @@ use serde::Serialize;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::Size;
+use crate::ensemble::adoption::Adoption;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::placement::Placement;
@@ -127,6 +128,9 @@ pub struct Ensemble {
     /// TLS and authentication.
     #[serde(default, skip_serializing_if = "SecuritySettings::is_default")]
     pub security: SecuritySettings,
+    /// The adoption by which the ensemble took over another one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub adoption: Option<Box<Adoption>>,
 }
 
 /// The Kubernetes `imagePullPolicy`.
@@ -250,6 +254,20 @@ impl Ensemble {
             allow_from: Vec::new(),
             shutdown_delay_seconds: Some(DEFAULT_SHUTDOWN_DELAY),
             security: SecuritySettings::default(),
+            adoption: None,
+        }
+    }
+
+    /// Returns the record of the adoption, which is empty if there was none.
+    pub(crate) fn adoption_record(&self) -> Adoption {
+        self.adoption.as_deref().cloned().unwrap_or_default()
+    }
+
+    #[must_use]
+    pub(crate) fn with_adoption(&self, adoption: Adoption) -> Self {
+        Self {
+            adoption: Some(Box::new(adoption)),
+            ..self.clone()
         }
     }
 

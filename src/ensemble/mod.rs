@@ -3,6 +3,7 @@
 //!
 //! [`Ensemble`] is the desired state, and [`Observed`] the actual state.
 
+pub(crate) mod adoption;
 pub mod announcement;
 pub(crate) mod certificate;
 pub mod chroot;

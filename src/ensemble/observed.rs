@@ -28,6 +28,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::PeerService;
 use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
+use crate::ensemble::adoption::Adoption;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::intent::security_settings::TlsStage;
@@ -282,6 +283,13 @@ impl Observed {
             .values()
             .filter_map(|it| Some((it.id, it.pod.as_ref()?)));
         pods.filter(|(_, pod)| pod.running && pod.security.tls.is_on())
+    }
+
+    pub(crate) fn unfinished_adoption(&self) -> Option<&Adoption> {
+        self.ensemble()?
+            .adoption
+            .as_deref()
+            .filter(|it| it.is_in_progress())
     }
 
     /// The intent, if it is known.

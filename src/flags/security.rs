@@ -197,3 +197,12 @@ pub(crate) fn user_name(text: &str) -> Result<String, &'static str> {
         ),
     }
 }
+
+/// Parses the name of an existing user. One that was adopted may also have upper-case letters, `_` and `.`.
+pub(crate) fn existing_user_name(text: &str) -> Result<String, &'static str> {
+    if labels::is_label_value(text) && !labels::is_namespace(text) {
+        Ok(text.to_owned())
+    } else {
+        user_name(text)
+    }
+}

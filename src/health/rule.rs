@@ -9,6 +9,16 @@ use crate::health::finding::in_namespace;
 /// The page that has a section for each rule.
 const PAGE: &str = "docs/findings.md";
 
+/// The rules that apply while an ensemble adopts another.
+pub(super) const DURING_ADOPTION: [&str; 6] = [
+    "adoption",
+    "change-under-way",
+    "disk-going",
+    "rights",
+    "server-down",
+    "two-leaders",
+];
+
 /// An input of a rule. If one is unavailable, the absence of findings is not a pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Source {
@@ -144,11 +154,17 @@ impl Rule {
 
     /// Runs the check and converts its cases to findings.
     pub fn findings(&self, seen: &Observed) -> Vec<Finding> {
+        // During an adoption, the objects and the member list differ from the intent on purpose.
+        let adoption = seen.unfinished_adoption();
+        if adoption.is_some() && !DURING_ADOPTION.contains(&self.id) {
+            return Vec::new();
+        }
         // During a restore, servers are down on purpose and other changes are refused. The only
         // valid fix is to resume it.
         let seeding = seen.change.as_ref().filter(|it| it.aim.verb.reseeds_data());
         let only = seeding
             .and_then(|it| it.aim.command(&seen.name))
+            .or(adoption.map(|it| it.command(&seen.name)))
             .map(|it| in_namespace(seen, &it));
         let finding = |case: Case| Finding {
             id: self.id,
@@ -159,7 +175,12 @@ impl Rule {
                 .fix
                 .filter(|fix| only.as_ref().is_none_or(|only| only == fix)),
         };
-        (self.check)(seen).into_iter().map(finding).collect()
+        let is_new = |id: &ServerId| seen.members.get(id).is_some_and(|it| it.workload.is_some());
+        (self.check)(seen)
+            .into_iter()
+            .filter(|it| adoption.is_none() || it.servers.iter().all(is_new))
+            .map(finding)
+            .collect()
     }
 }
 

@@ -9,6 +9,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::adoption::Adoption;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::membership::Role;
@@ -197,6 +198,13 @@ fn is_state_unknown(seen: &Observed, member: &Member) -> bool {
         Probe::Forbidden(_) | Probe::Unreachable(_) | Probe::UsedUp(_) => true,
         Probe::Refused => !seen.is_managed(),
         Probe::NotAsked if member.is_state_unknown() => true,
+        Probe::NotAsked
+            if seen
+                .unfinished_adoption()
+                .is_some_and(Adoption::involves_source) =>
+        {
+            elsewhere
+        }
         Probe::NotAsked => !seen.is_managed() && elsewhere && !seen.lacks_pod(member.id),
         Probe::NotServing | Probe::Answered(_) => false,
     }

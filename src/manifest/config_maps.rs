@@ -24,7 +24,7 @@ pub const BEFORE: &str = "before.json";
 pub(crate) const START_SCRIPT: &str = include_str!("files/start.sh");
 
 /// The script that the start script runs for a server with TLS or SASL.
-const SECURE_SCRIPT: &str = include_str!("files/secure.sh");
+pub(super) const SECURE_SCRIPT: &str = include_str!("files/secure.sh");
 
 /// The logging configuration, which suppresses probe requests.
 const LOGBACK: &str = include_str!("files/logback.xml");

@@ -1,5 +1,6 @@
 //! Builds Kubernetes objects from the intent. This layer is pure.
 
+pub(crate) mod adoption;
 pub mod config_maps;
 pub(crate) mod credential_secrets;
 pub mod disruption_budget;

@@ -180,7 +180,7 @@ fn protocol(name: &str) -> NetworkPolicyPort {
     }
 }
 
-fn tcp(number: i32) -> NetworkPolicyPort {
+pub(super) fn tcp(number: i32) -> NetworkPolicyPort {
     NetworkPolicyPort {
         port: Some(IntOrString::Int(number)),
         ..protocol("TCP")

@@ -324,3 +324,16 @@ pub(super) fn non_empty(map: BTreeMap<String, String>) -> Option<BTreeMap<String
 // Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::ServerParams as Role;
+
+/// Returns the labels of server 1's pod, including those of `--pod-template`.
+pub(crate) fn ensemble_pod_labels(ensemble: &Ensemble) -> labels::Labels {
+    let params = ServerParams {
+        id: ServerId::any(1),
+        founders: &[],
+        config: "",
+    };
+    template(ensemble, &params)
+        .metadata
+        .and_then(|it| it.labels)
+        .unwrap_or_default()
+}

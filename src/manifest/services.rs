@@ -106,7 +106,7 @@ fn service(ensemble: &Ensemble, name: String, labels: Labels, spec: ServiceSpec)
     }
 }
 
-fn port((name, number): NamedPort) -> ServicePort {
+pub(super) fn port((name, number): NamedPort) -> ServicePort {
     ServicePort {
         name: Some(name.to_owned()),
         port: number,

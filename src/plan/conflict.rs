@@ -62,6 +62,16 @@ fn rule_for(mine: &ChangeGoal, theirs: &ChangeGoal, state: ChangeState) -> Resol
     use Resolution::Refused;
     let driven = state == ChangeState::Driven;
     match (mine.verb, theirs.verb) {
+        // Its servers share their votes with servers that no other planner knows.
+        (verb, _)
+            if theirs.adopted_source().is_some()
+                && !(verb == Operation::Delete && mine.delete_data) =>
+        {
+            Refused("the adoption must be finished or undone first")
+        }
+        (_, Operation::Delete) if mine.adopted_source().is_some() => {
+            Refused("a delete was begun, and must be finished first")
+        }
         // A delete may be escalated to delete the data, but not the reverse while it is running.
         (Operation::Delete, Operation::Delete) if mine.delete_data => Overtakes,
         (Operation::Delete, Operation::Delete) if driven => {

@@ -5,6 +5,7 @@
 //! planners. `conflict` resolves concurrent changes, and `simulate` provides the simulated ensemble
 //! for `--dry-run`.
 
+pub(crate) mod adopt;
 pub(crate) mod certificates;
 pub(crate) mod client_impact;
 pub mod conflict;

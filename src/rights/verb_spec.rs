@@ -47,6 +47,10 @@ impl VerbSpec {
         }
     }
 
+    pub(crate) fn changes_other_tools_objects(&self) -> bool {
+        self.name == "adopt"
+    }
+
     pub(crate) fn is_subcommand(&self) -> bool {
         self.name.contains('.')
     }

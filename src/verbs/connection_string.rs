@@ -27,7 +27,7 @@ use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::security::user_name;
+use crate::flags::security::existing_user_name;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::dns_name;
 use crate::flags::value_parsers::duration;
@@ -149,7 +149,7 @@ struct SecurityArgs {
     #[arg(long, value_name = "DIR", value_parser = client_path)]
     tls_dir: Option<String>,
     /// Add the settings that log the client in as this user
-    #[arg(long, value_name = "USER", value_parser = user_name, required_if_eq("form", "jaas"))]
+    #[arg(long, value_name = "USER", value_parser = existing_user_name, required_if_eq("form", "jaas"))]
     login: Option<String>,
     /// Path at which a Java client finds the output of --for jaas
     #[arg(long, value_name = "PATH", default_value = "/etc/zookeeper/jaas.conf", value_parser = client_path, requires = "login")]

@@ -1,5 +1,6 @@
 //! The verbs and their dispatch. Each verb has its own module, and no verb imports another.
 
+pub(crate) mod adopt;
 pub mod backup;
 pub mod check;
 pub mod clone;
@@ -51,6 +52,7 @@ pub(crate) enum Command {
     Repair(Box<repair::RepairArgs>),
     Restore(Box<restore::RestoreArgs>),
     Clone(Box<clone::CloneArgs>),
+    Adopt(Box<adopt::AdoptArgs>),
     Tls(Box<tls::TlsArgs>),
     User(Box<user::UserArgs>),
     Delete(delete::DeleteArgs),
@@ -86,6 +88,7 @@ pub const ALL: &[&VerbSpec] = &[
     &repair::VERB,
     &restore::VERB,
     &clone::VERB,
+    &adopt::VERB,
     &tls::VERB,
     &user::VERB,
     &delete::VERB,
@@ -117,6 +120,7 @@ impl Command {
             Self::Repair(_) => &repair::VERB,
             Self::Restore(_) => &restore::VERB,
             Self::Clone(_) => &clone::VERB,
+            Self::Adopt(_) => &adopt::VERB,
             Self::Tls(args) => tls::spec(args),
             Self::User(_) => &user::VERB,
             Self::Delete(_) => &delete::VERB,
@@ -159,6 +163,7 @@ impl Command {
             Self::Replace(args) => Box::pin(replace::run(&context.await?, *args)).await,
             Self::Repair(args) => Box::pin(repair::run(&context.await?, *args)).await,
             Self::Restore(args) => Box::pin(restore::run(&context.await?, *args)).await,
+            Self::Adopt(args) => Box::pin(adopt::run(&context.await?, *args)).await,
             Self::Tls(args) => Box::pin(tls::run(&context.await?, *args)).await,
             Self::User(args) => Box::pin(user::run(&context.await?, *args)).await,
             Self::Delete(args) => Box::pin(delete::run(&context.await?, args)).await,

@@ -98,9 +98,13 @@ pub fn run(
     let name = args.name.map(role_name).transpose()?;
     let namespace = namespace().map_err(Fault::from)?;
     let holder = holder.map(|(kind, name)| subject(kind, name, &namespace));
+    let adopts = verbs.iter().any(|it| it.changes_other_tools_objects());
+    if adopts && args.ensemble.is_some() {
+        return Err(Error::new(Kind::Usage, "the Role of adopt cannot be restricted to one ensemble, because it changes the objects of two").hint("leave out --ensemble"));
+    }
     let everything = resolve_verbs(&[], all)?;
     let grant = Grant {
-        all: everything.iter().all(|verb| verbs.contains(verb)),
+        all: !adopts && everything.iter().all(|verb| verbs.contains(verb)),
         verbs,
         holder: holder.transpose()?,
         namespace: (!args.all_namespaces).then_some(namespace),

@@ -19,6 +19,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::flags::security::existing_user_name;
 use crate::flags::security::user_name;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::duration;
@@ -163,7 +164,7 @@ enum UserCommand {
         #[command(flatten)]
         target: Target,
         /// Name of the user
-        #[arg(value_name = "USER", value_parser = user_name, required_unless_present = "superuser")]
+        #[arg(value_name = "USER", value_parser = existing_user_name, required_unless_present = "superuser")]
         login: Option<String>,
         /// Remove the old password from all ACLs, once no client uses it
         #[arg(long)]
@@ -177,7 +178,7 @@ enum UserCommand {
         #[command(flatten)]
         target: Target,
         /// Name of the user
-        #[arg(value_name = "USER", value_parser = user_name)]
+        #[arg(value_name = "USER", value_parser = existing_user_name)]
         login: String,
     },
 }

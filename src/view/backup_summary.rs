@@ -137,6 +137,7 @@ impl LastBackupView {
 }
 
 /// The origin of a backup.
+#[derive(Clone)]
 pub struct Source<'a> {
     /// The ensemble's name.
     pub name: &'a str,

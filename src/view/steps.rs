@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::plan::adopt::step::AdoptStep;
 use crate::plan::certificates::CertificateStep;
 use crate::plan::restore::step::RestoreStep;
 use crate::plan::step::Step;
@@ -56,6 +57,7 @@ enum Action {
     Change(Step),
     Restore(RestoreStep),
     Certificate(CertificateStep),
+    Adopt(AdoptStep),
 }
 
 impl From<CertificateStep> for StepView {
@@ -63,6 +65,15 @@ impl From<CertificateStep> for StepView {
         Self {
             what: step.to_string(),
             action: Action::Certificate(step),
+        }
+    }
+}
+
+impl From<AdoptStep> for StepView {
+    fn from(step: AdoptStep) -> Self {
+        Self {
+            what: step.to_string(),
+            action: Action::Adopt(step),
         }
     }
 }

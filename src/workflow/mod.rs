@@ -1,6 +1,7 @@
 //! The procedures that several verbs share. A verb parses its flags and prints the result, and a
 //! workflow runs the checks and the planners.
 
+pub(crate) mod adopt;
 pub(crate) mod create;
 pub(crate) mod restore;
 pub(crate) mod security;

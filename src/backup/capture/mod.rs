@@ -3,13 +3,13 @@
 
 mod admin_server;
 mod find_leader;
+mod joined_server;
 mod observer;
 
 use std::path::Path;
 use std::time::Duration;
 
 use jiff::Timestamp;
-use serde_json::Value;
 
 use crate::backup::archive_writer;
 use crate::backup::archive_writer::Backup;
@@ -29,9 +29,11 @@ use crate::engine::Context;
 use crate::engine::client_session::credentials_error;
 use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::ensemble_lookup::not_found_for_verb;
+use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Permission;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::observed::Pod;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
@@ -62,7 +64,17 @@ impl BackupCapture<'_> {
     /// Captures the data of a serving ensemble from its leader.
     pub(crate) async fn copy_leader(&self, timeout: Duration) -> Result<Backup, Error> {
         // Read the settings before the transfer, so that a missing permission is reported at once.
-        let mut source = self.source(false).await;
+        let (mut source, adopted) = self.source(false).await;
+        let joined = match &adopted {
+            Some(name) => self.context.cluster.joined_server(name).await?,
+            None => None,
+        };
+        if let Some(pod) = joined {
+            let copied =
+                tokio::time::timeout(timeout, Box::pin(self.copy_joined_server(&pod, source)))
+                    .await;
+            return copied.unwrap_or_else(|_| Err(timeout_error(self.name)));
+        }
         let received = tokio::time::timeout(timeout, Box::pin(self.receive_with_retries())).await;
         let (leader, received) = received.unwrap_or_else(|_| Err(timeout_error(self.name)))?;
         source.version = leader.version.map(|it| it.to_string());
@@ -70,9 +82,38 @@ impl BackupCapture<'_> {
         self.build_backup(source, received)
     }
 
+    /// The server keeps writing its files, so a copy may be torn, and is then taken again.
+    async fn copy_joined_server(&self, pod: &Pod, source: Source<'_>) -> Result<Backup, Error> {
+        let failure = format!("cannot take an exact copy of the disk of pod {}", pod.name);
+        let mut error = Error::new(Kind::Cluster, &failure);
+        for _ in 0..TRIES {
+            let (disk, zxid) = joined_server::download(self.context, pod, self.folder).await?;
+            error = match Dataset::open(self.context.ui, &disk)
+                .and_then(|it| it.to_backup(source.clone(), self.folder))
+            {
+                Ok((backup, summary))
+                    if zxid <= summary.zxid
+                        && backup.manifest.exact
+                        && backup.manifest.verified != Some(false) =>
+                {
+                    return Ok(backup);
+                }
+                Ok((_, summary)) => Error::new(Kind::Cluster, &failure).caused_by(
+                    summary
+                        .diagnosis
+                        .flaws
+                        .first()
+                        .map_or("it lacks the latest writes".to_owned(), ToString::to_string),
+                ),
+                Err(why) => why.explain(failure.clone(), &disk.path),
+            };
+        }
+        Err(error)
+    }
+
     /// Builds a backup from a copy of a server's disk.
     pub(crate) async fn copy_disk(&self, disk: &BackupSource) -> Result<(Backup, Summary), Error> {
-        let source = self.source(true).await;
+        let (source, _) = self.source(true).await;
         let failed = |why: ReadError| {
             why.explain(
                 format!("cannot read the data of a server from {}", disk.name()),
@@ -176,29 +217,47 @@ impl BackupCapture<'_> {
         }
     }
 
-    async fn source(&self, from_disk: bool) -> Source<'_> {
+    /// Also returns the name of the ensemble that may be the source of an adoption: this one, or the one that it adopts.
+    async fn source(&self, from_disk: bool) -> (Source<'_>, Option<String>) {
         let (ensemble, uid) = if self.with_settings {
             self.settings(from_disk).await
         } else {
             (None, None)
         };
-        Source {
+        let adopted = match &ensemble {
+            Some(it) => it
+                .adoption
+                .as_ref()
+                .filter(|it| it.involves_source())
+                .map(|it| it.source.name.clone()),
+            None => Some(self.name.to_string()),
+        };
+        // A restored ensemble inherits no names.
+        let ensemble = ensemble.and_then(|it| {
+            serde_json::to_value(Ensemble {
+                adoption: None,
+                ..it
+            })
+            .ok()
+        });
+        let source = Source {
             name: self.name.as_str(),
             namespace: &self.context.cluster.namespace,
             uid,
             taken_at: self.now.strftime("%Y-%m-%dT%H:%M:%SZ").to_string(),
             version: None,
             ensemble,
-        }
+        };
+        (source, adopted)
     }
 
     /// Returns the desired state and the UID of the intent ConfigMap, or nothing if the ensemble
     /// was manually created or its intent cannot be read. With `from_disk`, the ensemble may no
     /// longer exist.
-    async fn settings(&self, from_disk: bool) -> (Option<Value>, Option<String>) {
+    async fn settings(&self, from_disk: bool) -> (Option<Ensemble>, Option<String>) {
         let (cluster, name) = (self.context.cluster, self.name);
         let why = match cluster.intent(name).await {
-            Ok((Intent::Known(it), uid)) => return (serde_json::to_value(it).ok(), uid),
+            Ok((Intent::Known(it), uid)) => return (Some(*it), uid),
             Ok((Intent::Absent, _)) if !from_disk => return (None, None),
             Ok((Intent::Absent, _)) => {
                 format!(

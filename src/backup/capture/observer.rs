@@ -27,7 +27,7 @@ use crate::zookeeper::snapshot::znode::StoredZnode;
 pub(super) const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A znode that does not exist.
-const MISSING_ZNODE: &str = "/zookeeper/nowhere";
+pub(super) const MISSING_ZNODE: &str = "/zookeeper/nowhere";
 
 /// The data received from a server.
 pub(super) struct ReceivedData {

@@ -9,10 +9,8 @@ use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::api::core::v1::ServiceAccount;
 use k8s_openapi::api::rbac::v1::Role;
 use k8s_openapi::api::rbac::v1::RoleBinding;
-use kube::Api;
 use kube::api::ApiResource;
 use kube::api::DeleteParams;
-use kube::api::DynamicObject;
 use kube::api::Patch;
 use kube::api::PatchParams;
 use kube::api::Preconditions;
@@ -180,10 +178,6 @@ impl Cluster {
         api.patch(&name.backup_job(), &PatchParams::default(), &patch)
             .await?;
         Ok(())
-    }
-
-    fn dynamic_api(&self, kind: &ApiResource) -> Api<DynamicObject> {
-        Api::namespaced_with(self.client.clone(), &self.namespace, kind)
     }
 }
 

@@ -1,6 +1,8 @@
 //! Creates, updates and deletes an ensemble's objects.
 
 pub(crate) mod admission_dry_run;
+mod adoption_objects;
+mod adoption_source;
 pub mod apply;
 pub(crate) mod backup_schedule;
 pub mod compare;

@@ -2,6 +2,7 @@
 //! [`Observed`].
 
 pub(crate) mod access_review;
+pub(crate) mod adoption;
 pub(crate) mod assemble;
 pub(crate) mod backup_schedule;
 pub mod client_services;

@@ -23,6 +23,7 @@ use crate::cluster::observe::object_facts::container_ports_and_failures::server;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::ServerId;
+use crate::ensemble::adoption::ADOPTED_BY;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
 use crate::ensemble::observed::ContainerExit;
@@ -260,6 +261,9 @@ pub(crate) fn claim(claim: &PersistentVolumeClaim) -> observed::Claim {
 
 /// Splits a peer Service's name into prefix and id: `zk-peer-1` gives `zk` and 1.
 pub(crate) fn peer_service(service: &Service) -> Option<(&str, ServerId)> {
+    if label(&service.metadata, ADOPTED_BY).is_some() {
+        return None;
+    }
     let (prefix, id) = service.metadata.name.as_deref()?.rsplit_once("-peer-")?;
     Some((prefix, id.parse().ok()?))
 }

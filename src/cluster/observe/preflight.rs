@@ -144,7 +144,7 @@ impl Cluster {
         Ok(api.get_opt(name).await?)
     }
 
-    pub(super) async fn list_all<K: Object>(&self) -> Result<Vec<K>, Fault> {
+    pub(crate) async fn list_all<K: Object>(&self) -> Result<Vec<K>, Fault> {
         let api = self.api::<K>();
         lists::list(&api, &ListParams::default()).await
     }

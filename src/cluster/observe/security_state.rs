@@ -90,18 +90,18 @@ impl Cluster {
         &self,
         ensemble: &Ensemble,
     ) -> Result<BTreeMap<String, Option<Secret>>, Fault> {
-        let (name, prefix) = (&ensemble.name, ensemble.name.user_secret(""));
+        let name = &ensemble.name;
         let registered = self.registered_secrets(name).await?;
-        let registered = registered.iter().filter_map(|it| it.strip_prefix(&prefix));
-        let users: BTreeSet<&str> = registered
-            .chain(ensemble.security.sasl_users.keys().map(String::as_str))
+        let registered = registered.iter().filter_map(|it| name.user_of_secret(it));
+        let users: BTreeSet<String> = registered
+            .chain(ensemble.security.sasl_users.keys().cloned())
             .collect();
         let mut secrets = self
             .secrets(&self.namespace, users.iter().map(|it| name.user_secret(it)))
             .await?;
         Ok(users
-            .into_iter()
-            .map(|it| (it.to_owned(), secrets.remove(&name.user_secret(it))))
+            .iter()
+            .map(|it| (it.clone(), secrets.remove(&name.user_secret(it))))
             .collect())
     }
 

@@ -1,13 +1,7 @@
 //! Runs a shell in a server's container to measure its volumes and to delete old data left by a
-//! restore. This is the only use of `pods/exec`. It must not touch the server's live data.
+//! restore. It must not touch the server's live data.
 
 use std::time::Duration;
-
-use futures::StreamExt as _;
-use k8s_openapi::api::core::v1;
-use kube::Resource as _;
-use kube::api::AttachParams;
-use kube::core::Request;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
@@ -24,12 +18,6 @@ const SCRIPT: &str = r#"for path; do df -Pk "$path" && du -skx "$path"; done"#;
 const OLD_DATA_SCRIPT: &str = r#"cd /data || exit; [ "$1" != true ] || rm -rf before seed seed.*; LC_ALL=C du -sck before seed seed.*"#;
 
 const OLD_DATA_TIMEOUT: Duration = Duration::from_secs(120);
-
-/// The channel of standard output (Kubernetes: `channel.k8s.io`).
-const STDOUT: u8 = 1;
-
-/// The limit on output read, in bytes.
-const MAX_OUTPUT: usize = 16 << 10;
 
 impl Cluster {
     /// Measures a pod's volumes. The timeout is tripled, because starting a process takes longer
@@ -65,31 +53,6 @@ impl Cluster {
         let total = said.lines().last().and_then(|it| it.strip_suffix("total"));
         let bytes = total.and_then(|it| it.trim().parse::<u64>().ok()?.checked_mul(1024));
         bytes.ok_or_else(|| Fault::Answer(format!("du did not answer in pod {}", pod.name)))
-    }
-
-    async fn shell(&self, pod: &Pod, script: &str, words: &[String]) -> Result<String, Fault> {
-        let command = ["sh", "-c", script, "sh"].into_iter();
-        let command = command.chain(words.iter().map(String::as_str));
-        let params = AttachParams::default().container(&pod.container);
-        let pods = Request::new(v1::Pod::url_path(&(), Some(&self.namespace)));
-        let request = pods
-            .exec(&pod.name, command, &params)
-            .map_err(|error| Fault::Answer(error.to_string()))?;
-        let (mut socket, mut said) = (
-            self.client.connect(request).await?.into_stream(),
-            Vec::new(),
-        );
-        while said.len() < MAX_OUTPUT
-            && let Some(Ok(message)) = socket.next().await
-        {
-            said.extend(
-                message
-                    .into_data()
-                    .strip_prefix(&[STDOUT])
-                    .unwrap_or_default(),
-            );
-        }
-        Ok(String::from_utf8_lossy(&said).into_owned())
     }
 }
 

@@ -12,6 +12,8 @@ pub(crate) mod port_forward_channels;
 pub mod probe;
 pub mod probe_options;
 pub mod probe_timeout;
+mod running_config;
+mod shell;
 pub mod stream;
 pub(crate) mod tcp;
 pub(crate) mod tls;

@@ -17,7 +17,7 @@ const RISK: &str = "a connection to a stopping server can hang until the client'
 
 /// Removes the pods that a step has just deleted. Returns a warning where the user can do something about a failure. Other
 /// failures are ignored: usually the pod is gone already, and the change is safe without this.
-pub(super) async fn remove(context: &Context<'_>, seen: &Observed, step: &Step) -> Option<String> {
+pub(crate) async fn remove(context: &Context<'_>, seen: &Observed, step: &Step) -> Option<String> {
     let pods = deleted_pods(seen, step);
     if pods.is_empty() {
         return None;

@@ -15,7 +15,7 @@ use crate::error::Kind;
 use crate::zookeeper::message::Reconfig;
 
 /// Changes the member list.
-pub(super) async fn reconfigure(
+pub(crate) async fn reconfigure(
     context: &Context<'_>,
     seen: &Observed,
     via: ServerId,
@@ -32,7 +32,7 @@ pub(super) async fn reconfigure(
 }
 
 /// Commits a write.
-pub(super) async fn barrier(
+pub(crate) async fn barrier(
     context: &Context<'_>,
     seen: &Observed,
     via: ServerId,

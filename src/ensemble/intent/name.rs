@@ -7,6 +7,7 @@ use serde::Deserialize;
 use serde::Serialize;
 
 use crate::ensemble::ServerId;
+use crate::ensemble::formatting::hex;
 
 /// The maximum name length. A StatefulSet with a name of more than 52 characters never gets its
 /// pod, and the suffix `-server-NN` takes 10.
@@ -106,9 +107,40 @@ impl EnsembleName {
         format!("{self}-identity")
     }
 
-    /// The Secret with a user's name and password.
+    /// The ConfigMap and the Secret that exist only during an adoption.
+    pub(crate) fn adoption(&self) -> String {
+        format!("{self}-adoption")
+    }
+
+    /// The Service to whose address an adopted ensemble's pod names lead.
+    pub(crate) fn inherited_service(&self) -> String {
+        format!("{self}-inherited")
+    }
+
+    /// The Secret with a user's name and password. An adopted user's name may have characters that a
+    /// Secret's cannot, and is then written in hexadecimal.
     pub(crate) fn user_secret(&self, user: &str) -> String {
-        format!("{self}-user-{user}")
+        if user.contains(|c: char| c.is_ascii_uppercase() || "_.".contains(c)) {
+            format!("{self}-user-hex.{}", hex(user.as_bytes()))
+        } else {
+            format!("{self}-user-{user}")
+        }
+    }
+
+    /// Returns the user whose Secret has this name.
+    pub(crate) fn user_of_secret(&self, secret: &str) -> Option<String> {
+        let user = secret.strip_prefix(&self.user_secret(""))?;
+        let Some(digits) = user.strip_prefix("hex.") else {
+            return Some(user.to_owned());
+        };
+        (0..digits.len())
+            .step_by(2)
+            .map(|at| {
+                u8::from_str_radix(digits.get(at..at + 2)?, 16)
+                    .ok()
+                    .map(char::from)
+            })
+            .collect()
     }
 
     /// The Secret with a client's certificate.

@@ -78,6 +78,11 @@ impl Ensemble {
         roles(self.replicas, self.observers)
     }
 
+    /// Returns the id of every desired server as a plain number.
+    pub(crate) fn server_numbers(&self) -> BTreeSet<u8> {
+        self.roles().into_keys().map(ServerId::get).collect()
+    }
+
     /// Returns the ids in the bootstrap member list.
     pub(crate) fn bootstrap_ids(&self) -> impl Iterator<Item = ServerId> {
         self.founders.unwrap_or(self.replicas).ids()

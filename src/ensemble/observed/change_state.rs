@@ -41,6 +41,9 @@ pub fn revert_command(goal: &ChangeGoal, seen: &Observed) -> Option<String> {
     match goal.verb {
         // Before the intent is written, `--undo` would revert the previous update.
         Operation::Update if seen.updating => Some(format!("kubectl zk update {name} --undo")),
+        Operation::Create if seen.unfinished_adoption()?.can_undo() => {
+            goal.command(name).map(|it| it + " --undo")
+        }
         Operation::Delete => Some(format!("kubectl zk create {name}")),
         Operation::Restore | Operation::Quorum if seen.change.as_ref()?.seeded.is_none() => {
             Some(format!("kubectl zk restore {name} --undo"))
@@ -67,6 +70,7 @@ fn is_complete(goal: &ChangeGoal, seen: &Observed) -> bool {
     let settled = || seen.verify().is_ok() && seen.unconverged_members().is_empty();
     let old = |id: &ServerId| seen.members.get(id).is_some_and(Member::has_outdated_pod);
     match goal.verb {
+        Operation::Create if seen.unfinished_adoption().is_some() => false,
         Operation::Create => seen.sealed == Fact::Known(true) && settled(),
         Operation::Scale => !seen.is_scaling() && settled(),
         Operation::Update | Operation::Undo => !seen.updating && settled(),

@@ -23,6 +23,8 @@ pub struct ManagedBy {
     pub reach: Option<Reach>,
     /// Whether the convention's peer Services also exist under the same ensemble name.
     pub has_namesake: bool,
+    /// The managed ensemble that is adopting this one.
+    pub adopted_by: Option<String>,
     /// The servers whose ids were guessed because nothing reports them.
     pub guessed: BTreeSet<ServerId>,
     /// Whether the member list was inferred from the pods because no server reports it.

@@ -2,6 +2,7 @@
 //! observation to cases.
 
 pub(crate) mod admin_server;
+mod adoption;
 mod backups;
 mod disruption_budget;
 pub(crate) mod drift;
@@ -82,6 +83,8 @@ pub const GROUPS: &[Group] = &[
             volumes::UNMARKED_DISK,
             pending_changes::CHANGE_UNDER_WAY,
             pending_changes::CHANGE_LEFT,
+            adoption::ADOPTION,
+            adoption::INHERITED_NAMES,
             pending_changes::NO_INTENT,
             required_objects::BAD_INTENT,
             required_objects::CLIENT_SERVICE,

@@ -44,7 +44,7 @@ build_stores() {
 }
 
 build_jaas_file() {
-  local file password users='' backslash=\\
+  local file password quorum users='' backslash=\\
   for file in "$ZK_SECRETS"/users/*; do
     load password "$file"
     [[ -n $password ]] || continue
@@ -52,7 +52,8 @@ build_jaas_file() {
     password=${password//$'\n'/"${backslash}n"} password=${password//$'\r'/"${backslash}r"}
     users+=$'\n'"    user_${file##*/}=\"$password\""
   done
-  put "$stores/jaas.conf" "Server {"$'\n'"  org.apache.zookeeper.server.auth.DigestLoginModule required$users;"$'\n};\n'
+  load quorum "$ZK_SECRETS/quorum-login/jaas.conf" # exists only during an adoption
+  put "$stores/jaas.conf" "${quorum}Server {"$'\n'"  org.apache.zookeeper.server.auth.DigestLoginModule required$users;"$'\n};\n'
 }
 
 # set_client_address FILE ID_PATTERN: Netty cannot move its client port to another address, so a server must start on the

@@ -135,6 +135,7 @@ pub fn effective_ensemble(desired: &Ensemble, name_only: bool, existing: &Intent
         // The user cannot choose the bootstrap members.
         Intent::Known(current) => Ensemble {
             founders: current.founders,
+            adoption: current.adoption.clone(),
             shutdown_delay_seconds: match desired.shutdown_delay_seconds {
                 // The original command must still match an ensemble created by an earlier release.
                 Some(DEFAULT_SHUTDOWN_DELAY) if current.shutdown_delay_seconds.is_none() => None,

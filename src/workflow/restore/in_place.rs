@@ -285,6 +285,7 @@ impl InPlaceRestore<'_> {
                 context,
                 self.name,
                 folder,
+                "-before-restore",
                 self.timeout,
             ))
             .await;

@@ -1,4 +1,4 @@
-//! Backs an ensemble up before its data is replaced.
+//! Backs an ensemble up before its data or its servers are replaced.
 
 use std::path::Path;
 use std::time::Duration;
@@ -16,16 +16,17 @@ use crate::error::Error;
 use crate::workflow::restore::permissions::RESTORE_NEEDS;
 
 /// Writes an exact backup to `folder`, under a name that `backup --keep` never deletes.
-pub(super) async fn take(
+pub(crate) async fn take(
     context: &Context<'_>,
     name: &EnsembleName,
     folder: &Path,
+    suffix: &'static str,
     timeout: Duration,
 ) -> Result<(), Error> {
     let now = Timestamp::now();
     let options = DestinationOptions {
         path: folder.to_owned(),
-        suffix: "-before-restore",
+        suffix,
         ..DestinationOptions::default()
     };
     let mut destination = BackupDestination::new(context.ui, &options, name.as_str(), now).await?;

@@ -146,7 +146,7 @@ pub(super) async fn require_free_space(
 }
 
 /// Refuses if a Secret or ConfigMap of the pod template is known to be missing, as no server could start.
-pub(super) async fn require_references(
+pub(crate) async fn require_references(
     context: &Context<'_>,
     ensemble: &Ensemble,
 ) -> Result<(), Error> {

@@ -53,6 +53,19 @@ pub(crate) async fn run(
     first: &Observed,
     desired: &Ensemble,
 ) -> Result<Exit, Error> {
+    if let Some(result) = Box::pin(run_without_output(context, options, first, desired)).await? {
+        print_result(context, &options.how.output, &result, result_word(options))?;
+    }
+    Ok(Exit::Success)
+}
+
+/// Like `run`, but returns the result. A dry run prints its steps, and has none.
+pub(crate) async fn run_without_output(
+    context: &Context<'_>,
+    options: &UpdateOptions,
+    first: &Observed,
+    desired: &Ensemble,
+) -> Result<Option<DriveResult>, Error> {
     Box::pin(security_checks::check(context, options, first, desired)).await?;
     let mut pass = next_pass(first, desired);
     let found = Box::pin(changes(context, options, first, &pass)).await?;
@@ -83,25 +96,16 @@ pub(crate) async fn run(
             desired,
         ))
         .await?;
-        if desired.security.tls.is_on()
-            && !seen.ensemble().is_some_and(|it| it.security.tls.is_on())
-        {
-            context.ui.status("before these steps, any missing CA or certificate is issued and stored in a Secret");
-        }
+
         return options
             .how
-            .print_dry_run(context, &seen, plan, result_word(options));
+            .print_dry_run(context, &seen, plan, result_word(options))
+            .map(|_| None);
     }
     warn_of_outage(context, first, &plan.steps);
     Box::pin(required_secrets::ensure(context, &pass, false)).await?;
     if is_idle(&seen, &plan) && pass == *desired {
-        print_result(
-            context,
-            &options.how.output,
-            &DriveResult::unchanged(seen),
-            result_word(options),
-        )?;
-        return Ok(Exit::Success);
+        return Ok(Some(DriveResult::unchanged(seen)));
     }
     required_secrets::require_mountable(context, Some(&pass)).await?;
     let lease = drive.acquire_lease(&aim, FenceScope::All).await?;
@@ -147,14 +151,9 @@ pub(crate) async fn run(
         completion_record::record_completion(context, options, desired, &mut seen).await?;
         // A Service may have a new address.
         required_secrets::ensure_certificates(context, desired).await?;
-        finish(
-            context,
-            options,
-            desired,
-            &lease,
-            DriveResult { seen, steps },
-        )
-        .await
+        finish(context, desired, &lease, DriveResult { seen, steps })
+            .await
+            .map(Some)
     };
     lease.abandon_on_error(Box::pin(work)).await
 }
@@ -245,14 +244,13 @@ fn aim(options: &UpdateOptions, desired: &Ensemble) -> ChangeGoal {
     }
 }
 
-/// Records the current intent on the disks, removes configurations that no server runs any more, and shows the status.
+/// Records the current intent on the disks, and removes configurations that no server runs any more.
 async fn finish(
     context: &Context<'_>,
-    options: &UpdateOptions,
     desired: &Ensemble,
     lease: &ChangeLease<'_>,
     mut result: DriveResult,
-) -> Result<Exit, Error> {
+) -> Result<DriveResult, Error> {
     result.seen = quorum_wait::seal(context, &result.seen).await?;
     for gone in remove_old_configs(context, desired, lease).await? {
         context
@@ -260,8 +258,7 @@ async fn finish(
             .status(&format!("{gone} deleted: no server runs it any more"));
     }
     lease.release_and_update(&mut result.seen).await?;
-    print_result(context, &options.how.output, &result, result_word(options))?;
-    Ok(Exit::Success)
+    Ok(result)
 }
 
 /// Returns the deleted ConfigMaps, or none if a concurrent run of the same update has finished and

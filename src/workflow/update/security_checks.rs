@@ -49,6 +49,11 @@ pub(super) async fn check(
         return Err(Error::new(Kind::Refused, text).hint("turn it off first, with one update for --config portUnification=true and another for --config sslQuorum=false"));
     }
     required_secrets::check(context, desired).await?;
+    if options.how.is_dry_run() && wanted.tls.is_on() && !current.tls.is_on() {
+        ui.status(
+            "before these steps, any missing CA or certificate is issued and stored in a Secret",
+        );
+    }
     let needs_confirmation = Box::pin(affected_clients::check(
         context,
         seen,

@@ -193,7 +193,7 @@ fn blocking_names(policies: &[NetworkPolicy], labels: &Labels, way: &str) -> Vec
     }
 }
 
-fn selects(selector: Option<&LabelSelector>, labels: &Labels) -> bool {
+pub(crate) fn selects(selector: Option<&LabelSelector>, labels: &Labels) -> bool {
     let selector = Selector::try_from(selector.cloned().unwrap_or_default());
     selector.is_ok_and(|selector| selector.matches(labels))
 }
@@ -239,6 +239,43 @@ fn allows_port(ports: Option<&Vec<NetworkPolicyPort>>, (name, number): (&str, i3
         is_tcp && is_it
     };
     ports.is_none_or(|ports| ports.is_empty() || ports.iter().any(is_it))
+}
+
+/// Returns the directions in which these policies isolate a pod.
+pub(crate) fn isolated_directions(
+    policies: &[NetworkPolicy],
+    labels: &Labels,
+) -> Vec<&'static str> {
+    let selecting = policies
+        .iter()
+        .filter_map(|it| it.spec.as_ref())
+        .filter(|it| selects(it.pod_selector.as_ref(), labels));
+    ["Ingress", "Egress"]
+        .into_iter()
+        .filter(|way| selecting.clone().any(|it| governs(it, way)))
+        .collect()
+}
+
+/// Finds a policy that lets other pods connect to the client port of the `old` pods, but not of the `new` ones.
+pub(crate) fn egress_policy_for_only(
+    policies: &[NetworkPolicy],
+    old: &Labels,
+    new: &Labels,
+) -> Option<String> {
+    let allows = |spec: &NetworkPolicySpec, labels: &Labels| {
+        rules(spec, "Egress")
+            .into_iter()
+            .any(|(peers, ports)| allows_peer(peers, labels) && allows_port(ports, CLIENT))
+    };
+    let is_of_clients = |spec: &NetworkPolicySpec| {
+        !selects(spec.pod_selector.as_ref(), old) || selects(spec.pod_selector.as_ref(), new)
+    };
+    let policy = policies.iter().find(|it| {
+        it.spec.as_ref().is_some_and(|it| {
+            governs(it, "Egress") && is_of_clients(it) && allows(it, old) && !allows(it, new)
+        })
+    })?;
+    Some(policy.name_any())
 }
 
 #[cfg(test)]

@@ -1,0 +1,389 @@
+//! Observes the source of an adoption, and the names that an ensemble inherited from it.
+
+use std::collections::BTreeMap;
+
+use futures::future::join_all;
+use k8s_openapi::api::apps::v1::Deployment;
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::api::core::v1::Pod;
+use k8s_openapi::api::core::v1::Secret;
+use k8s_openapi::api::core::v1::Service;
+use kube::Api;
+use kube::ResourceExt as _;
+use kube::api::ApiResource;
+use kube::api::DynamicObject;
+use kube::api::ListParams;
+use kube::core::GroupVersionKind;
+use serde_json::Value;
+use serde_json::json;
+
+use crate::cluster::Cluster;
+use crate::cluster::Object;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::assemble;
+use crate::cluster::observe::lists;
+use crate::cluster::observe::object_facts;
+use crate::cluster::server::access::Access;
+use crate::cluster::server::access::Destination;
+use crate::cluster::server::probe::probe_at;
+use crate::cluster::server::probe_options::Depth;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Member;
+use crate::ensemble::Mode;
+use crate::ensemble::Observed;
+use crate::ensemble::adoption::ADOPTING;
+use crate::ensemble::adoption::SCHEDULING_GATE;
+use crate::ensemble::adoption::observed::NewServer;
+use crate::ensemble::adoption::observed::OldPod;
+use crate::ensemble::adoption::observed::OldServer;
+use crate::ensemble::adoption::observed::Serving;
+use crate::ensemble::adoption::source::Owner;
+use crate::ensemble::adoption::source::Source;
+use crate::ensemble::adoption::source::SourceServer;
+use crate::ensemble::adoption::source::SourceWorkload;
+use crate::ensemble::intent::labels;
+use crate::ensemble::observed;
+use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::Intent;
+use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::Route;
+use crate::ensemble::security::CLIENT_PORT;
+use crate::manifest::services;
+use crate::zookeeper::four_letter::mntr::Mntr;
+use crate::zookeeper::four_letter::query::query_word;
+use crate::zookeeper::four_letter::srvr::Srvr;
+use crate::zookeeper::four_letter::word::Word;
+
+impl Cluster {
+    /// Returns the ensembles that are adopting, or have adopted, an ensemble of this name.
+    pub(crate) async fn adopters_of(&self, source: &str) -> Result<Vec<Ensemble>, Fault> {
+        let maps: Vec<ConfigMap> = self
+            .list_labelled(&format!("{}={}", labels::MANAGED_BY, labels::MANAGER))
+            .await?;
+        let adopter = |map: &ConfigMap| match assemble::intent(Some(map)) {
+            Intent::Known(it) if it.adoption.as_ref()?.source.name == source => Some(*it),
+            _ => None,
+        };
+        Ok(maps.iter().filter_map(adopter).collect())
+    }
+
+    /// Returns a ready new server that has joined the ensemble `source`.
+    pub(crate) async fn joined_server(&self, source: &str) -> Result<Option<observed::Pod>, Fault> {
+        if !labels::is_label_value(source) {
+            return Ok(None);
+        }
+        let pods: Vec<Pod> = self.list_labelled(&format!("{ADOPTING}={source}")).await?;
+        Ok(pods
+            .iter()
+            .rev()
+            .map(object_facts::pod)
+            .find(|it| it.ready && !it.deleting))
+    }
+
+    /// Returns a workload as JSON, unless it was deleted.
+    pub(crate) async fn source_workload(
+        &self,
+        workload: &SourceWorkload,
+    ) -> Result<Option<Value>, Fault> {
+        Ok(self
+            .workload_api(workload)
+            .get_opt(workload.kind_and_name().1)
+            .await?
+            .map(|it| json!(it)))
+    }
+
+    pub(crate) fn workload_api(&self, workload: &SourceWorkload) -> Api<DynamicObject> {
+        self.dynamic_api(&match workload {
+            SourceWorkload::StatefulSet(_) => ApiResource::erase::<StatefulSet>(&()),
+            SourceWorkload::Deployment(_) => ApiResource::erase::<Deployment>(&()),
+        })
+    }
+
+    pub(crate) fn dynamic_api(&self, resource: &ApiResource) -> Api<DynamicObject> {
+        Api::namespaced_with(self.client.clone(), &self.namespace, resource)
+    }
+
+    /// Returns the source's pods that run or could be scheduled, with their server ids.
+    pub(crate) async fn source_pods(&self, source: &Source) -> Result<Vec<(u8, Pod)>, Fault> {
+        let pods: Vec<Pod> = self
+            .list_labelled(&format!(
+                "{},{}!={}",
+                labels::query(&source.labels),
+                labels::MANAGED_BY,
+                labels::MANAGER
+            ))
+            .await?;
+        let may_run = |pod: &Pod| {
+            let mut gates = pod
+                .spec
+                .iter()
+                .flat_map(|it| it.scheduling_gates.iter().flatten());
+            !gates.any(|it| it.name == SCHEDULING_GATE) && !object_facts::pod(pod).is_terminated()
+        };
+        let with_id = |pod: Pod| {
+            Some((
+                *source
+                    .servers
+                    .iter()
+                    .find(|(_, it)| services::selects(&it.selector, pod.labels()))?
+                    .0,
+                pod,
+            ))
+        };
+        Ok(pods
+            .into_iter()
+            .filter(may_run)
+            .filter_map(with_id)
+            .collect())
+    }
+
+    /// Observes the source's servers. It reads the workloads first: if one is fenced and then has no
+    /// pod, no pod can appear later.
+    pub(crate) async fn old_servers(
+        &self,
+        source: &Source,
+    ) -> Result<BTreeMap<u8, OldServer>, Fault> {
+        let mut workloads: BTreeMap<&SourceWorkload, Value> = BTreeMap::new();
+        for workload in source.workloads() {
+            workloads.extend(
+                self.source_workload(workload)
+                    .await?
+                    .map(|it| (workload, it)),
+            );
+        }
+        let pods = self.source_pods(source).await?;
+        let observe = async |id: u8, server: &SourceServer| {
+            let own: Vec<observed::Pod> = pods
+                .iter()
+                .filter(|(of, _)| *of == id)
+                .map(|(_, pod)| object_facts::pod(pod))
+                .collect();
+            let serving = match own.iter().find(|it| !it.deleting && it.phase == "Running") {
+                Some(pod) => self.probe_old_server(&pod.name).await,
+                None => None,
+            };
+            let workload = server.workload.as_ref().and_then(|it| workloads.get(it));
+            (
+                id,
+                OldServer {
+                    serving,
+                    ..old_server(server, workload, &own)
+                },
+            )
+        };
+        Ok(
+            join_all(source.servers.iter().map(|(id, it)| observe(*id, it)))
+                .await
+                .into_iter()
+                .collect(),
+        )
+    }
+
+    /// Uses only `srvr`, which every server allows, and `mntr` if the leader allows it.
+    async fn probe_old_server(&self, pod: &str) -> Option<Serving> {
+        let dial = self.dial(&self.namespace);
+        let server = Access::new(
+            &*dial,
+            Destination::PodPort(pod, CLIENT_PORT),
+            self.deadline(),
+        );
+        let query = async |word: Word| {
+            String::from_utf8(
+                query_word(server.client().await.ok()?, word, server.deadline())
+                    .await
+                    .ok()?,
+            )
+            .ok()
+        };
+        let response = Srvr::parse(&query(Word::Srvr).await?);
+        let metrics = if response.mode? == Mode::Leader {
+            query(Word::Mntr).await
+        } else {
+            None
+        };
+        let metrics = Mntr::parse(metrics.as_deref().unwrap_or_default());
+        let voting = metrics
+            .i64("synced_followers")
+            .map(|it| it - metrics.i64("synced_non_voting_followers").unwrap_or(0));
+        Some(Serving {
+            mode: response.mode?,
+            zxid: response.zxid?,
+            synced_followers: voting.and_then(|it| it.try_into().ok()),
+        })
+    }
+
+    /// Returns the stored revisions of a Helm release.
+    pub(crate) async fn helm_revisions(&self, release: &str) -> Result<Vec<Secret>, Fault> {
+        self.list_labelled(&format!("owner=helm,name={release}"))
+            .await
+    }
+
+    pub(crate) async fn owner_exists(&self, owner: &Owner) -> Result<bool, Fault> {
+        let (group, version) = owner
+            .api_version
+            .split_once('/')
+            .unwrap_or(("", &owner.api_version));
+        match kube::discovery::pinned_kind(
+            &self.client,
+            &GroupVersionKind::gvk(group, version, &owner.kind),
+        )
+        .await
+        {
+            Ok((resource, _)) => Ok(self
+                .dynamic_api(&resource)
+                .get_opt(&owner.name)
+                .await?
+                .is_some()),
+            Err(kube::Error::Discovery(_)) => Ok(false),
+            Err(error) => Some(Fault::from(error))
+                .filter(|it| !it.is_not_found())
+                .map_or(Ok(false), Err),
+        }
+    }
+
+    /// Adds the old servers that are still members to the status of an ensemble that adopts them.
+    pub(crate) async fn add_old_members(&self, seen: &mut Observed) {
+        let Some(adoption) = seen.unfinished_adoption().filter(|it| it.involves_source()) else {
+            return;
+        };
+        let cluster = Self {
+            namespace: seen.namespace.clone(),
+            ..self.clone()
+        };
+        let pods = cluster
+            .source_pods(&adoption.source)
+            .await
+            .unwrap_or_default();
+        let (dial, list) = (cluster.dial(&cluster.namespace), seen.committed().cloned());
+        let without_pod = seen
+            .members
+            .values_mut()
+            .filter(|it| it.pod.is_none() && it.workload.is_none());
+        join_all(without_pod.map(async |member| {
+            let Some((_, pod)) = pods.iter().find(|(id, _)| *id == member.id.get()) else {
+                return;
+            };
+            let pod = member.pod.insert(object_facts::pod(pod));
+            member.probe = probe_at(
+                Access::new(&*dial, &*pod, cluster.deadline()),
+                Depth::Sparing,
+            )
+            .await;
+            // Its static list names the same members by other addresses.
+            if let Probe::Answered(response) = &mut member.probe {
+                response.config.clone_from(&list);
+            }
+        }))
+        .await;
+    }
+
+    /// Adds the inherited Services that still exist to an adopted ensemble's routes.
+    pub(crate) async fn add_inherited_routes(&self, seen: &mut Observed) {
+        let Some(adoption) = seen.ensemble().and_then(|it| it.adoption.clone()) else {
+            return;
+        };
+        let api: Api<Service> = Api::namespaced(self.client.clone(), &seen.namespace);
+        let (Ok(all), Fact::Known(routes)) = (
+            lists::list(&api, &ListParams::default()).await,
+            &mut seen.routes,
+        ) else {
+            return;
+        };
+        for service in all {
+            let name = service.name_any();
+            if adoption.source.services.contains_key(&name) || name == seen.name.inherited_service()
+            {
+                let selector =
+                    labels::query(&service.spec.and_then(|it| it.selector).unwrap_or_default());
+                routes.insert(
+                    name,
+                    Route {
+                        selector,
+                        ..Route::default()
+                    },
+                );
+            }
+        }
+    }
+
+    async fn list_labelled<K: Object>(&self, selector: &str) -> Result<Vec<K>, Fault> {
+        lists::list(&self.api(), &ListParams::default().labels(selector)).await
+    }
+}
+
+fn old_server(
+    server: &SourceServer,
+    workload: Option<&Value>,
+    pods: &[observed::Pod],
+) -> OldServer {
+    let pod = pods
+        .iter()
+        .map(|it| {
+            if it.deleting {
+                OldPod::Terminating
+            } else {
+                OldPod::Present
+            }
+        })
+        .max()
+        .unwrap_or_default();
+    let Some(workload) = workload else {
+        return OldServer {
+            pod,
+            is_fenced: true,
+            ..OldServer::default()
+        };
+    };
+    let (spec, status) = (&workload["spec"], &workload["status"]);
+    let mut gates = spec["template"]["spec"]["schedulingGates"]
+        .as_array()
+        .into_iter()
+        .flatten();
+    // A controller that has not seen the new spec yet may still create a pod.
+    let is_observed =
+        workload["metadata"]["generation"].as_i64() <= status["observedGeneration"].as_i64();
+    let current = status["currentRevision"].as_str();
+    OldServer {
+        pod: if is_observed {
+            pod
+        } else {
+            pod.max(OldPod::Terminating)
+        },
+        is_fenced: gates.any(|it| it["name"] == SCHEDULING_GATE)
+            && spec["replicas"].as_i64().unwrap_or(1) <= server.index,
+        has_stale_revision: current.is_some()
+            && pods.iter().any(|it| it.revision.as_deref() != current),
+        serving: None,
+    }
+}
+
+/// Extracts the state of the new servers from the ensemble's observation.
+pub(crate) fn new_servers(seen: &Observed) -> BTreeMap<u8, NewServer> {
+    let server = |member: &Member| {
+        let pod = member.pod.as_ref().filter(|it| !it.deleting);
+        let response = pod.and(member.answer());
+        let revision = member.workload.as_ref().and_then(|it| it.revision.as_ref());
+        let state = NewServer {
+            serving: response.map(|it| Serving {
+                mode: it.mode,
+                zxid: it.zxid,
+                synced_followers: it.voting_followers(),
+            }),
+            member_list: response.and_then(|it| it.config.clone()),
+            is_ready: pod.is_some_and(|it| it.ready),
+            is_outdated: revision.and(pod).map(|_| member.has_outdated_pod()),
+            // A server that looks for a quorum may only be waiting for the old servers.
+            is_stuck: revision.is_some()
+                && pod.is_some() == member.pod.is_some()
+                && !matches!(member.probe, Probe::NotServing)
+                && member.is_stuck(seen),
+        };
+        (member.id.get(), state)
+    };
+    seen.members
+        .values()
+        .filter(|it| it.workload.is_some() || it.pod.is_some())
+        .map(server)
+        .collect()
+}

@@ -1,0 +1,219 @@
+//! Derives the record of the source, and the method that fits it, from an inspection.
+
+use k8s_openapi::api::core::v1::Service;
+use k8s_openapi::api::core::v1::ServicePort;
+use k8s_openapi::api::policy::v1::PodDisruptionBudget;
+use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
+use serde_json::Value;
+
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::preflight::network_policies;
+use crate::ensemble::adoption::Adoption;
+use crate::ensemble::adoption::Method;
+use crate::ensemble::adoption::source::Owner;
+use crate::ensemble::adoption::source::Source;
+use crate::ensemble::adoption::source::SourceDisk;
+use crate::ensemble::adoption::source::SourceServer;
+use crate::ensemble::adoption::source::SourceService;
+use crate::ensemble::adoption::source::SourceWorkload;
+use crate::ensemble::intent::labels;
+use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::security::QUORUM_PORTS;
+use crate::manifest::adoption::source_patches::HELM_RELEASE;
+use crate::manifest::services;
+use crate::workflow::adopt::inspection::InspectedServer;
+use crate::workflow::adopt::inspection::Inspection;
+
+/// The label by which a StatefulSet identifies each of its pods.
+const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
+
+/// Returns the record of an adoption that has not begun. `new_pod` has the new servers' labels.
+pub(super) fn initial_record(found: &Inspection, new_pod: &Labels) -> Adoption {
+    let leader = found.leader();
+    let method = match found.servers.len() {
+        _ if !leader.is_standalone && leader.config.has_true_entry("reconfigEnabled") => {
+            Method::Swap
+        }
+        1 => Method::Copy,
+        _ => Method::Seats,
+    };
+    let selectors = found.servers.iter().map(workload_selector);
+    let metadata = leader
+        .workload
+        .as_ref()
+        .map_or(&Value::Null, |(_, it)| &it["metadata"]);
+    let overlaps = |budget: &&PodDisruptionBudget| {
+        let selector = budget.spec.as_ref().and_then(|it| it.selector.as_ref());
+        selector.is_some()
+            && [new_pod, &leader.labels()]
+                .iter()
+                .all(|it| network_policies::selects(selector, it))
+    };
+    let [snapshots, logs] = leader.data_places();
+    let source = Source {
+        name: found.name.clone(),
+        labels: selectors
+            .reduce(|all, one| {
+                all.into_iter()
+                    .filter(|(key, value)| one.get(key) == Some(value))
+                    .collect()
+            })
+            .unwrap_or_default(),
+        servers: found
+            .servers
+            .iter()
+            .filter_map(|it| Some((it.id()?, server(leader, it))))
+            .collect(),
+        services: selecting_services(found)
+            .filter(|(_, it)| is_inherited(it))
+            .collect(),
+        claims: found
+            .servers
+            .iter()
+            .flat_map(InspectedServer::data_places)
+            .flatten()
+            .map(|it| it.claim)
+            .collect(),
+        overlapping_budgets: found
+            .budgets
+            .iter()
+            .filter(overlaps)
+            .filter_map(|it| it.metadata.name.clone())
+            .collect(),
+        helm_release: metadata["annotations"][HELM_RELEASE]
+            .as_str()
+            .map(str::to_owned),
+        owner: owner(&metadata["ownerReferences"][0]),
+        disk: snapshots
+            .zip(logs)
+            .filter(|_| method == Method::Copy)
+            .map(|(snapshots, logs)| SourceDisk {
+                snapshots,
+                logs,
+                user: leader.config.user,
+            }),
+    };
+    let quorum_sasl =
+        method != Method::Copy && leader.config.has_true_entry("quorum.auth.enableSasl");
+    Adoption {
+        method,
+        quorum_sasl,
+        source,
+        ..Adoption::default()
+    }
+}
+
+/// Returns the labels by which the workload selects its pods, or all labels of a bare pod.
+fn workload_selector(server: &InspectedServer) -> Labels {
+    match &server.workload {
+        Some((_, object)) => {
+            serde_json::from_value(object["spec"]["selector"]["matchLabels"].clone())
+                .unwrap_or_default()
+        }
+        None => server.labels(),
+    }
+}
+
+fn server(leader: &InspectedServer, server: &InspectedServer) -> SourceServer {
+    let (mut selector, mut index) = (workload_selector(server), 0);
+    if let Some((SourceWorkload::StatefulSet(_), set)) = &server.workload {
+        selector = [(POD_NAME.to_owned(), server.facts.name.clone())].into();
+        let ordinal: Option<i64> = server
+            .facts
+            .name
+            .rsplit('-')
+            .next()
+            .and_then(|it| it.parse().ok());
+        index = ordinal.unwrap_or(0) - set["spec"]["ordinals"]["start"].as_i64().unwrap_or(0);
+    }
+    let members = leader.config.members().unwrap_or_default();
+    SourceServer {
+        selector,
+        workload: server.workload.as_ref().map(|(it, _)| it.clone()),
+        index,
+        hostname: server.pod.spec.as_ref().and_then(|it| it.hostname.clone()),
+        is_observer: members
+            .observers()
+            .any(|(id, _)| server.id() == Some(id.get())),
+    }
+}
+
+/// Returns the Services that select a server, other than those that the plugin created.
+pub(super) fn selecting_services(
+    found: &Inspection,
+) -> impl Iterator<Item = (String, SourceService)> {
+    let describe = |service: &Service| {
+        let spec = service.spec.as_ref()?;
+        let selector = spec.selector.as_ref()?;
+        let selected: Vec<&InspectedServer> = found
+            .servers
+            .iter()
+            .filter(|it| services::selects(selector, &it.labels()))
+            .collect();
+        let declared = selected.first()?.container()?.ports.iter().flatten();
+        let target = |port: &ServicePort| match &port.target_port {
+            Some(IntOrString::String(name)) => declared
+                .clone()
+                .find(|it| it.name.as_ref() == Some(name))
+                .map(|it| it.container_port),
+            Some(IntOrString::Int(number)) => Some(*number),
+            None => Some(port.port),
+        };
+        Some((
+            service.metadata.name.clone()?,
+            SourceService {
+                is_headless: object_facts::cluster_ip(service).is_none(),
+                servers: selected.iter().filter_map(|it| it.id()).collect(),
+                targets: spec
+                    .ports
+                    .iter()
+                    .flatten()
+                    .filter_map(|it| Some((it.port, target(it)?)))
+                    .collect(),
+            },
+        ))
+    };
+    found
+        .services
+        .iter()
+        .filter(|it| object_facts::label(&it.metadata, labels::MANAGED_BY) != Some(labels::MANAGER))
+        .filter_map(describe)
+}
+
+/// A headless Service leads to every port of a pod, whichever it declares.
+fn is_inherited(service: &SourceService) -> bool {
+    service.is_headless
+        || service.has_client_port()
+        || service.targets.values().any(|it| QUORUM_PORTS.contains(it))
+}
+
+fn owner(reference: &Value) -> Option<Owner> {
+    let field = |name: &str| reference[name].as_str().map(str::to_owned);
+    Some(Owner {
+        api_version: field("apiVersion")?,
+        kind: field("kind")?,
+        name: field("name")?,
+    })
+}
+
+/// Names the GitOps controller that applies the source's workload, if there is one.
+pub(super) fn gitops_controller(found: &Inspection) -> Option<&'static str> {
+    let metadata = &found.leader().workload.as_ref()?.1["metadata"];
+    let keys = ["labels", "annotations"]
+        .into_iter()
+        .filter_map(|it| metadata[it].as_object())
+        .flat_map(|it| it.keys().map(String::as_str));
+    let managers = metadata["managedFields"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .filter_map(|it| it["manager"].as_str());
+    keys.chain(managers).find_map(|it| match it {
+        "argocd.argoproj.io/tracking-id"
+        | "argocd.argoproj.io/instance"
+        | "argocd-controller"
+        | "argocd-application-controller" => Some("Argo CD"),
+        "helm.toolkit.fluxcd.io/name" | "kustomize.toolkit.fluxcd.io/name" => Some("Flux"),
+        _ => None,
+    })
+}
