@@ -20,6 +20,7 @@ use crate::rights::verb_spec::VerbSpec;
 use crate::workflow::adopt;
 use crate::workflow::adopt::options::ADOPT_NEEDS;
 use crate::workflow::adopt::options::AdoptOptions;
+use crate::workflow::adopt::options::DEFAULT_DNS_DELAY;
 
 pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "adopt",
@@ -83,7 +84,7 @@ pub(crate) struct AdoptArgs {
     no_backup: bool,
     /// Time for which a moved name may still resolve to its old address: the TTL of the cluster's
     /// DNS plus the 30s for which Java caches it
-    #[arg(long, default_value = "60s", value_name = "DURATION", value_parser = duration)]
+    #[arg(long, default_value = DEFAULT_DNS_DELAY, value_name = "DURATION", value_parser = duration)]
     dns_delay: Duration,
     #[command(flatten)]
     steps: StepFlags,

@@ -155,6 +155,7 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
     let attempt = Attempt::deletion();
     if let Some(seen) = &seen {
         lease::check_conflict(context, seen, &goal, &attempt).await?;
+        check_adoption(context, seen)?;
         require_data_retained(context, seen, args.delete_data, &attempt).await?;
     }
     let has_schedule = seen.as_ref().is_some_and(Observed::has_backup_schedule);
@@ -367,4 +368,22 @@ async fn seal_retained_disks(
         }
         _ => Ok(()),
     }
+}
+
+/// Refuses while an adoption can be undone, and otherwise warns that the source's clients are affected.
+fn check_adoption(context: &Context<'_>, seen: &Observed) -> Result<(), Error> {
+    let Some(adoption) = seen.ensemble().and_then(|it| it.adoption.as_ref()) else {
+        return Ok(());
+    };
+    let (name, source) = (&seen.name, &adoption.source.name);
+    if adoption.can_undo() {
+        let undo = context.in_namespace(&format!("kubectl zk adopt {source} --name {name} --undo"));
+        return Err(Error::new(
+            Kind::Refused,
+            format!("cannot delete ensemble {name}: it is adopting ensemble {source}"),
+        )
+        .hint(format!("to remove it and leave {source} as it was: {undo}")));
+    }
+    context.ui.warning(&format!("the clients of {source} use these servers too, and the old disks lack the later writes; the inherited Services are not deleted"));
+    Ok(())
 }

@@ -69,7 +69,15 @@ impl BackupCapture<'_> {
             Some(name) => self.context.cluster.joined_server(name).await?,
             None => None,
         };
-        if let Some(pod) = joined {
+        // With only the Role of `backup`, the source is backed up as it was before the adoption.
+        if let Some(pod) = joined
+            && (source.ensemble.is_some()
+                || self
+                    .context
+                    .cluster
+                    .may("create", ("", "pods/exec"), None)
+                    .await?)
+        {
             let copied =
                 tokio::time::timeout(timeout, Box::pin(self.copy_joined_server(&pod, source)))
                     .await;

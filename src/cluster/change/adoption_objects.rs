@@ -7,6 +7,7 @@ use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::discovery::v1::EndpointSlice;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
+use kube::Resource as _;
 use kube::ResourceExt as _;
 use kube::api::DeleteParams;
 
@@ -43,6 +44,7 @@ impl Cluster {
         options: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
         if !adoption.is_in_progress() {
+            self.detach_source(&ensemble.name, adoption).await?;
             return self.move_names(ensemble, adoption, options).await;
         }
         // Only the server that copies the source's disk may start without joining a leader.
@@ -99,16 +101,21 @@ impl Cluster {
             (Some(ensemble_pod_labels(ensemble)), new, old),
         ];
         for (name, (pod, selector, peers)) in names.into_iter().zip(sides) {
-            let directions = pod
-                .map(|it| isolated_directions(&policies, &it))
-                .unwrap_or_default();
-            if !directions.is_empty() {
-                self.apply_one(
-                    &peering_policy(ensemble, name, selector, peers, &directions),
-                    options,
-                )
-                .await?;
+            let Some(pod) = pod else { continue };
+            let directions = isolated_directions(&policies, &pod);
+            if directions.is_empty() {
+                self.delete_if_exists::<NetworkPolicy>(&name, &DeleteParams::default())
+                    .await?;
+                continue;
             }
+            // Without the policies that it extends, it would block all other traffic.
+            let extended = policies
+                .iter()
+                .filter(|it| !isolated_directions(std::slice::from_ref(it), &pod).is_empty());
+            let mut policy = peering_policy(ensemble, name, selector, peers, &directions);
+            policy.metadata.owner_references =
+                Some(extended.filter_map(|it| it.owner_ref(&())).collect());
+            self.apply_one(&policy, options).await?;
         }
         Ok(())
     }

@@ -21,10 +21,12 @@ use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::adoption::Adoption;
+use crate::ensemble::adoption::source::SourceWorkload;
 use crate::ensemble::intent::labels;
 use crate::manifest::adoption::helm_release;
 use crate::manifest::adoption::source_patches::detach_patch;
 use crate::manifest::adoption::source_patches::fence_patch;
+use crate::manifest::adoption::source_patches::gate_patch;
 use crate::manifest::adoption::source_patches::restart_patch;
 use crate::manifest::credential_secrets;
 
@@ -65,13 +67,12 @@ impl Cluster {
         &self,
         name: &EnsembleName,
         adoption: &Adoption,
-        fence: Fence<'_>,
     ) -> Result<(), Fault> {
         let (source, patch) = (&adoption.source, detach_patch(name));
         for (existing, desired) in self.helm_edits(adoption).await? {
             self.write_secret(Some(&existing), &desired).await?;
         }
-        self.fence_source(adoption, fence).await?;
+
         for workload in source.workloads() {
             patch_if_exists(
                 &self.workload_api(workload),
@@ -104,34 +105,16 @@ impl Cluster {
                     .await?;
             }
         }
-        for workload in source.workloads() {
-            let Some(live) = self.source_workload(workload).await? else {
-                continue;
-            };
-            self.check_fence(fence).await?;
-            let mut patch = fence_patch(adoption, workload);
-            patch["metadata"]["resourceVersion"] = live["metadata"]["resourceVersion"].clone();
-            patch_if_exists(
-                &self.workload_api(workload),
-                workload.kind_and_name().1,
-                &patch,
-            )
-            .await?;
-        }
+        self.patch_workloads(adoption, fence, |workload, _| {
+            Some(fence_patch(adoption, workload))
+        })
+        .await?;
         let pods = self.source_pods(source).await?;
         self.check_fence(fence).await?;
         for (_, pod) in pods.iter().filter(|(id, pod)| {
             adoption.stopped.contains(id) && pod.metadata.deletion_timestamp.is_none()
         }) {
-            let params = DeleteParams {
-                preconditions: Some(Preconditions {
-                    uid: pod.uid(),
-                    resource_version: None,
-                }),
-                ..DeleteParams::default()
-            };
-            self.delete_if_exists::<Pod>(&pod.name_any(), &params)
-                .await?;
+            self.delete_old_pod(pod).await?;
         }
         Ok(())
     }
@@ -142,17 +125,70 @@ impl Cluster {
         adoption: &Adoption,
         fence: Fence<'_>,
     ) -> Result<(), Fault> {
+        self.patch_workloads(adoption, fence, |_, live| {
+            let mut patch = restart_patch(fence.id);
+            // A StatefulSet could otherwise create the pod from its current revision, which has the gate.
+            if live["spec"]["updateStrategy"]["type"] == "RollingUpdate" {
+                patch["spec"]["updateStrategy"]["rollingUpdate"]["partition"] = 0.into();
+            }
+            Some(patch)
+        })
+        .await
+    }
+
+    /// Sets whether the source's StatefulSets can replace a deleted pod.
+    pub(crate) async fn gate_source(
+        &self,
+        adoption: &Adoption,
+        is_gated: bool,
+        fence: Fence<'_>,
+    ) -> Result<(), Fault> {
+        self.patch_workloads(adoption, fence, |workload, _| {
+            matches!(workload, SourceWorkload::StatefulSet(_)).then(|| gate_patch(is_gated))
+        })
+        .await?;
+        if is_gated {
+            Ok(())
+        } else {
+            self.delete_gated_pods(adoption).await
+        }
+    }
+
+    /// A pod keeps its gate when the template loses it.
+    pub(crate) async fn delete_gated_pods(&self, adoption: &Adoption) -> Result<(), Fault> {
+        for pod in self.gated_source_pods(&adoption.source).await? {
+            self.delete_old_pod(&pod).await?;
+        }
+        Ok(())
+    }
+
+    async fn delete_old_pod(&self, pod: &Pod) -> Result<(), Fault> {
+        let params = DeleteParams {
+            preconditions: Some(Preconditions {
+                uid: pod.uid(),
+                resource_version: None,
+            }),
+            ..DeleteParams::default()
+        };
+        self.delete_if_exists::<Pod>(&pod.name_any(), &params).await
+    }
+
+    /// Patches the version of each workload that existed while the lease was held.
+    async fn patch_workloads(
+        &self,
+        adoption: &Adoption,
+        fence: Fence<'_>,
+        build: impl Fn(&SourceWorkload, &Value) -> Option<Value>,
+    ) -> Result<(), Fault> {
         for workload in adoption.source.workloads() {
             let Some(live) = self.source_workload(workload).await? else {
                 continue;
             };
+            let Some(mut patch) = build(workload, &live) else {
+                continue;
+            };
             self.check_fence(fence).await?;
-            let mut patch = restart_patch(fence.id);
             patch["metadata"]["resourceVersion"] = live["metadata"]["resourceVersion"].clone();
-            // A StatefulSet would otherwise create the pod from its current revision, which has the gate.
-            if live["spec"]["updateStrategy"]["type"] == "RollingUpdate" {
-                patch["spec"]["updateStrategy"]["rollingUpdate"]["partition"] = 0.into();
-            }
             patch_if_exists(
                 &self.workload_api(workload),
                 workload.kind_and_name().1,

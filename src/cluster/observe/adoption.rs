@@ -104,23 +104,52 @@ impl Cluster {
         Api::namespaced_with(self.client.clone(), &self.namespace, resource)
     }
 
+    /// Returns the source's pods that the scheduling gate holds back.
+    pub(crate) async fn gated_source_pods(&self, source: &Source) -> Result<Vec<Pod>, Fault> {
+        Ok(self
+            .labelled_like(source)
+            .await?
+            .into_iter()
+            .filter(is_gated)
+            .collect())
+    }
+
+    async fn labelled_like(&self, source: &Source) -> Result<Vec<Pod>, Fault> {
+        self.list_labelled(&format!(
+            "{},{}!={}",
+            labels::query(&source.labels),
+            labels::MANAGED_BY,
+            labels::MANAGER
+        ))
+        .await
+    }
+
+    /// Returns a workload that was scaled since the preflight, or has an unfinished rollout.
+    pub(crate) async fn changing_workload<'a>(
+        &self,
+        source: &'a Source,
+    ) -> Result<Option<&'a SourceWorkload>, Fault> {
+        for workload in source.workloads() {
+            let servers = source
+                .servers
+                .values()
+                .filter(|it| it.workload.as_ref() == Some(workload))
+                .count();
+            let live = self.source_workload(workload).await?.unwrap_or_default();
+            if live["spec"]["replicas"] != servers
+                || live["status"]["updatedReplicas"] != servers
+                || live["status"]["observedGeneration"] != live["metadata"]["generation"]
+            {
+                return Ok(Some(workload));
+            }
+        }
+        Ok(None)
+    }
+
     /// Returns the source's pods that run or could be scheduled, with their server ids.
     pub(crate) async fn source_pods(&self, source: &Source) -> Result<Vec<(u8, Pod)>, Fault> {
-        let pods: Vec<Pod> = self
-            .list_labelled(&format!(
-                "{},{}!={}",
-                labels::query(&source.labels),
-                labels::MANAGED_BY,
-                labels::MANAGER
-            ))
-            .await?;
-        let may_run = |pod: &Pod| {
-            let mut gates = pod
-                .spec
-                .iter()
-                .flat_map(|it| it.scheduling_gates.iter().flatten());
-            !gates.any(|it| it.name == SCHEDULING_GATE) && !object_facts::pod(pod).is_terminated()
-        };
+        let pods = self.labelled_like(source).await?;
+        let may_run = |pod: &Pod| !is_gated(pod) && !object_facts::pod(pod).is_terminated();
         let with_id = |pod: Pod| {
             Some((
                 *source
@@ -312,6 +341,13 @@ impl Cluster {
     }
 }
 
+fn is_gated(pod: &Pod) -> bool {
+    pod.spec
+        .iter()
+        .flat_map(|it| it.scheduling_gates.iter().flatten())
+        .any(|it| it.name == SCHEDULING_GATE)
+}
+
 fn old_server(
     server: &SourceServer,
     workload: Option<&Value>,
@@ -340,6 +376,7 @@ fn old_server(
         .as_array()
         .into_iter()
         .flatten();
+    let is_gated = gates.any(|it| it["name"] == SCHEDULING_GATE);
     // A controller that has not seen the new spec yet may still create a pod.
     let is_observed =
         workload["metadata"]["generation"].as_i64() <= status["observedGeneration"].as_i64();
@@ -350,8 +387,8 @@ fn old_server(
         } else {
             pod.max(OldPod::Terminating)
         },
-        is_fenced: gates.any(|it| it["name"] == SCHEDULING_GATE)
-            && spec["replicas"].as_i64().unwrap_or(1) <= server.index,
+        is_gated,
+        is_fenced: is_gated && spec["replicas"].as_i64().unwrap_or(1) <= server.index,
         has_stale_revision: current.is_some()
             && pods.iter().any(|it| it.revision.as_deref() != current),
         serving: None,

@@ -129,3 +129,6 @@ impl Adoption {
 pub(crate) fn describe_ids(ids: &BTreeSet<u8>) -> String {
     formatting::servers(ids.iter().copied().map(ServerId::any))
 }
+
+#[cfg(test)]
+pub(crate) mod tests;

@@ -14,6 +14,14 @@ pub(crate) struct AdoptionState {
     pub(crate) new: BTreeMap<u8, NewServer>,
 }
 
+impl AdoptionState {
+    pub(crate) fn has_old_leader(&self) -> bool {
+        self.old
+            .values()
+            .any(|it| it.serving.is_some_and(|it| it.mode == Mode::Leader))
+    }
+}
+
 /// The response of a server that is serving, and whose pod is not terminating.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Serving {
@@ -29,6 +37,8 @@ pub(crate) struct OldServer {
     pub(crate) pod: OldPod,
     /// Whether its workload cannot start it again.
     pub(crate) is_fenced: bool,
+    /// Whether its workload's pod template has the scheduling gate.
+    pub(crate) is_gated: bool,
     /// Whether its StatefulSet would recreate the pod from an earlier template than the pod has.
     pub(crate) has_stale_revision: bool,
     pub(crate) serving: Option<Serving>,

@@ -9,6 +9,7 @@ use serde::Serialize;
 
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::security::CLIENT;
+use crate::ensemble::security::QUORUM_PORTS;
 
 /// The source of an adoption. Its server ids are plain numbers, because they may start at 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -147,9 +148,13 @@ impl SourceService {
             .filter(|_| self.servers.len() == 1)
     }
 
-    /// Whether its address balances clients over several servers.
+    /// Whether it has an address that no member list can name, so that it may lead to any server.
     pub(crate) fn is_shared(&self) -> bool {
-        !self.is_headless && self.only_server().is_none()
+        !self.is_headless && (self.only_server().is_none() || !self.has_quorum_port())
+    }
+
+    pub(crate) fn has_quorum_port(&self) -> bool {
+        self.targets.values().any(|it| QUORUM_PORTS.contains(it))
     }
 }
 
@@ -166,6 +171,28 @@ impl fmt::Display for SourceWorkload {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (kind, name) = self.kind_and_name();
         write!(f, "{kind} {name}")
+    }
+}
+
+impl Owner {
+    /// The resource from which pravega's operator creates the StatefulSet of the same name.
+    pub(crate) fn pravega(name: &str) -> Self {
+        Self {
+            api_version: "zookeeper.pravega.io/v1beta1".to_owned(),
+            kind: "ZookeeperCluster".to_owned(),
+            name: name.to_owned(),
+        }
+    }
+
+    /// Says how to keep the resource's deletion from hanging or deleting the disks.
+    pub(crate) fn deletion_advice(&self, namespace: &str) -> String {
+        if *self == Self::pravega(&self.name) {
+            format!(
+                r#"first keep its disks: kubectl patch {self} -n {namespace} --type merge -p '{{"metadata":{{"finalizers":null}},"spec":{{"persistence":{{"reclaimPolicy":"Retain"}}}}}}'"#
+            )
+        } else {
+            format!("first make sure that no finalizer of {self} deletes its disks")
+        }
     }
 }
 

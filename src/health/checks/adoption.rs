@@ -118,3 +118,6 @@ fn inherited_names(seen: &Observed) -> Vec<Case> {
     }));
     cases
 }
+
+#[cfg(test)]
+mod tests;

@@ -5,3 +5,6 @@ pub(crate) mod inherited_names;
 pub(crate) mod network_policies;
 pub(crate) mod servers;
 pub(crate) mod source_patches;
+
+#[cfg(test)]
+mod tests;

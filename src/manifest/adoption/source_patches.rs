@@ -68,3 +68,13 @@ pub(crate) fn restart_patch(change_id: &str) -> Value {
         "spec": {"replicas": 1, "template": {"spec": {"schedulingGates": null}}},
     })
 }
+
+/// Returns the patch that adds or removes a StatefulSet's gate without restarting any pod. After a
+/// swap, recreated pods with their initial member list would form the old ensemble again.
+pub(crate) fn gate_patch(is_gated: bool) -> Value {
+    let gates = is_gated.then(|| json!([{"name": SCHEDULING_GATE}]));
+    json!({"spec": {
+        "updateStrategy": {"type": "OnDelete", "rollingUpdate": null},
+        "template": {"spec": {"schedulingGates": gates}},
+    }})
+}

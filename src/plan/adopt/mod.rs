@@ -187,6 +187,19 @@ impl Planner<'_> {
     }
 
     fn swap(&self) -> Result<AdoptStep, AdoptNext> {
+        // An attempt that failed has left the gate on, so a deleted old pod cannot return.
+        let is_held_back = self
+            .state
+            .old
+            .values()
+            .any(|it| it.is_gated && it.pod == OldPod::Gone);
+        first(
+            AdoptStep::UngateSource,
+            is_held_back
+                && self.newest_member_list().is_some()
+                && !self.has_swapped()
+                && self.state.has_old_leader(),
+        )?;
         self.servers_are_in_sync()?;
         if self.has_swapped() {
             return Ok(AdoptStep::MoveNames);
@@ -310,6 +323,13 @@ impl Planner<'_> {
         };
         let servers = matching(|it| !it.is_fenced || it.pod == OldPod::Present);
         if !servers.is_empty() {
+            // A run that was interrupted after it recorded the stop may have left a voter running.
+            if adoption.method == Method::Seats
+                && servers.is_disjoint(&adoption.seats)
+                && matching(|it| it.serving.is_some()) == servers
+            {
+                self.voters_are_in_sync()?;
+            }
             return Err(if adoption.can_undo() && !adoption.temporary.is_empty() {
                 AdoptNext::Refuse(
                     "its server was started again, so the copy of its disk may be out of date"
@@ -325,9 +345,20 @@ impl Planner<'_> {
         })
     }
 
-    /// A stuck server gets another try if its template has changed.
+    /// A server that cannot start or cannot join gets another try if its template has changed.
     fn no_server_is_stuck(&self) -> Gate {
         let servers = self.servers();
+        let missing_voters = self.voters().iter().filter(|(_, it)| it.is_none()).count();
+        for (&server, it) in &self.state.new {
+            let is_joining = self.adoption.phase == Phase::Joining
+                || self.adoption.phase == Phase::MovingVotes
+                    && self.adoption.seats.contains(&server)
+                    && missing_voters == 1;
+            first(
+                AdoptStep::RestartServer { server },
+                is_joining && it.serving.is_none() && it.is_outdated == Some(true),
+            )?;
+        }
         let is_stuck = |(id, it): &(&u8, &NewServer)| {
             servers.contains(id) && it.is_stuck && it.serving.is_none()
         };
@@ -493,3 +524,6 @@ fn keeps_up(leader: Serving, server: Option<Serving>) -> bool {
             && zxid::lag(leader.zxid, it.zxid).is_none_or(|lag| lag <= MAX_LAG)
     })
 }
+
+#[cfg(test)]
+mod tests;

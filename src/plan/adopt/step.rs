@@ -42,6 +42,8 @@ pub(crate) enum AdoptStep {
         #[serde(skip)]
         version: u64,
     },
+    /// Let the source's pods start again after a swap that did not take place.
+    UngateSource,
     /// Stop servers of the source, and keep them from starting again.
     StopSource {
         /// The source's servers.
@@ -100,6 +102,7 @@ impl AdoptStep {
             Self::Finish => next.phase = Phase::Done,
             Self::TestDns
             | Self::BackUpSource
+            | Self::UngateSource
             | Self::Swap { .. }
             | Self::Resize
             | Self::RestartServer { .. }
@@ -156,6 +159,7 @@ impl fmt::Display for AdoptStep {
                 f.write_str("remove the temporary server, and enable reconfiguration")
             }
             Self::StartFinalServers => f.write_str("start the remaining servers without a vote"),
+            Self::UngateSource => f.write_str("let the old pods start again"),
             Self::Resize => f.write_str("scale to the final member list"),
             Self::DropQuorumSasl => f.write_str("stop using SASL between the servers"),
             Self::UseFinalTemplate => f.write_str("apply the final pod template"),

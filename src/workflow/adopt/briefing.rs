@@ -38,7 +38,7 @@ pub(super) fn print(
             "seat by seat: the member list is static, so a new server replaces each old one in turn, and the ensemble tolerates one failure less meanwhile"
         }
         Method::Copy => {
-            "copy: no server can join this one, so it stops, and a new server starts with a copy of its disk"
+            "copy: no server can join this one, so it stops, and a new server starts with a copy of its disk; that disk stays unchanged, so no backup is taken"
         }
     };
     let gitops = gitops_controller(found)
@@ -61,6 +61,9 @@ pub(super) fn print(
     }
     if leader.config.get("skipACL") == Some("yes") {
         context.ui.warning("the old servers ignore ACLs (skipACL=yes), and the new ones enforce them: a client that relies on that gets NoAuth");
+    }
+    if adoption.quorum_sasl {
+        context.ui.warning("until TLS is on, the new servers accept peers without a login, so only an enforced NetworkPolicy protects their quorum ports");
     }
     for warning in ensemble.warnings() {
         context.ui.warning(&warning);
@@ -129,7 +132,7 @@ fn client_effects(found: &Inspection, adoption: &Adoption) -> Vec<String> {
         .and_then(|it| it.termination_grace_period_seconds)
         .unwrap_or(30);
     let effect = match adoption.method {
-        Method::Copy => format!("they have no server while the old pod stops (at most {grace}s) and a new pod pulls its image, attaches the disks and loads the data: expect 15s to 2m; their sessions are kept"),
+        Method::Copy => format!("they have no server while the old pod stops (at most {grace}s) and a new pod pulls its image, attaches the disks and loads the data: expect 15s to 2m; a session survives only if its timeout is longer than that"),
         Method::Swap | Method::Seats => "they reconnect several times and keep their sessions; writes pause for a second or two at each election".to_owned(),
     };
     let old_libraries = source.headless_service().map(|_| "a client that uses the pods' names and never resolves them again (ZooKeeper's Java client before 3.4.13 or 3.5.5) needs a restart".to_owned());
@@ -145,8 +148,8 @@ fn client_effects(found: &Inspection, adoption: &Adoption) -> Vec<String> {
 /// Returns what the user must still do when the adoption is complete.
 pub(super) fn duties(context: &Context<'_>, source: &Source) -> Vec<String> {
     let tool = match (&source.owner, &source.helm_release) {
-        (Some(owner), _) => format!("delete {owner} before its operator runs again"),
-        (_, Some(release)) => format!("uninstall Helm release {release} if it has nothing else, or disable ZooKeeper in its values; the adopted objects are removed from its stored revisions, and an upgrade that renders them fails"),
+        (Some(owner), _) => format!("make sure that {owner} is deleted, and that no Helm release or other operator creates it again"),
+        (_, Some(release)) => format!("uninstall Helm release {release} if it has nothing else, or configure it for an external ZooKeeper at the same Service; that keeps the adopted objects, but deletes any Secret or StorageClass of the chart"),
         _ => "remove the old Services and workloads from your manifests without deleting them: applying or deleting those Services cuts off their clients".to_owned(),
     };
     let workloads = source

@@ -161,7 +161,7 @@ async fn print_result(
     if options.observe_only {
         context.ui.hint(&format!(
             "to move the votes and the clients: {}",
-            options.command(context, name, "")
+            options.command(context, name, &options.flags(false))
         ));
         context.ui.hint(&format!(
             "to remove the new servers: {}",
@@ -503,7 +503,7 @@ async fn take_ownership(
         Err(fault) => format!("it is unknown whether {owner} still exists ({fault})"),
     };
     Err(Error::new(Kind::Refused, format!("ensemble {name} serves all clients, but {why}, and its operator would start the old servers again"))
-        .hint(format!("make sure that deleting it keeps the disks (pravega: spec.persistence.reclaimPolicy: Retain), remove any finalizer, and then: {}", context.in_namespace(&format!("kubectl delete {owner}")))))
+        .hint(owner.deletion_advice(&context.cluster.namespace)).hint(format!("then delete it: {}", context.in_namespace(&format!("kubectl delete {owner}")))))
 }
 
 /// Adds the ways to go on. If the copy of a stopped server has failed, it starts that server again,
@@ -517,17 +517,7 @@ async fn after_failure(
 ) -> Error {
     let resume = format!(
         "to continue: {}",
-        options.command(
-            context,
-            name,
-            if options.observe_only {
-                "--observe"
-            } else if options.controller_stopped {
-                "--controller-stopped"
-            } else {
-                ""
-            }
-        )
+        options.command(context, name, &options.flags(options.observe_only))
     );
     let adoption = match tokio::time::timeout(
         context.cluster.deadline(),
@@ -590,3 +580,6 @@ fn report(
         .status(&format!("ensemble/{name} {outcome}{}", dry_run.suffix()));
     Ok(Exit::Success)
 }
+
+#[cfg(test)]
+mod tests;

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::cluster::observe::object_facts;
+use crate::cluster::observe::preflight::network_policies;
 use crate::ensemble::ServerId;
 use crate::ensemble::Size;
 use crate::ensemble::adoption::ADOPTING;
@@ -32,7 +33,11 @@ pub(super) fn obstacles(found: &Inspection, adoption: &Adoption) -> Vec<String> 
         ]
     });
     for reason in of_servers
-        .chain([of_method(found, adoption), of_services(found, adoption)])
+        .chain([
+            of_method(found, adoption),
+            of_services(found, adoption),
+            of_budgets(found, adoption),
+        ])
         .flatten()
     {
         if !reasons.contains(&reason) {
@@ -296,14 +301,8 @@ fn of_services(found: &Inspection, adoption: &Adoption) -> Vec<String> {
             .name
             .as_ref()
             .filter(|it| adoption.source.services.contains_key(*it))?;
-        let is_joined = |pod: &String| {
-            found.pods.iter().any(|it| {
-                it.metadata.name.as_ref() == Some(pod)
-                    && object_facts::label(&it.metadata, ADOPTING) == Some(&found.name)
-            })
-        };
         let other = selected_pods(found, service.spec.as_ref()?.selector.as_ref()?)
-            .find(|pod| found.servers.iter().all(|it| it.facts.name != **pod) && !is_joined(pod))?;
+            .find(|pod| is_unrelated(found, pod))?;
         Some(format!("Service {name} also selects pod {other}"))
     });
     let unreachable = adoption
@@ -312,6 +311,28 @@ fn of_services(found: &Inspection, adoption: &Adoption) -> Vec<String> {
         .is_empty()
         .then(|| "no Service selects its pods, so its clients cannot be moved".to_owned());
     shared.chain(unreachable).collect()
+}
+
+/// A budget that also selects the new servers is deleted, so it must protect nothing else.
+fn of_budgets(found: &Inspection, adoption: &Adoption) -> Vec<String> {
+    let shared = found.budgets.iter().filter_map(|budget| {
+  let name = budget.metadata.name.as_ref().filter(|it| adoption.source.overlapping_budgets.contains(*it))?;
+  let selector = budget.spec.as_ref()?.selector.as_ref();
+  let selected = found.pods.iter().filter(|it| network_policies::selects(selector, &it.metadata.labels.clone().unwrap_or_default()));
+  let is_general = network_policies::selects(selector, &Labels::new()) || selected.filter_map(|it| it.metadata.name.as_ref()).any(|it| is_unrelated(found, it));
+  is_general.then(|| format!("PodDisruptionBudget {name} is not only for its pods and would select the new ones, and a pod with two budgets cannot be evicted"))
+ });
+    shared.collect()
+}
+
+/// Whether a pod is neither an old server nor a new one that has joined.
+fn is_unrelated(found: &Inspection, pod: &String) -> bool {
+    let mut joined = found
+        .pods
+        .iter()
+        .filter(|it| object_facts::label(&it.metadata, ADOPTING) == Some(&found.name));
+    found.servers.iter().all(|it| it.facts.name != *pod)
+        && joined.all(|it| it.metadata.name.as_ref() != Some(pod))
 }
 
 fn selected_pods<'a>(

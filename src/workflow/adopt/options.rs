@@ -6,6 +6,7 @@ use std::time::Duration;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -21,6 +22,8 @@ use crate::rights::requirement::STATEFUL_SETS;
 use crate::rights::requirement::WHY_PROBE;
 use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
+
+pub(crate) const DEFAULT_DNS_DELAY: &str = "60s";
 
 const ENDPOINT_SLICES: &str = "endpointslices.discovery.k8s.io";
 const NEW_OBJECTS: &str = "the new ensemble's objects";
@@ -110,6 +113,11 @@ pub(crate) const ADOPT_NEEDS: &[Need] = &[
     ),
     required("secrets", "delete", TEMPORARY_OBJECTS),
     REMOVE_FROM_ENDPOINTS,
+    optional(
+        "zookeeperclusters.zookeeper.pravega.io",
+        "get",
+        "whether pravega's operator still runs the source; required for such a source",
+    ),
     optional("events", "list", "why a server does not come up"),
     optional(
         "pods/log",
@@ -151,6 +159,28 @@ impl AdoptOptions {
             Kind::Refused,
             format!("cannot adopt ensemble {}: {why}", self.source),
         )
+    }
+
+    /// Returns the flags that a later run must repeat, because the record does not have them.
+    pub(super) fn flags(&self, observe_only: bool) -> String {
+        let backup = match self.backup_folder.as_ref().map(|it| it.to_string_lossy()) {
+            Some(folder) => (folder != ".").then(|| format!("--save-to {}", shell::quote(&folder))),
+            None => Some("--no-backup".to_owned()),
+        };
+        let delay =
+            Some(format!("{}s", self.dns_delay.as_secs())).filter(|it| it != DEFAULT_DNS_DELAY);
+        let flags = [
+            observe_only.then(|| "--observe".to_owned()),
+            self.controller_stopped
+                .then(|| "--controller-stopped".to_owned()),
+            backup,
+            delay.map(|it| format!("--dns-delay {it}")),
+        ];
+        flags
+            .into_iter()
+            .flatten()
+            .collect::<Vec<String>>()
+            .join(" ")
     }
 
     /// Returns this command for ensemble `name`, with more flags.

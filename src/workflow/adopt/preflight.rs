@@ -403,14 +403,18 @@ async fn check_controllers(
         object_facts::label(&it.metadata, "version").and_then(|it| it.parse::<u64>().ok())
     });
     let status = newest.and_then(|it| object_facts::label(&it.metadata, "status"));
+    let owner = match &source.owner {
+        Some(owner) if context.cluster.owner_exists(owner).await? => Some(owner),
+        _ => None,
+    };
     let confirm = "and then add --controller-stopped";
-    let error = match (&source.owner, gitops_controller(found), &source.helm_release) {
+    let error = match (owner, gitops_controller(found), &source.helm_release) {
         (.., Some(release)) if status.is_some_and(|it| it.starts_with("pending") || it == "uninstalling") => {
             return Err(options.refusal(&format!("Helm is changing release {release}")).hint(context.in_namespace(&format!("helm status {release}"))));
         }
         _ if options.controller_stopped => return Ok(()),
         (Some(owner), ..) => options.refusal(&format!("the operator of {owner} would start the old servers again"))
-            .hint(format!("make sure that deleting it keeps the disks (pravega: spec.persistence.reclaimPolicy: Retain), and then: {}", context.in_namespace(&format!("kubectl delete {owner} --cascade=orphan"))))
+            .hint(owner.deletion_advice(&context.cluster.namespace)).hint(format!("then delete it without its objects: {}", context.in_namespace(&format!("kubectl delete {owner} --cascade=orphan"))))
             .hint(format!("or stop the operator, {confirm}")),
         (_, Some(controller), _) => options.refusal(&format!("{controller} would start the old servers again")).hint(format!("suspend its synchronisation, {confirm}")),
         (.., Some(release)) if revisions.is_empty() => options.refusal(&format!("the revisions of Helm release {release} are not Secrets of this namespace, so `helm uninstall` would delete its Services"))

@@ -2,6 +2,7 @@
 //! performs the steps.
 
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use tokio::time::Instant;
@@ -25,6 +26,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::FIRST_TEMPORARY_ID;
 use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::observed::AdoptionState;
@@ -93,7 +95,7 @@ pub(super) async fn drive(
                 waiting_for.take()
             ),
         )
-        .caused_by(error),
+        .caused_by(error).hint("if one server has lost its disk or its node for good, delete its claim and its pod, and it gets the data from the others"),
         _ => error,
     })
 }
@@ -165,10 +167,17 @@ impl Reconciler for AdoptReconciler<'_> {
                     .refusal("something keeps starting its old servers")
                     .hint("stop its operator or GitOps controller at once"))
             }
-            AdoptNext::Do(step) => Ok(Decision::Do(
-                step,
-                Box::new(Observation { seen, ensemble, at }),
-            )),
+            AdoptNext::Do(step) => {
+                if (step == AdoptStep::MoveNames || adoption.has_moved_names())
+                    && state.has_old_leader()
+                {
+                    context.ui.warning("the old servers have formed a second ensemble, and writes that it acknowledged are only on the old disks: keep those, and compare them with `kubectl zk backup diff`");
+                }
+                Ok(Decision::Do(
+                    step,
+                    Box::new(Observation { seen, ensemble, at }),
+                ))
+            }
             AdoptNext::Wait(reason) => {
                 self.pace.relax();
                 Ok(self.wait(reason))
@@ -277,12 +286,23 @@ impl AdoptReconciler<'_> {
                 ))
                 .await?;
             }
+            AdoptStep::Commit if adoption.method != Method::Copy => {
+                if let Some(workload) = context.cluster.changing_workload(&adoption.source).await? {
+                    return Err(self.options.refusal(&format!(
+                        "{workload} was scaled, or has not finished a rollout"
+                    )));
+                }
+            }
             AdoptStep::Detach => {
+                let detached = async {
+                    context.cluster.fence_source(&adoption, fence).await?;
+                    context.cluster.detach_source(self.name, &adoption).await
+                };
+                return executor::outcome_of(detached.await);
+            }
+            AdoptStep::UngateSource => {
                 return executor::outcome_of(
-                    context
-                        .cluster
-                        .detach_source(self.name, &adoption, fence)
-                        .await,
+                    context.cluster.gate_source(&adoption, false, fence).await,
                 );
             }
             AdoptStep::Finish => {
@@ -291,27 +311,7 @@ impl AdoptReconciler<'_> {
                 );
             }
             AdoptStep::Swap { leave, version } => {
-                let join: Roles = adoption
-                    .temporary
-                    .iter()
-                    .map(|id| (ServerId::any(*id), Role::Participant))
-                    .collect();
-                let change = MembershipChange::Incremental {
-                    joining: executor::joining_entries(seen, &join)?,
-                    leaving: leave.iter().copied().map(ServerId::any).collect(),
-                };
-                // The old leader trusts the new server that has checked the superuser's password.
-                return reconfig_and_write_barrier::reconfigure(
-                    context,
-                    seen,
-                    via,
-                    &Reconfig {
-                        change,
-                        expected_version: Some(*version),
-                    },
-                    deadline,
-                )
-                .await;
+                return Box::pin(self.swap(seen, &adoption, leave, *version, deadline)).await;
             }
             // The new member list is active only once a write has been committed under it.
             AdoptStep::MoveNames if adoption.method == Method::Swap => {
@@ -345,6 +345,52 @@ impl AdoptReconciler<'_> {
             _ => {}
         }
         Ok(StepOutcome::Done)
+    }
+
+    async fn swap(
+        &self,
+        seen: &Observed,
+        adoption: &Adoption,
+        leave: &BTreeSet<u8>,
+        version: u64,
+        deadline: Instant,
+    ) -> Result<StepOutcome, Error> {
+        let (cluster, id) = (self.context.cluster, self.lease.id());
+        let join: Roles = adoption
+            .temporary
+            .iter()
+            .map(|id| (ServerId::any(*id), Role::Participant))
+            .collect();
+        let change = MembershipChange::Incremental {
+            joining: executor::joining_entries(seen, &join)?,
+            leaving: leave.iter().copied().map(ServerId::any).collect(),
+        };
+        if let Err(fault) = cluster
+            .gate_source(adoption, true, self.lease.fence_token(&id))
+            .await
+        {
+            return executor::outcome_of(Err(fault));
+        }
+        // The old leader trusts the new server that has checked the superuser's password.
+        let request = Reconfig {
+            change,
+            expected_version: Some(version),
+        };
+        let outcome = reconfig_and_write_barrier::reconfigure(
+            self.context,
+            seen,
+            ServerId::any(FIRST_TEMPORARY_ID),
+            &request,
+            deadline,
+        )
+        .await;
+        // An error is a definite refusal, so the old servers still have the votes.
+        if outcome.is_err() {
+            cluster
+                .gate_source(adoption, false, self.lease.fence_token(&id))
+                .await?;
+        }
+        outcome
     }
 
     async fn apply(&mut self, ensemble: Ensemble) -> Result<(), Fault> {

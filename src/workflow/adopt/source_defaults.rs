@@ -110,6 +110,10 @@ impl SourceDefaults {
         defaults.take_security(&server.config, adoption, logins);
         defaults.take_settings(&server.config);
         defaults.take_pod_spec(server);
+        defaults.note(
+            "disruption budgets that would also select the new servers, and are deleted",
+            source.overlapping_budgets.clone(),
+        );
         let left =
             selecting_services(found).filter(|(name, _)| !source.services.contains_key(name));
         defaults.note("Services without a client port", left.map(|(name, _)| name));

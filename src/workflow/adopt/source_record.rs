@@ -18,7 +18,6 @@ use crate::ensemble::adoption::source::SourceService;
 use crate::ensemble::adoption::source::SourceWorkload;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
-use crate::ensemble::security::QUORUM_PORTS;
 use crate::manifest::adoption::source_patches::HELM_RELEASE;
 use crate::manifest::services;
 use crate::workflow::adopt::inspection::InspectedServer;
@@ -49,6 +48,11 @@ pub(super) fn initial_record(found: &Inspection, new_pod: &Labels) -> Adoption {
                 .iter()
                 .all(|it| network_policies::selects(selector, it))
     };
+    // That operator finds its StatefulSet by name, even without an owner reference.
+    let is_of_pravega = leader
+        .labels()
+        .get("kind")
+        .is_some_and(|it| it == "ZookeeperMember");
     let [snapshots, logs] = leader.data_places();
     let source = Source {
         name: found.name.clone(),
@@ -83,7 +87,8 @@ pub(super) fn initial_record(found: &Inspection, new_pod: &Labels) -> Adoption {
         helm_release: metadata["annotations"][HELM_RELEASE]
             .as_str()
             .map(str::to_owned),
-        owner: owner(&metadata["ownerReferences"][0]),
+        owner: owner(&metadata["ownerReferences"][0])
+            .or_else(|| is_of_pravega.then(|| Owner::pravega(&found.name))),
         disk: snapshots
             .zip(logs)
             .filter(|_| method == Method::Copy)
@@ -182,9 +187,7 @@ pub(super) fn selecting_services(
 
 /// A headless Service leads to every port of a pod, whichever it declares.
 fn is_inherited(service: &SourceService) -> bool {
-    service.is_headless
-        || service.has_client_port()
-        || service.targets.values().any(|it| QUORUM_PORTS.contains(it))
+    service.is_headless || service.has_client_port() || service.has_quorum_port()
 }
 
 fn owner(reference: &Value) -> Option<Owner> {

@@ -108,6 +108,9 @@ async fn delete_remaining(
 ) -> Result<Option<()>, Fault> {
     let objects = cluster.owned_objects(fence.name).await?;
     cluster.check_fence(fence).await?;
+    if !adoption.stopped.is_empty() {
+        cluster.delete_gated_pods(adoption).await?;
+    }
     let has_pods = !cluster.remaining_pods(fence.name).await?.is_empty();
     let (intent, others): (Vec<OwnedObject>, Vec<OwnedObject>) = objects
         .into_iter()

@@ -26,14 +26,14 @@ pub(crate) async fn check_admission(context: &Context<'_>, found: &Preflight) ->
     }
     check_quotas(context, found).await?;
     if found.existing.claims.is_empty() {
-        check_volumes(context, &found.ensemble).await?;
+        check_volumes(context, found).await?;
     }
     check_nodes(context, &found.ensemble).await
 }
 
 /// Manually created volumes need only a class name, not a StorageClass object.
-async fn check_volumes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
-    let Storage::Claim { class, .. } = &ensemble.storage else {
+async fn check_volumes(context: &Context<'_>, found: &Preflight) -> Result<(), Error> {
+    let Storage::Claim { class, .. } = &found.ensemble.storage else {
         return Ok(());
     };
     let (cluster, class) = (context.cluster, class.as_deref());
@@ -43,7 +43,7 @@ async fn check_volumes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(),
     };
     let Some(why) = lack else { return Ok(()) };
     match cluster.free_volumes(class).await {
-        Ok(free) if ensemble.roles().len() <= free => {}
+        Ok(free) if found.objects.stateful_sets.len() <= free => {}
         Ok(_) => return Err(Error::new(Kind::Refused, why).hint("kubectl get storageclass")),
         Err(_) => context.ui.warning(&why),
     }
