@@ -1,6 +1,9 @@
 //! `--network-policy` and `--allow-from`.
 
 use std::collections::BTreeMap;
+use std::net::IpAddr;
+use std::net::Ipv4Addr;
+use std::net::Ipv6Addr;
 
 use clap::Args;
 use clap::ValueEnum;
@@ -82,15 +85,10 @@ fn client_source(text: &str) -> Result<ClientSource, String> {
     let (namespace, selector) = match (text.contains('='), text.split_once(':')) {
         (true, Some((namespace, selector))) => (Some(namespace), Some(selector)),
         (true, None) => (None, Some(text)),
-        (false, _)
-            if text
-                .split('/')
-                .next()
-                .is_some_and(|it| it.parse::<std::net::IpAddr>().is_ok()) =>
-        {
-            return value_parsers::cidr(text).map(ClientSource::Cidr);
-        }
-        (false, _) => (Some(text), None),
+        (false, _) => match text.split('/').next().and_then(|it| it.parse().ok()) {
+            Some(address) => return network(text, address).map(ClientSource::Cidr),
+            None => (Some(text), None),
+        },
     };
     if let Some(name) = namespace.filter(|it| *it != ALL_NAMESPACES && !labels::is_namespace(it)) {
         return Err(format!(
@@ -112,4 +110,28 @@ fn client_source(text: &str) -> Result<ClientSource, String> {
         namespace: namespace.map(str::to_owned),
         labels,
     })
+}
+
+/// Parses a CIDR that starts with `address`. One with host bits could mean the host or its network.
+fn network(text: &str, address: IpAddr) -> Result<String, String> {
+    let host = format!("{address}/{}", if address.is_ipv4() { 32 } else { 128 });
+    let Some(prefix) = text
+        .split_once('/')
+        .and_then(|(_, it)| it.parse::<u32>().ok())
+    else {
+        return Err(format!(
+            "expected a CIDR, such as {host} for this address alone"
+        ));
+    };
+    let cidr = value_parsers::cidr(text)?;
+    let first: IpAddr = match address {
+        IpAddr::V4(it) => (it & !Ipv4Addr::from(u32::MAX.unbounded_shr(prefix))).into(),
+        IpAddr::V6(it) => (it & !Ipv6Addr::from(u128::MAX.unbounded_shr(prefix))).into(),
+    };
+    if first != address {
+        return Err(format!(
+            "the address has bits beyond its prefix; use {first}/{prefix} for the network, or {host} for this address alone"
+        ));
+    }
+    Ok(cidr)
 }

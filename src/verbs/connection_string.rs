@@ -6,6 +6,7 @@ mod chroot;
 mod endpoint_session;
 mod external;
 mod in_cluster;
+mod login;
 mod secure_session;
 mod security;
 mod security_advice;
@@ -233,7 +234,7 @@ pub async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Result<Ex
     let security = Box::pin(security::resolve(context, &args, &found)).await?;
     let (text, notes) = text(context, &args, &found.string, &security.client)?;
     if args.create_chroot {
-        Box::pin(chroot::create(context, &args, &found)).await?;
+        Box::pin(chroot::create(context, &args, &found, &security)).await?;
     }
     if args.verify {
         let patience = args.timeout.saturating_sub(began.elapsed());

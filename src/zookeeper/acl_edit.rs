@@ -10,7 +10,8 @@ pub(crate) enum AclEdit<'a> {
     Add { old: &'a str, new: &'a str },
     /// Moves the permissions of `old` to `new`.
     Replace { old: &'a str, new: &'a str },
-    /// Moves the permissions of the user's digest ids to `identities`, as `(scheme, id)`.
+    /// Moves the permissions of the user's digest ids to `identities`, as `(scheme, id)`, and
+    /// also gives them those of its SASL login and its certificate.
     Reassign {
         user: &'a str,
         identities: &'a [(&'a str, String)],
@@ -21,12 +22,21 @@ pub(crate) enum AclEdit<'a> {
 }
 
 /// Whether an entry names the user in the digest scheme, with any password.
-pub(crate) fn is_digest_of(entry: &Acl, user: &str) -> bool {
+fn is_digest_of(entry: &Acl, user: &str) -> bool {
     entry.scheme == "digest"
         && entry
             .id
             .split_once(':')
             .is_some_and(|(name, _)| name == user)
+}
+
+/// Whether an entry names the user in any scheme.
+pub(crate) fn names_user(entry: &Acl, user: &str) -> bool {
+    match entry.scheme.as_str() {
+        "sasl" => entry.id == user,
+        "x509" => entry.id == x509_id(user),
+        _ => is_digest_of(entry, user),
+    }
 }
 
 pub(crate) fn x509_id(user: &str) -> String {
@@ -57,13 +67,12 @@ impl AclEdit<'_> {
         match self {
             Self::Add { old, new } if is("digest", old) => vec![entry.clone(), to("digest", new)],
             Self::Replace { old, new } if is("digest", old) => vec![to("digest", new)],
-            Self::Reassign { user, identities } if is_digest_of(entry, user) => identities
-                .iter()
-                .map(|(scheme, id)| to(scheme, id))
-                .collect(),
-            Self::Revoke { user }
-                if is_digest_of(entry, user) || is("sasl", user) || is("x509", &x509_id(user)) =>
-            {
+            Self::Reassign { user, identities } if names_user(entry, user) => {
+                let kept = (!is_digest_of(entry, user)).then(|| entry.clone());
+                let added = identities.iter().map(|(scheme, id)| to(scheme, id));
+                kept.into_iter().chain(added).collect()
+            }
+            Self::Revoke { user } if names_user(entry, user) => {
                 vec![to("digest", &format!("{user}:revoked"))]
             }
             _ => vec![entry.clone()],

@@ -284,3 +284,30 @@ async fn policies_that_cannot_be_read_are_mentioned() {
         "{created}"
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_cidr_needs_a_prefix_and_no_host_bits() {
+    let world = World::default();
+    for (source, code, text) in [
+        ("10.0.0.1", 2, "10.0.0.1/32"),
+        ("fd00::1", 2, "fd00::1/128"),
+        (
+            "10.0.0.1/8",
+            2,
+            "10.0.0.0/8 for the network, or 10.0.0.1/32",
+        ),
+        ("fd00::1/64", 2, "fd00::/64 for the network"),
+        ("10.0.0.0/0", 2, "use 0.0.0.0/0"),
+        ("10.0.0.1/32", 0, "10.0.0.1/32"),
+        ("0.0.0.0/0", 0, "0.0.0.0/0"),
+        ("fd00::1/128", 0, "fd00::1/128"),
+    ] {
+        let outcome = world
+            .zk(&format!(
+                "create zk --allow-from {source} --network-policy --dry-run=client"
+            ))
+            .await;
+        assert_eq!(outcome.exit as u8, code, "{outcome}");
+        assert!(outcome.to_string().contains(text), "{outcome}");
+    }
+}

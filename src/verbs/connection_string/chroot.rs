@@ -2,7 +2,6 @@
 
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::ServerSession;
-use crate::cluster::server::logins::Login;
 use crate::engine::Context;
 use crate::engine::client_session;
 use crate::ensemble::Chroot;
@@ -14,6 +13,7 @@ use crate::error::Kind;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Resolved;
 use crate::verbs::connection_string::in_cluster;
+use crate::verbs::connection_string::security::Security;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::CreateMode;
@@ -21,8 +21,8 @@ use crate::zookeeper::message::stat_and_acl::Acl;
 
 #[derive(Debug, thiserror::Error)]
 enum ChrootError {
-    #[error("the ACL of {0} does not let everyone create znodes (NoAuth)")]
-    Denied(String),
+    #[error("the ACL of {parent} does not let {creator} create znodes (NoAuth)")]
+    Denied { parent: String, creator: String },
     #[error("{0}")]
     Other(String),
 }
@@ -38,6 +38,7 @@ pub(crate) async fn create(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     found: &Resolved,
+    security: &Security,
 ) -> Result<(), Error> {
     let looked;
     let seen = if let Some(seen) = &found.seen {
@@ -50,7 +51,7 @@ pub(crate) async fn create(
     let path = chroot.path().unwrap_or("/");
     let failed = |why: ChrootError| {
         let hint = match why {
-            ChrootError::Denied(_) => {
+            ChrootError::Denied { .. } => {
                 "create it with a client that the ACL allows, or choose another --chroot".to_owned()
             }
             ChrootError::Other(_) => {
@@ -69,8 +70,20 @@ pub(crate) async fn create(
             .warning("/zookeeper is reserved for ZooKeeper itself: better choose another --chroot");
     }
     client_session::refuse_standalone(context, seen, &format!("create the znode {path}")).await?;
-    let mut session = connect(context, seen).await?.map_err(failed)?;
-    let made = create_missing(&mut session, chroot).await;
+    if let Some(why) = security.login_obstacle(args) {
+        context
+            .ui
+            .warning(&format!("--create-chroot does not use the login: {why}"));
+    }
+    let mut session = connect(context, seen, security).await?.map_err(failed)?;
+    security
+        .log_in(&mut session)
+        .await
+        .map_err(|why| failed(ChrootError::Other(why)))?;
+    let creator = security
+        .user()
+        .map_or("everyone".to_owned(), |(it, _)| format!("user {}", it.user));
+    let made = create_missing(&mut session, chroot, &creator).await;
     // A failure to close the session does not affect the result.
     let _ = session.close().await;
     context.ui.status(&match made.map_err(failed)? {
@@ -85,6 +98,7 @@ pub(crate) async fn create(
 async fn connect(
     context: &Context<'_>,
     seen: &Observed,
+    security: &Security,
 ) -> Result<Result<ServerSession, ChrootError>, Error> {
     let leads = |mode| matches!(mode, Mode::Leader | Mode::Standalone);
     let mut serving: Vec<(bool, &Pod)> = seen
@@ -96,11 +110,9 @@ async fn connect(
     let dial = context.cluster.dial(&seen.namespace);
     let mut last = "no server serves".to_owned();
     for (_, pod) in serving {
-        let login = context
-            .cluster
-            .with_required_login(Login::default(), &seen.namespace, &pod.security)
-            .await
-            .map_err(client_session::credentials_error)?;
+        let login = security
+            .required_login(context.cluster, [&pod.security])
+            .await?;
         let server = Access::new(&*dial, pod, context.cluster.deadline());
         match client_session::open(server.with_login(&login)).await {
             Ok(session) => return Ok(Ok(session)),
@@ -114,6 +126,7 @@ async fn connect(
 async fn create_missing(
     session: &mut ServerSession,
     chroot: &Chroot,
+    creator: &str,
 ) -> Result<usize, ChrootError> {
     let mut made = 0;
     session.sync("/").await?;
@@ -121,7 +134,7 @@ async fn create_missing(
         // On a create, the server checks the parent's ACL before it checks whether the znode
         // exists.
         if !exists(session, node).await? {
-            made += usize::from(create_znode(session, node).await?);
+            made += usize::from(create_znode(session, node, creator).await?);
         }
     }
     session.sync("/").await?;
@@ -143,7 +156,11 @@ async fn exists(session: &mut ServerSession, path: &str) -> Result<bool, Session
 }
 
 /// Returns false if the znode already exists.
-async fn create_znode(session: &mut ServerSession, node: &str) -> Result<bool, ChrootError> {
+async fn create_znode(
+    session: &mut ServerSession,
+    node: &str,
+    creator: &str,
+) -> Result<bool, ChrootError> {
     let acl = [Acl::world(Acl::ALL)];
     match session
         .create(node, &[], &acl, CreateMode::Persistent)
@@ -153,7 +170,10 @@ async fn create_znode(session: &mut ServerSession, node: &str) -> Result<bool, C
         Err(SessionError::Server(Code::NodeExists)) => Ok(false),
         Err(SessionError::Server(Code::NoAuth)) => {
             let above = &node[..node.rfind('/').unwrap_or(0).max(1)];
-            Err(ChrootError::Denied(above.to_owned()))
+            Err(ChrootError::Denied {
+                parent: above.to_owned(),
+                creator: creator.to_owned(),
+            })
         }
         Err(error) => Err(ChrootError::Other(format!(
             "{node}: {}",

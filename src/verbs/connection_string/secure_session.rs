@@ -1,7 +1,5 @@
 //! Opens the sessions of `--verify` with the client's TLS settings and login.
 
-use secrecy::ExposeSecret as _;
-
 use crate::cluster::Cluster;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Destination;
@@ -9,23 +7,20 @@ use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::Login;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::client_session::credentials_error;
 use crate::engine::client_session::describe_session_error;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::Certificate;
-use crate::ensemble::intent::security_settings::AuthScheme;
-use crate::ensemble::observed::security_state::ServerSecurity;
-use crate::error::Error;
 use crate::verbs::connection_string::certificate_check;
 use crate::verbs::connection_string::certificate_check::Rejection;
 use crate::verbs::connection_string::security::Security;
-use crate::view::connection::client_security::PasswordLogin;
 
 /// The reason why an address could not be verified.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum Failure {
     #[error(transparent)]
     Certificate(#[from] Rejection),
+    #[error("user {user} may not read the znode {path}")]
+    Denied { user: String, path: String },
     #[error("{0}")]
     Other(String),
 }
@@ -38,14 +33,14 @@ impl From<String> for Failure {
 
 /// Connects like the client whose settings are printed.
 pub(super) struct Connector<'a> {
-    cluster: &'a Cluster,
+    pub(super) cluster: &'a Cluster,
     pub(super) security: &'a Security,
     /// The CAs that `tls client` hands out, if their Secrets are readable.
     trusted: Option<Vec<Certificate>>,
 }
 
 impl<'a> Connector<'a> {
-    /// Reads the trusted CAs, and reports what cannot be verified for lack of a Secret.
+    /// Reads the trusted CAs, and warns if that fails.
     pub(super) async fn new(
         context: &'a Context<'_>,
         name: &EnsembleName,
@@ -58,23 +53,12 @@ impl<'a> Connector<'a> {
                 context.ui.warning("the certificate's issuer is not verified: the ensemble's TLS Secrets cannot be read");
             }
         }
-        if let (Some(login), None) = (&security.client.login, &security.password) {
-            context.ui.warning(&format!(
-                "the login is not verified: Secret {} cannot be read",
-                login.secret
-            ));
-        }
+
         Self {
             cluster: context.cluster,
             security,
             trusted,
         }
-    }
-
-    /// The user as whom sessions log in, and its password.
-    pub(super) fn user(&self) -> Option<(&PasswordLogin, &str)> {
-        let password = self.security.password.as_ref()?.expose_secret();
-        Some((self.security.client.login.as_ref()?, password))
     }
 
     /// Describes a successful check.
@@ -85,28 +69,11 @@ impl<'a> Connector<'a> {
             .tls
             .as_ref()
             .map_or("", |_| " over TLS");
-        let user = self.user().map(|(it, _)| format!(" as user {}", it.user));
-        format!("a session was opened{tls}{}", user.unwrap_or_default())
-    }
-
-    /// Returns the plugin's own credentials, if a server requires any that the user's do not replace.
-    pub(super) async fn required_login<'s>(
-        &self,
-        servers: impl IntoIterator<Item = &'s ServerSecurity>,
-    ) -> Result<Login, Error> {
-        let satisfied = self
+        let user = self
+            .security
             .user()
-            .and_then(|(it, _)| it.sasl.then_some(AuthScheme::Sasl));
-        let mut servers = servers.into_iter();
-        let Some(server) =
-            servers.find(|it| it.require_auth.is_some() && it.require_auth != satisfied)
-        else {
-            return Ok(Login::default());
-        };
-        self.cluster
-            .with_required_login(Login::default(), &self.cluster.namespace, server)
-            .await
-            .map_err(credentials_error)
+            .map(|(it, _)| format!(" as user {}", it.user));
+        format!("a session was opened{tls}{}", user.unwrap_or_default())
     }
 
     /// Opens a session at `host`, or through `pod`. No password is used before the certificate has passed.
@@ -136,17 +103,7 @@ impl<'a> Connector<'a> {
             .session_over(stream)
             .await
             .map_err(describe_session_error)?;
-        if let Some((login, password)) = self.user() {
-            let user = &login.user;
-            let failed =
-                |why| format!("user {user} cannot log in: {}", describe_session_error(why));
-            if login.sasl {
-                session.auth_sasl(user, password).await.map_err(failed)?;
-            }
-            if login.digest {
-                session.auth_digest(user, password).await.map_err(failed)?;
-            }
-        }
+        self.security.log_in(&mut session).await?;
         Ok(session)
     }
 }

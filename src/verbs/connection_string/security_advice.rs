@@ -86,7 +86,14 @@ fn warn_of_tls(
         ui.warning("not every server has TLS: until the update is finished, use --plaintext");
     }
     if args.form == Some(ClientFormat::SolrOperator) {
-        ui.warning("the Solr Operator's init container may not get the TLS files (apache/solr-operator#717); if it fails, use --plaintext");
+        let remedy = if requires(&security.servers, AuthScheme::X509) {
+            "the ensemble must admit plaintext clients, which --require-auth x509 does not"
+        } else if found.services.iter().any(|it| it.plaintext.is_none()) {
+            "the ensemble needs the plaintext port of --tls=both"
+        } else {
+            "use --plaintext"
+        };
+        ui.warning(&format!("the Solr Operator's init container may not get the TLS files (apache/solr-operator#717); if it fails, {remedy}"));
     }
     let mut services = found.services.iter();
     let uses_nodes =

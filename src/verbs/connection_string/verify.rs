@@ -13,6 +13,7 @@ use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::engine::client_session;
 use crate::ensemble::connect_string::Route;
+use crate::ensemble::shell::quote;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
@@ -33,7 +34,13 @@ use crate::zookeeper::error::SessionError;
 struct Check {
     address: String,
     via: String,
-    result: Result<String, Failure>,
+    result: Result<Passed, Failure>,
+}
+
+/// A session that opened, and found the chroot if there is one.
+struct Passed {
+    description: String,
+    is_chroot_readable: bool,
 }
 
 /// Verifies every address and the chroot, and reports the results on stderr. With `--wait`, retries
@@ -46,6 +53,11 @@ pub(super) async fn verify(
     timeout: Duration,
 ) -> Result<(), Error> {
     let connector = &Connector::new(context, &args.name, security).await;
+    if let Some(why) = security.login_obstacle(args) {
+        context
+            .ui
+            .warning(&format!("the login is not verified: {why}"));
+    }
     let checks = if args.wait {
         wait(context, args, found, connector, timeout).await?
     } else {
@@ -53,6 +65,14 @@ pub(super) async fn verify(
     };
     for check in checks.iter().filter(|check| check.result.is_ok()) {
         context.ui.status(&check.line());
+    }
+    let is_anonymous = args.security.login.is_none() && !security.client.has_certificate();
+    let mut passed = checks.iter().flat_map(|check| &check.result);
+    if is_anonymous && passed.any(|it| !it.is_chroot_readable) {
+        let path = found.string.chroot.path().unwrap_or("/");
+        context.ui.warning(&format!(
+            "a client without a login may not read the znode {path}: add --login USER"
+        ));
     }
     if checks.iter().all(|check| check.result.is_ok()) {
         return Ok(());
@@ -112,6 +132,22 @@ fn verification_error(
     checks: &[Check],
     kind: Kind,
 ) -> Error {
+    let command = |verb: &str, flags: &str| {
+        context.in_namespace(&format!("kubectl zk {verb} {}{flags}", args.name))
+    };
+    // All servers have the same ACLs, so one of them speaks for all.
+    for check in checks {
+        if let Err(why @ Failure::Denied { user, path }) = &check.result {
+            let grant = command("user create", &format!(" {user} --path {}", quote(path)));
+            return Error::new(
+                kind,
+                format!("not printed, as it could not be verified: {why}"),
+            )
+            .hint(format!(
+                "if the znode is that user's, update its ACLs: {grant}"
+            ));
+        }
+    }
     let failed = checks.iter().filter(|check| check.result.is_err());
     let failed: Vec<String> = failed.map(Check::line).collect();
     let count = match checks.len() {
@@ -124,9 +160,6 @@ fn verification_error(
         failed.join("; ")
     );
     let error = Error::new(kind, message);
-    let command = |verb: &str, flags: &str| {
-        context.in_namespace(&format!("kubectl zk {verb} {}{flags}", args.name))
-    };
     match checks.iter().find_map(|check| check.result.as_ref().err()) {
         Some(Failure::Certificate(Rejection::Name(host))) => error
             .hint(format!(
@@ -151,7 +184,7 @@ impl Check {
     fn outcome(&self) -> String {
         self.result
             .as_ref()
-            .map_or_else(ToString::to_string, Clone::clone)
+            .map_or_else(ToString::to_string, |it| it.description.clone())
     }
 
     fn progress(&self) -> Line {
@@ -170,7 +203,8 @@ async fn check_directly(
 ) -> Result<Check, Error> {
     let (host, port) = (route.address.host(), route.address.port());
     let login = connector
-        .required_login(&connector.security.servers)
+        .security
+        .required_login(connector.cluster, &connector.security.servers)
         .await?;
     let opened = Box::pin(connector.open(host, None, port, &login)).await;
     Ok(Check {
@@ -218,7 +252,10 @@ async fn check_by_port_forward(
         return none("no pod is ready behind it".to_owned());
     }
     let servers = endpoints.iter().map(|it| &it.security);
-    let login = &connector.required_login(servers).await?;
+    let login = &connector
+        .security
+        .required_login(connector.cluster, servers)
+        .await?;
     let client = &connector.security.client;
     let checks = endpoints.iter().map(|endpoint| {
         let address = address.clone();
@@ -248,9 +285,9 @@ async fn check_session(
     opened: Result<ServerSession, Failure>,
     found: &Resolved,
     connector: &Connector<'_>,
-) -> Result<String, Failure> {
+) -> Result<Passed, Failure> {
     let mut session = opened?;
-    let mut problem = None;
+    let (mut problem, mut is_chroot_readable) = (None, true);
     if let Some(path) = found.string.chroot.path() {
         // A follower may not have applied a recent create yet.
         session
@@ -259,18 +296,29 @@ async fn check_session(
             .map_err(client_session::describe_session_error)?;
         problem = match session.exists(path).await {
             Ok(Some(_)) => None,
-            Ok(None) => Some(format!(
+            Ok(None) => Some(Failure::Other(format!(
                 "the znode {path} does not exist; --create-chroot creates it"
-            )),
+            ))),
             // The znode exists. Its ACL matters only if this session has all of the client's identities.
-            Err(SessionError::Server(Code::NoAuth)) => connector
-                .user()
-                .filter(|_| !connector.security.client.has_certificate())
-                .map(|(login, _)| format!("user {} may not read the znode {path}", login.user)),
+            Err(SessionError::Server(Code::NoAuth)) => {
+                is_chroot_readable = false;
+                let security = connector.security;
+                let user = security
+                    .user()
+                    .filter(|_| !security.client.has_certificate());
+                user.map(|(login, _)| Failure::Denied {
+                    user: login.user.clone(),
+                    path: path.to_owned(),
+                })
+            }
             Err(error) => return Err(client_session::describe_session_error(error).into()),
         };
     }
     // A failure to close the session does not affect the result.
     let _ = session.close().await;
-    problem.map_or_else(|| Ok(connector.success()), |why| Err(why.into()))
+    let passed = Passed {
+        description: connector.success(),
+        is_chroot_readable,
+    };
+    problem.map_or(Ok(passed), Err)
 }

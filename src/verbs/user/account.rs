@@ -53,6 +53,15 @@ impl<'a> Account<'a> {
         timeout: Duration,
     ) -> Result<Self, Error> {
         let (seen, ensemble) = require_intent(context, name, "manage the users of").await?;
+        // The old servers know neither the superuser nor a new user.
+        if let Some(adoption) = seen.unfinished_adoption() {
+            let source = &adoption.source.name;
+            let text = format!("ensemble {name} is adopting ensemble {source}");
+            let resume = context.in_namespace(&adoption.command(name));
+            return Err(
+                Error::new(Kind::Refused, text).hint(format!("finish that first: {resume}"))
+            );
+        }
         let secret_name = name.user_secret(&user);
         let secret: Option<Secret> = context.cluster.get(&secret_name).await?;
         let is_users = |it: &Secret| {
@@ -107,9 +116,14 @@ impl<'a> Account<'a> {
 
     pub(super) fn not_found_error(&self) -> Error {
         let name = &self.seen.name;
+        let missing = if self.is_listed {
+            "password for user"
+        } else {
+            "user"
+        };
         Error::new(
             Kind::NotFound,
-            format!("ensemble {name} has no password for user {}", self.user),
+            format!("ensemble {name} has no {missing} {}", self.user),
         )
         .hint(
             self.context

@@ -2,6 +2,7 @@
 
 use crate::engine::id_generation::new_password;
 use crate::ensemble::Chroot;
+use crate::ensemble::shell::quote;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::credential_secrets;
@@ -12,7 +13,7 @@ use crate::verbs::user::account::Account;
 use crate::workflow::security::acl_rewrite::superuser_session;
 use crate::workflow::security::acl_rewrite::znode_error;
 use crate::zookeeper::acl_edit::AclEdit;
-use crate::zookeeper::acl_edit::is_digest_of;
+use crate::zookeeper::acl_edit::names_user;
 use crate::zookeeper::acl_edit::x509_id;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
@@ -58,8 +59,12 @@ pub(super) async fn run(account: &Account<'_>, path: Option<&Chroot>) -> Result<
         grant_path(account, path, &password).await?;
     }
     account.update_servers(false).await?;
+    let chroot = path
+        .and_then(Chroot::path)
+        .map(|it| format!(" --chroot {}", quote(it)))
+        .unwrap_or_default();
     let command = format!(
-        "kubectl zk connection-string {} --for java --login {user}",
+        "kubectl zk connection-string {} --for java --login {user}{chroot}",
         ensemble.name
     );
     context.ui.hint(&format!(
@@ -85,7 +90,7 @@ async fn check_path(account: &Account<'_>, path: &Chroot) -> Result<(), Error> {
     let acl = session.get_acl(path).await;
     drop(session.close().await);
     match acl {
-        Ok((acl, _)) if !acl.iter().any(|it| is_digest_of(it, &account.user)) => {
+        Ok((acl, _)) if !acl.iter().any(|it| names_user(it, &account.user)) => {
             let text = format!(
                 "znode {path:?} exists and does not belong to user {}, so a new ACL could lock its clients out",
                 account.user

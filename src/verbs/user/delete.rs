@@ -1,7 +1,6 @@
 //! `user delete`: revokes a user's ACL entries and SASL login, and deletes its Secret.
 
 use crate::cluster::observe::object_facts;
-use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::error::Error;
 use crate::verbs::user::account::Account;
 use crate::zookeeper::acl_edit::AclEdit;
@@ -39,8 +38,8 @@ pub(super) async fn run(account: &Account<'_>) -> Result<(), Error> {
         .register_secrets(name, |names| names.retain(|it| it != secret_name))
         .await?;
     context.ui.status(&format!("user {user} deleted"));
-    if account.ensemble.security.require_auth == Some(AuthScheme::X509) {
-        context.ui.warning("a certificate of that user can still open a session, until the client CA is replaced and the old one is dropped");
+    if account.ensemble.security.tls.is_on() {
+        context.ui.warning(&format!("a client certificate of user {user} stays valid: it matches no existing ACL, but can open a session until the client CA is replaced and the old one is dropped"));
     }
     Ok(())
 }

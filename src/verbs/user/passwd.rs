@@ -98,9 +98,13 @@ pub(super) async fn drop_old(account: &Account<'_>) -> Result<(), Error> {
                 &with_values(secret, &[(PREVIOUS_PASSWORD, None)]),
             )
             .await?;
+        context
+            .ui
+            .status(&format!("the old password of user {user} was dropped"));
+    } else {
+        context.ui.status(&format!(
+            "user {user} has no old password, so nothing was changed"
+        ));
     }
-    context
-        .ui
-        .status(&format!("user {user} has no old password"));
     Ok(())
 }

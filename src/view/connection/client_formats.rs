@@ -159,7 +159,9 @@ pub(crate) fn password_note(software: Software, login: &PasswordLogin) -> Option
     let action = match software {
         _ if login.password().is_some() => return None,
         Software::Solr | Software::Druid | Software::Env => {
-            format!("set {PASSWORD_VARIABLE} to PASSWORD")
+            return Some(format!(
+                "set {PASSWORD_VARIABLE} to the password in Secret {secret}"
+            ));
         }
         Software::Clickhouse => format!("set {IDENTITY_VARIABLE} to {user}:PASSWORD"),
         Software::Patroni => format!(

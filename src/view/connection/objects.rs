@@ -19,12 +19,15 @@ pub enum Kind {
     Secret,
 }
 
-/// Builds the `NAME-connection` object. It belongs to the user and lacks the plugin's label, so
-/// `delete` ignores it.
+/// Builds the object `NAME-connection`, or `NAME-connection-USER` with a login. It lacks the
+/// plugin's label, so `delete` ignores it.
 pub fn object(kind: Kind, view: &Connection, string: &ConnectString) -> Value {
     let labels = json!({"app.kubernetes.io/name": "zookeeper", labels::INSTANCE: view.name});
+    // The name of the user's Secret has the user in a form that is valid in an object's name.
+    let login = view.security.login.as_ref();
+    let suffix = login.and_then(|it| it.secret.strip_prefix(&format!("{}-user", view.name)));
     let metadata = json!({
-        "name": format!("{}-connection", view.name),
+        "name": format!("{}-connection{}", view.name, suffix.unwrap_or_default()),
         "namespace": view.namespace,
         "labels": labels,
     });

@@ -36,7 +36,7 @@ fn solr_digest_flags(login: &PasswordLogin) -> String {
 /// The string, and the JVM flags in the variable that `zkCli.sh` reads.
 pub(crate) fn java(string: &ConnectString, security: &ClientSecurity) -> String {
     format!(
-        "ZOOKEEPER={}\nCLIENT_JVMFLAGS={}\n",
+        "ZOOKEEPER={}\nexport CLIENT_JVMFLAGS={}\n",
         shell::quote(&string.to_string()),
         shell::quote(&security.jvm_flags().unwrap_or_default())
     )

@@ -63,9 +63,10 @@ pub(super) async fn check(
     .await?;
     if current.tls != wanted.tls {
         match wanted.tls {
- TlsStage::Only => ui.warning("the member list will name a loopback address, so Curator clients need ensembleTracker(false)"),
- TlsStage::Off => ui.warning("without TLS, ACL entries of the x509 scheme match nobody; TLS clients that Curator's ensemble tracker moved to the plaintext port cannot be listed, and are cut off"),
- _ => {} }
+            TlsStage::Only => ui.warning("the member list will name a loopback address, so Curator clients need ensembleTracker(false)"),
+            TlsStage::Off => ui.warning("without TLS, ACL entries of the x509 scheme match nobody; TLS clients that Curator's ensemble tracker moved to the plaintext port cannot be listed, and are cut off"),
+            _ => {}
+        }
     }
     if current.has_sasl() && !wanted.has_sasl() {
         ui.warning("without SASL, ACL entries of the sasl scheme match nobody");
@@ -73,7 +74,9 @@ pub(super) async fn check(
     if current.tls.is_on() && wanted.tls.is_on() && current.tls_secret != wanted.tls_secret {
         ui.warning("the client port gets another certificate, and TLS clients cannot reconnect unless they trust its issuer");
     }
-    if !current.has_sasl() && 1 < wanted.sasl_users.len() {
+    if !current.has_sasl() && wanted.has_sasl() && current.tls.is_on() {
+        ui.warning("`connection-string --login` will print a SASL login, which does not match the ACL entries of a certificate (x509) or of the digest scheme; before a client changes to it, run `user create` with --path to add it to the user's znodes");
+    } else if !current.has_sasl() && 1 < wanted.sasl_users.len() {
         ui.warning("a SASL login does not match ACL entries of the digest scheme; afterwards, run `user create` with --path again to add it to a user's znodes");
     }
     if seen.has_backup_schedule() && wanted.needs_secrets() && !current.needs_secrets() {

@@ -161,7 +161,7 @@ async fn settings_of_java_clients() {
     ZK_HOST="zk-client.default.svc:2182"
     SOLR_ZK_CREDS_AND_ACLS="[TLS] -DzkACLProvider=org.apache.solr.common.cloud.DigestZkACLProvider -DzkCredentialsProvider=org.apache.solr.common.cloud.DigestZkCredentialsProvider -DzkCredentialsInjector=org.apache.solr.common.cloud.VMParamsZkCredentialsInjector -DzkDigestUsername=app -DzkDigestPassword=${ZOOKEEPER_PASSWORD:?}"
     SOLR_OPTS="${SOLR_OPTS:-} $SOLR_ZK_CREDS_AND_ACLS"
-    note: set ZOOKEEPER_PASSWORD to PASSWORD, where PASSWORD is the password in Secret zk-user-app
+    note: set ZOOKEEPER_PASSWORD to the password in Secret zk-user-app
     $ --for pinot --login app --tls-dir /tls
     pinot.zk.server=zk-client.default.svc:2182
     note: add to JAVA_OPTS: [TLS] [SASL]
@@ -175,7 +175,7 @@ async fn settings_of_java_clients() {
     druid.zk.service.pwd={"type":"environment","variable":"ZOOKEEPER_PASSWORD"}
     druid.zk.service.acl=true
     note: add to jvm.config: [TLS]
-    note: set ZOOKEEPER_PASSWORD to PASSWORD, where PASSWORD is the password in Secret zk-user-app
+    note: set ZOOKEEPER_PASSWORD to the password in Secret zk-user-app
     $ --for spring --login app --tls-dir /tls
     spring.cloud.zookeeper.connect-string=zk-client.default.svc:2182
     note: add to the JVM's flags: [TLS] [SASL]
@@ -184,7 +184,7 @@ async fn settings_of_java_clients() {
     note: add to the JVM's flags: [TLS] [SASL]
     $ --for java --login app --tls-dir /tls
     ZOOKEEPER=zk-client.default.svc:2182
-    CLIENT_JVMFLAGS='[TLS] [SASL]'
+    export CLIENT_JVMFLAGS='[TLS] [SASL]'
     $ --for jaas --login app --tls-dir /tls
     Client {
       org.apache.zookeeper.server.auth.DigestLoginModule required
@@ -262,7 +262,7 @@ async fn settings_in_xml_and_yaml() {
             usernameKey: username
             passwordKey: password
       solrZkOpts: "[TLS]"
-    Warning: the Solr Operator's init container may not get the TLS files (apache/solr-operator#717); if it fails, use --plaintext
+    Warning: the Solr Operator's init container may not get the TLS files (apache/solr-operator#717); if it fails, the ensemble must admit plaintext clients, which --require-auth x509 does not
     $ --for patroni --login app --tls-dir /tls
     zookeeper:
       hosts: ["zk-client.default.svc:2182"]
@@ -287,12 +287,12 @@ async fn settings_as_variables() {
     ZOOKEEPER_TLS_CA=/tls/ca.crt
     ZOOKEEPER_TLS_CERT=/tls/tls.crt
     ZOOKEEPER_TLS_KEY=/tls/tls.key
-    note: set ZOOKEEPER_PASSWORD to PASSWORD, where PASSWORD is the password in Secret zk-user-app
+    note: set ZOOKEEPER_PASSWORD to the password in Secret zk-user-app
     $ --for configmap --login app --tls-dir /tls
     apiVersion: v1
     kind: ConfigMap
     metadata:
-      name: zk-connection
+      name: zk-connection-app
       namespace: default
       labels:
         app.kubernetes.io/name: zookeeper
@@ -307,12 +307,12 @@ async fn settings_as_variables() {
       ZOOKEEPER_TLS_CA: /tls/ca.crt
       ZOOKEEPER_TLS_CERT: /tls/tls.crt
       ZOOKEEPER_TLS_KEY: /tls/tls.key
-    note: set ZOOKEEPER_PASSWORD to PASSWORD, where PASSWORD is the password in Secret zk-user-app
+    note: set ZOOKEEPER_PASSWORD to the password in Secret zk-user-app
     $ --for secret --login app --tls-dir /tls
     apiVersion: v1
     kind: Secret
     metadata:
-      name: zk-connection
+      name: zk-connection-app
       namespace: default
       labels:
         app.kubernetes.io/name: zookeeper
@@ -328,7 +328,7 @@ async fn settings_as_variables() {
       ZOOKEEPER_TLS_CA: /tls/ca.crt
       ZOOKEEPER_TLS_CERT: /tls/tls.crt
       ZOOKEEPER_TLS_KEY: /tls/tls.key
-    note: set ZOOKEEPER_PASSWORD to PASSWORD, where PASSWORD is the password in Secret zk-user-app
+    note: set ZOOKEEPER_PASSWORD to the password in Secret zk-user-app
     "#);
 }
 
@@ -418,7 +418,7 @@ async fn without_tls_and_sasl() {
     zk-client.default.svc:2181
     $ --for java --login app
     ZOOKEEPER=zk-client.default.svc:2181
-    CLIENT_JVMFLAGS=''
+    export CLIENT_JVMFLAGS=''
     note: for a shell; zkCli.sh reads CLIENT_JVMFLAGS, and any other Java client takes the same flags
     note: call addAuthInfo("digest", "app:PASSWORD".getBytes()), where PASSWORD is the password in Secret zk-user-app
     $ --for kafka --login app
@@ -490,16 +490,59 @@ async fn verify_checks_names_and_the_issuer() {
 
 #[tokio::test(start_paused = true)]
 async fn a_protected_chroot_exists_but_its_user_must_be_able_to_read_it() {
-    let world = created("--tls=off").await;
+    let world = created("--tls").await;
     world.servers.tree(|tree| tree.hidden = Some("/app"));
-    let line = "connection-string zk --chroot /app --create-chroot --verify";
-    world.zk(line).await.succeeded();
-    let outcome = world.zk(&format!("{line} --login app")).await;
-    assert!(
-        outcome
-            .failed()
-            .stderr
-            .contains("user app may not read the znode /app"),
-        "{outcome}"
-    );
+    let lines = [
+        "--chroot /app --create-chroot --verify -q",
+        "--chroot /app --verify --login app",
+        "--chroot /app --create-chroot --verify --login app --for pinot -q",
+    ];
+    insta::assert_snapshot!(transcript(&world, &lines).await, @r"
+    $ --chroot /app --create-chroot --verify -q
+    zk-client.default.svc:2182/app
+    Warning: a client without a login may not read the znode /app: add --login USER
+    $ --chroot /app --verify --login app
+    error: not printed, as it could not be verified: user app may not read the znode /app
+    hint: if the znode is that user's, update its ACLs: kubectl zk user create zk app --path /app -n default
+    $ --chroot /app --create-chroot --verify --login app --for pinot -q
+    pinot.zk.server=zk-client.default.svc:2182/app
+    Warning: --create-chroot does not use the login: user app logs in with its certificate, which the plugin does not read
+    Warning: the login is not verified: user app logs in with its certificate, which the plugin does not read
+    hint: to write the TLS files: kubectl zk tls client zk app -o /etc/zookeeper/tls -n default
+    hint: or, for a Secret to mount at /etc/zookeeper/tls: kubectl zk tls client zk app --secret -n default
+    ");
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_chroot_is_created_with_the_login() {
+    let world = created("--tls=off").await;
+    let before = world.servers.queries().len();
+    world
+        .zk("connection-string zk --chroot /app --create-chroot --login app")
+        .await
+        .succeeded();
+    let queries = world.servers.queries().split_off(before);
+    let position = |request| queries.iter().position(|it| it.ends_with(request)).unwrap();
+    assert!(position(" auth") < position(" create /app"));
+    world.servers.tree(|tree| tree.closed = true);
+    insta::assert_snapshot!(transcript(&world, &["--chroot /app/a --create-chroot --login app"]).await, @r"
+    $ --chroot /app/a --create-chroot --login app
+    error: cannot create the znode /app/a: the ACL of /app does not let user app create znodes (NoAuth)
+    hint: create it with a client that the ACL allows, or choose another --chroot
+    ");
+}
+
+#[tokio::test(start_paused = true)]
+async fn plaintext_is_advised_only_where_it_works() {
+    for (flags, works) in [("--tls=both", true), ("--tls=only", false)] {
+        let outcome = created(flags)
+            .await
+            .zk("connection-string zk --for solr-operator")
+            .await;
+        assert_eq!(
+            outcome.succeeded().stderr.contains("--plaintext"),
+            works,
+            "{outcome}"
+        );
+    }
 }

@@ -11,6 +11,7 @@ const EXISTS: i32 = 3;
 const GET_DATA: i32 = 4;
 pub(crate) const SET_DATA: i32 = 5;
 const GET_ACL: i32 = 6;
+const SET_ACL: i32 = 7;
 const SYNC: i32 = 9;
 const GET_CHILDREN: i32 = 12;
 const MULTI: i32 = 14;
@@ -79,6 +80,7 @@ impl Request {
             CREATE | DELETE | EXISTS | SYNC | GET_DATA | GET_ACL | GET_CHILDREN | DESCENDANTS => {
                 string(body, 8).0
             }
+            SET_ACL => new_acl(body),
             MULTI => together(body),
             RECONFIG => change(body),
             _ => String::new(),
@@ -127,6 +129,20 @@ fn together(body: &[u8]) -> String {
     lines.join("\n")
 }
 
+/// Decodes a `setACL` to `PATH SCHEME:ID…`.
+fn new_acl(body: &[u8]) -> String {
+    let (path, end) = string(body, 8);
+    let (mut words, mut at) = (vec![path], end + 4);
+    // Only the version follows the last entry.
+    while at + 4 < body.len() {
+        let (scheme, end) = string(body, at + 4);
+        let (id, end) = string(body, end);
+        words.push(format!("{scheme}:{id}"));
+        at = end;
+    }
+    words.join(" ")
+}
+
 /// Decodes a `reconfig` to `JOINING|LEAVING|VERSION`.
 fn change(body: &[u8]) -> String {
     let (joining, at) = string(body, 8);
@@ -149,6 +165,7 @@ impl std::fmt::Display for Request {
             SYNC => write!(f, "sync {}", self.path),
             GET_DATA => write!(f, "get {}", self.path),
             GET_ACL => write!(f, "acl {}", self.path),
+            SET_ACL => write!(f, "setacl {}", self.path),
             GET_CHILDREN => write!(f, "children {}", self.path),
             DESCENDANTS => write!(f, "descendants {}", self.path),
             MULTI => write!(f, "multi {}", self.path),

@@ -20,6 +20,8 @@ pub(crate) struct Tree {
     pub(crate) nodes: BTreeSet<String>,
     /// The data of znodes that a `multi` created.
     pub(crate) data: BTreeMap<String, String>,
+    /// The ACLs other than `world:anyone`, as `SCHEME:ID…` with all permissions. They are not enforced.
+    pub(crate) acls: BTreeMap<String, String>,
     /// A znode that may not be read.
     pub(crate) hidden: Option<&'static str>,
     /// An ephemeral znode.
@@ -62,13 +64,11 @@ pub(crate) fn answer(tree: &mut Tree, request: &str) -> Vec<u8> {
                 .filter(|it| it.starts_with(&format!("{path}/")));
             reply(0, &i32::try_from(below.count()).unwrap().to_be_bytes())
         }
-        // Anyone may do anything.
-        "acl" if there => {
-            let anyone = [text("world"), text("anyone")].concat();
-            reply(
-                0,
-                &[&[0, 0, 0, 1, 0, 0, 0, 31], &anyone[..], &[0; 68]].concat(),
-            )
+        "acl" if there => reply(0, &acl_and_stat(tree, path)),
+        "setacl" => {
+            let (path, acl) = path.split_once(' ').unwrap();
+            tree.acls.insert(path.to_owned(), acl.to_owned());
+            reply(0, &[0; 68])
         }
         "get" if there => {
             let data = tree.data.get(path).map_or("", String::as_str);
@@ -84,6 +84,19 @@ pub(crate) fn answer(tree: &mut Tree, request: &str) -> Vec<u8> {
         "sync" => reply(0, &text(path)),
         _ => reply(0, &[]),
     }
+}
+
+fn acl_and_stat(tree: &Tree, path: &str) -> Vec<u8> {
+    let acl = tree.acls.get(path).map_or("world:anyone", String::as_str);
+    let entry = |(scheme, id)| [vec![0, 0, 0, 31], text(scheme), text(id)].concat();
+    let entries: Vec<Vec<u8>> = acl
+        .split(' ')
+        .filter_map(|it| it.split_once(':'))
+        .map(entry)
+        .collect();
+    let [count, below] = [entries.len(), children(tree, path).len()]
+        .map(|it| i32::try_from(it).unwrap().to_be_bytes());
+    [&count[..], &entries.concat(), &[0; 56], &below, &[0; 8]].concat()
 }
 
 fn children<'a>(tree: &'a Tree, path: &str) -> Vec<&'a str> {

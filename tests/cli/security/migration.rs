@@ -1,6 +1,8 @@
 //! Changes of the TLS mode: servers that run together can always connect, and no reconfiguration
 //! moves a client port, wherever the command is cut off.
 
+use std::time::Duration;
+
 use serde_json::Value;
 use serde_json::json;
 
@@ -203,6 +205,32 @@ async fn clients_that_would_be_cut_off_are_named() {
     hint: reconfigure those clients and run the same command again, or add --force to cut them off
     $ update zk --tls=off (exit 1)
     Warning: pod shop/kafka-0 (10.99.0.1) uses the TLS port
+    error: cannot update ensemble zk: 1 client would be cut off
+    hint: reconfigure those clients and run the same command again, or add --force to cut them off
+    ");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_server_that_cannot_list_its_clients_yet_is_waited_for() {
+    let world = created("--tls").await;
+    world.servers.change("zk-server-3-0", |server| {
+        server.unlisted = &["cons"];
+        server.admin = false;
+    });
+    let never = refusal(&world, "update zk --tls=only").await;
+    let recover = async {
+        tokio::time::sleep(Duration::from_secs(20)).await;
+        world.servers.reset_server("zk-server-3-0", true);
+    };
+    let (later, ()) = tokio::join!(refusal(&world, "update zk --tls=only"), recover);
+    insta::assert_snapshot!(never + &later, @r"
+    $ update zk --tls=only (exit 1)
+    waiting until every server lists its clients
+    error: cannot tell which clients of server 3 would be cut off: the word is not in the server's 4lw.commands.whitelist
+    hint: run the same command again when it answers, or add --force
+    $ update zk --tls=only (exit 1)
+    waiting until every server lists its clients
+    Warning: client 10.99.0.1 uses the plaintext port
     error: cannot update ensemble zk: 1 client would be cut off
     hint: reconfigure those clients and run the same command again, or add --force to cut them off
     ");

@@ -75,7 +75,7 @@ fn restarts(world: &World) -> usize {
 }
 
 /// Asserts that a command fails without changing anything, and returns its exit code and message.
-async fn refusal(world: &World, line: &str) -> String {
+pub(crate) async fn refusal(world: &World, line: &str) -> String {
     world.api.reset();
     let outcome = world.zk(line).await;
     assert_ne!(outcome.exit as u8, 0, "{line}: {outcome}");

@@ -136,10 +136,10 @@ async fn commands_that_do_not_fit_the_ensemble() {
     error: ensemble zk has no TLS
     hint: to turn it on: kubectl zk update zk --tls -n default
     $ user passwd zk app (exit 1)
-    error: ensemble zk has no password for user app
+    error: ensemble zk has no user app
     hint: kubectl zk user list zk -n default
     $ user delete zk app --yes (exit 1)
-    error: ensemble zk has no password for user app
+    error: ensemble zk has no user app
     hint: kubectl zk user list zk -n default
     $ user create zk app --path /zookeeper/a (exit 2)
     error: --path cannot be / or a znode of ZooKeeper itself

@@ -1,4 +1,4 @@
-//! `user`: the Secrets and the restarts. `tests/live` covers logins and ACLs.
+//! `user`: the Secrets, the restarts and the messages. `tests/live` shows that logins and ACLs work.
 
 use std::collections::BTreeSet;
 
@@ -116,4 +116,63 @@ async fn keys_and_passwords_appear_only_in_secrets() {
             assert!(!public.contains(&form), "{form}");
         }
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_client_with_a_certificate_keeps_its_znodes_with_sasl() {
+    let world = created("--tls").await;
+    world.servers.tree(|tree| {
+        for (path, acl) in [
+            ("/app", "x509:CN=app"),
+            ("/app/a", "x509:CN=app"),
+            ("/app/b", "sasl:app"),
+            ("/app/c", "x509:CN=app2"),
+        ] {
+            tree.nodes.insert(path.to_owned());
+            tree.acls.insert(path.to_owned(), acl.to_owned());
+        }
+    });
+    let updated = world.zk("update zk --sasl").await;
+    assert!(
+        updated
+            .succeeded()
+            .stderr
+            .contains("ACL entries of a certificate"),
+        "{updated}"
+    );
+    for changed in ["3 of 4 ACLs changed", "0 of 4 ACLs changed"] {
+        let outcome = world.zk("user create zk app --path /app").await;
+        assert!(outcome.succeeded().stderr.contains(changed), "{outcome}");
+    }
+    let mut acls = world.servers.tree(|tree| tree.acls.clone());
+    assert_eq!(acls.remove("/app/c").unwrap(), "x509:CN=app2");
+    for acl in acls.values() {
+        for entry in ["x509:CN=app", "sasl:app", "digest:app:"] {
+            assert!(acl.contains(entry), "{acl}");
+        }
+    }
+    world.zk("user create zk app --path /app/c").await.failed();
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_command_ends_with_its_result_or_the_next_step() {
+    let world = created("--tls").await;
+    let mut last_lines = Vec::new();
+    for line in [
+        "create zk app --path /app",
+        "passwd zk app",
+        "passwd zk app --drop-old",
+        "passwd zk app --drop-old",
+        "delete zk app",
+    ] {
+        let outcome = world.zk(&format!("user {line} --yes")).await;
+        last_lines.extend(outcome.succeeded().stderr.lines().last().map(str::to_owned));
+    }
+    insta::assert_snapshot!(last_lines.join("\n"), @r"
+    hint: to see a client's settings: kubectl zk connection-string zk --for java --login app --chroot /app -n default
+    hint: the old password still matches ACLs of the digest scheme, and znodes that are created with it match no other; restart the user's clients, and then run: kubectl zk user passwd zk app --drop-old -n default
+    the old password of user app was dropped
+    user app has no old password, so nothing was changed
+    Warning: a client certificate of user app stays valid: it matches no existing ACL, but can open a session until the client CA is replaced and the old one is dropped
+    ");
 }
