@@ -49,7 +49,7 @@ fn each_right_is_there_once_and_known() {
     }
 }
 
-/// No verb needs to list Secrets, which would expose all of them, or any permission that allows
+/// Only `adopt` needs to list Secrets, which exposes all of them, or any permission that allows
 /// taking over a pod. `restore` and `clone` create a pod, which gives no more power than the
 /// StatefulSets of `create`. The exceptions are optional: the verbs that stop servers patch a
 /// terminating pod's labels, `tls` patches an annotation, and RBAC cannot restrict a patch to those.
@@ -57,9 +57,9 @@ fn each_right_is_there_once_and_known() {
 fn what_is_never_needed() {
     for (verb, need) in all_needs() {
         let rule = need.rule();
-        let is_safe = rule != "list secrets" && need.resource != "pods/exec";
+        let is_safe = verb == "adopt" || rule != "list secrets" && need.resource != "pods/exec";
         let makes = ["restore", "clone"].contains(&verb) && need.right == "create";
-        let stops = ["restart", "update", "replace", "scale", "user"].contains(&verb);
+        let stops = ["restart", "update", "replace", "scale", "user", "adopt"].contains(&verb);
         let refreshes = verb == "tls" && need.right == "patch" && need.without == IfDenied::Less;
         let is_exception = refreshes || stops && *need == REMOVE_FROM_ENDPOINTS;
         let is_for_pods = makes || is_exception || ["list", "get", "delete"].contains(&need.right);
@@ -67,6 +67,20 @@ fn what_is_never_needed() {
             is_safe && (need.resource != "pods" || is_for_pods),
             "{verb}: {rule}"
         );
+    }
+}
+
+#[test]
+fn the_rights_of_adopt_are_granted_only_by_name() {
+    for rule in ["list secrets", "create pods/exec"] {
+        let gives = |names: &[&str]| {
+            grant(names, None)
+                .verbs
+                .iter()
+                .flat_map(|it| it.needs)
+                .any(|it| it.rule() == rule)
+        };
+        assert!(gives(&["adopt"]) && !gives(&[]), "{rule}");
     }
 }
 

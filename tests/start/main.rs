@@ -6,6 +6,7 @@
 
 mod address_file;
 mod addresses;
+mod adopt;
 mod defaults;
 mod disk_ownership;
 mod dns;

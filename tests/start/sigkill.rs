@@ -22,7 +22,7 @@ trap step DEBUG
 "#;
 
 /// Runs the script, then calls `check` with each intermediate disk state and its label.
-fn with_each_disk(mut pod: Pod, check: impl Fn(&Pod, &str)) {
+pub(crate) fn with_each_disk(mut pod: Pod, check: impl Fn(&Pod, &str)) {
     let copies = pod.root().join("copies");
     fs::create_dir(&copies).unwrap();
     pod.mount("hook", HOOK);
@@ -46,7 +46,7 @@ fn with_each_disk(mut pod: Pod, check: impl Fn(&Pod, &str)) {
     }
     let disks = seen.len();
     assert!(
-        60 < commands && 4 < disks,
+        20 < commands && 3 < disks,
         "{commands} commands, {disks} disks: is the hook alive?"
     );
 }

@@ -1,7 +1,11 @@
 //! Tests the conflict rule for each pair of verbs, and when an abandoned change counts as finished.
 
 use super::*;
+use crate::ensemble::adoption::Adoption;
+use crate::ensemble::adoption::Phase;
 use crate::ensemble::announcement::Seeded;
+use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::fixture;
 
 const VERBS: [Operation; 8] = [
@@ -175,5 +179,62 @@ fn while_the_data_is_replaced_only_what_replaces_or_deletes_it_may_follow() {
             ],
             ["--------", "ooooooo-"]
         );
+    }
+}
+
+#[test]
+fn an_adoption_yields_only_to_itself_and_to_deleting_the_data() {
+    let adoption = change(ChangeGoal::adoption("old"));
+    for state in [
+        ChangeState::Driven,
+        ChangeState::Left,
+        ChangeState::Settling,
+    ] {
+        let resolution = |mine: &ChangeGoal| resolve(mine, Some(&adoption), |_| state);
+        let verbs = VERBS
+            .into_iter()
+            .chain([Operation::Restore, Operation::Quorum]);
+        for mine in verbs
+            .map(ChangeGoal::of)
+            .chain([ChangeGoal::adoption("other")])
+        {
+            assert_eq!(
+                resolution(&mine),
+                Resolution::Refused("the adoption must be finished or undone first"),
+                "{mine:?}"
+            );
+        }
+        assert_eq!(resolution(&adoption.aim), Resolution::GoesOn);
+        let delete = ChangeGoal {
+            delete_data: true,
+            ..ChangeGoal::of(Operation::Delete)
+        };
+        assert_eq!(resolution(&delete), Resolution::Overtakes);
+    }
+}
+
+/// An adoption is stored as a `create`, which would revert an abandoned delete.
+#[test]
+fn an_adoption_does_not_follow_a_delete() {
+    let delete = change(ChangeGoal::of(Operation::Delete));
+    let resolution = resolve(&ChangeGoal::adoption("old"), Some(&delete), |_| {
+        ChangeState::Left
+    });
+    assert!(matches!(resolution, Resolution::Refused(_)));
+}
+
+#[test]
+fn healthy_servers_do_not_end_an_abandoned_adoption() {
+    for (phase, is_free) in [(Phase::Finishing, false), (Phase::Done, true)] {
+        let mut seen = fixture::ensemble(3, 3);
+        let adoption = Adoption {
+            phase,
+            ..Adoption::default()
+        };
+        seen.intent = Intent::Known(Box::new(seen.ensemble().unwrap().with_adoption(adoption)));
+        seen.sealed = Fact::Known(true);
+        seen.change = Some(change(ChangeGoal::adoption("old")));
+        let resolution = resolve_observed(&ChangeGoal::of(Operation::Scale), &seen);
+        assert_eq!(resolution == Resolution::Free, is_free, "{phase:?}");
     }
 }
