@@ -1,7 +1,7 @@
 //! Kafka, Solr and Patroni under load through `scale` and `restart`, each configured only by what `connection-string --for`
 //! prints. Kafka is part of `make test`, the others of `make soak`.
 
-mod application;
+pub(crate) mod application;
 mod journal;
 mod secure_kafka;
 
@@ -79,7 +79,7 @@ fn loses_nothing(kind: &'static Kind, flags: &[&str]) {
 
 /// The sessions that own an ephemeral znode below the chroot.
 #[track_caller]
-fn sessions(zk: &Ensemble<'_>, chroot: &str) -> BTreeSet<String> {
+pub(crate) fn sessions(zk: &Ensemble<'_>, chroot: &str) -> BTreeSet<String> {
     let dump = ["exec", zk.name, "dump", "--id", "1"];
     let (mut owners, mut session) = (BTreeSet::new(), "");
     for line in zk.namespace.zk(&dump).ok().lines() {
@@ -95,7 +95,7 @@ fn sessions(zk: &Ensemble<'_>, chroot: &str) -> BTreeSet<String> {
 /// An application that is still starting may fail to answer, or answer with a part. So it is asked until nothing is missing,
 /// and only an answer, never the lack of one, counts as a loss.
 #[track_caller]
-fn reads_back(application: &mut Application, journal: &Journal) {
+pub(crate) fn reads_back(application: &mut Application, journal: &Journal) {
     let mut faults = None;
     poll_until(PATIENCE, || {
         if let Some(found) = application.read() {

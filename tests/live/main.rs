@@ -11,6 +11,7 @@
     reason = "what was measured, and how things were when a test failed"
 )]
 
+mod adopt;
 mod backup;
 
 mod applications;

@@ -2,6 +2,7 @@
 //! servers report directly, with all up and with some stopped. Each test prints its rows of a
 //! shared table.
 
+pub(crate) mod deployment;
 mod layout;
 mod scenarios;
 mod unusual;
@@ -115,7 +116,7 @@ fn of_altinity() {
     });
 }
 
-fn like_the_tutorial(but: &[(&str, &str)]) -> &'static str {
+pub(crate) fn like_the_tutorial(but: &[(&str, &str)]) -> &'static str {
     let replaced = but
         .iter()
         .fold(TUTORIAL.manifest.to_owned(), |text, (old, new)| {

@@ -26,7 +26,7 @@ const TAIL: usize = 30;
 /// An application, by its name for `--for` and for `testbed/apps/app`.
 pub(crate) struct Kind {
     pub(crate) name: &'static str,
-    /// The offset of its four ports among this run's sixteen.
+    /// The offset of its four ports among this run's twenty.
     ports: u32,
 }
 
@@ -45,6 +45,11 @@ pub(crate) const PATRONI: Kind = Kind {
 pub(crate) const SECURE_KAFKA: Kind = Kind {
     name: "kafka",
     ports: 12,
+};
+
+pub(crate) const ADOPTED_KAFKA: Kind = Kind {
+    name: "kafka",
+    ports: 16,
 };
 
 impl Kind {
@@ -161,7 +166,7 @@ impl Application {
 
     fn command(&self, verb: &str, seconds: &str) -> Command {
         // Another run may use the same cluster, and so the same loopback address.
-        let port = 11_000 + std::process::id() % 300 * 16 + self.kind.ports;
+        let port = 11_000 + std::process::id() % 240 * 20 + self.kind.ports;
         let mut command = killed_after(seconds, &testbed::on_host("in", Path::new(APP)));
         command.args([verb, self.kind.name]).arg(self.folder.path());
         command.arg(port.to_string());

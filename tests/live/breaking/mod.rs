@@ -8,3 +8,4 @@ mod network_policy;
 mod nodes;
 mod rolling_nodes;
 mod scale_nodes;
+mod soak_adoption;

@@ -12,7 +12,10 @@
 //!
 //! Some rounds turn TLS on or off, or rotate certificates. `VERBS=tlson,rotate,tlsoff` runs only the
 //! rounds of those verbs.
+//!
+//! A run begins with the adoption of a Helm release. `VERBS=adopt` runs only such rounds.
 
+mod adoption;
 mod backups;
 mod command_runner;
 mod convergence;
@@ -79,15 +82,28 @@ fn rounds() {
     let minutes = minutes.unwrap_or(MINUTES);
     println!("chaos: seed {}, {minutes} minutes", seed.0);
     let mut chance = Rng::seeded(seed.0);
+    let (began, duration) = (Instant::now(), Duration::from_secs(60 * minutes));
+    let verbs = std::env::var("VERBS").unwrap_or_default();
+    let (adoptions, others): (Vec<&str>, Vec<&str>) =
+        verbs.split(',').partition(|it| *it == "adopt");
+    if verbs.is_empty() || !adoptions.is_empty() {
+        adoption::round(&mut chance.fork());
+    }
+    if others.is_empty() {
+        while began.elapsed() < duration {
+            adoption::round(&mut chance.fork());
+        }
+        return;
+    }
+    let verbs = others.join(",");
     let namespace = Namespace::exclusive("chaos");
     let zk = namespace.create("zk", &[]);
     let hands = CommandRunner::new(&zk, chance.fork());
-    let end = Instant::now() + Duration::from_secs(60 * minutes);
+    let end = Instant::now() + duration;
     let mut tally = Statistics::default();
     // Even on a slow machine, a run of 15 minutes has each recovery twice.
     let least = if minutes < 15 { 0 } else { 8 };
     let goes_on = |(round, _): &(u32, Kind)| *round <= least || Instant::now() < end;
-    let verbs = std::env::var("VERBS").unwrap_or_default();
     let kinds: Box<dyn Iterator<Item = Kind>> = if verbs.is_empty() {
         Box::new(kinds())
     } else {

@@ -80,7 +80,7 @@ const ROLLED: [Verb; 10] = [
 pub(crate) const ENABLE_TLS: &str = "update zk --tls=both";
 
 /// The faults to choose from at random.
-const ANY: [Fault; 7] = [
+pub(super) const ANY: [Fault; 7] = [
     Fault::Nothing,
     Fault::Killed,
     Fault::Pods,

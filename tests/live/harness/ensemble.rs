@@ -308,11 +308,17 @@ impl Writing {
     }
 
     #[track_caller]
-    pub(crate) fn stop(mut self) -> Written {
+    pub(crate) fn stop(self) -> Written {
+        self.stop_and_count_expired_sessions().0
+    }
+
+    #[track_caller]
+    pub(crate) fn stop_and_count_expired_sessions(mut self) -> (Written, u32) {
         let child = self.child.take().unwrap();
         terminate(&child);
-        finish(&self.command, child).ok();
-        self.written.clone()
+        let summary = finish(&self.command, child).ok();
+        let (_, expired) = summary.trim().split_once("expired sessions ").unwrap();
+        (self.written.clone(), expired.parse().unwrap())
     }
 }
 

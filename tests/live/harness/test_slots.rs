@@ -39,6 +39,8 @@ const TIMES: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/live-times");
 /// they are.
 const LONGEST: &[&str] = &[
     "tls_migration::there_and_back_killed_at_every_step",
+    "adopt::interrupted::a_swap_undone_and_then_killed_at_every_step",
+    "adopt::helm_releases::seat_by_seat_under_kafka",
     "transcripts::of_the_verbs",
     "security::operations::with_tls_only_and_sasl",
     "backup::exact_while_clients_write",

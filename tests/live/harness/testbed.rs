@@ -112,6 +112,23 @@ pub(crate) fn s3() -> String {
     testbed(&["s3"]).ok().trim().to_owned()
 }
 
+/// The path of Helm. `ZK_TESTBED_HELM` chooses its version.
+pub(crate) fn helm() -> String {
+    download(&["helm"])
+}
+
+/// The folder with the jars of a release of ZooKeeper 3.4.
+pub(crate) fn jars(version: &str) -> PathBuf {
+    download(&["jars", version]).into()
+}
+
+/// Returns the path of a cached part. It passes on the user's environment, which may name a proxy.
+fn download(args: &[&str]) -> String {
+    let mut testbed = command_within("1200", TESTBED);
+    testbed.args(args).envs(std::env::vars_os());
+    run(testbed, None).ok().trim().to_owned()
+}
+
 /// The path of one of the cluster's certificates or keys.
 pub(crate) fn pki(name: &str) -> String {
     let path = Path::new(kubeconfig()).with_file_name("pki").join(name);

@@ -21,8 +21,11 @@ pub(crate) struct User<'a> {
 impl User<'_> {
     /// `kubectl zk` as this user.
     pub(crate) fn zk(&self, args: &[&str]) -> Run {
-        let kubeconfig = self.kubeconfig.path().to_str().unwrap();
-        run(self.namespace.zk_command(kubeconfig, args), None)
+        run(self.namespace.zk_command(self.kubeconfig(), args), None)
+    }
+
+    pub(crate) fn kubeconfig(&self) -> &str {
+        self.kubeconfig.path().to_str().unwrap()
     }
 }
 

@@ -19,13 +19,14 @@ use crate::harness::testbed;
 use crate::security::fixture;
 
 /// The results of a request that an ACL, a wrong SASL password and `--require-auth` refuse.
-pub(super) const NO_AUTH: &str = "NoAuth";
-pub(super) const AUTH_FAILED: &str = "AuthFailed";
+pub(crate) const NO_AUTH: &str = "NoAuth";
+pub(crate) const AUTH_FAILED: &str = "AuthFailed";
 pub(super) const LOGIN_REQUIRED: &str = "LoginRequired";
 
 /// Each request opens a new session through the client Service.
-pub(super) struct Client<'a> {
+pub(crate) struct Client<'a> {
     zk: &'a Ensemble<'a>,
+    host: Option<String>,
     options: Value,
 }
 
@@ -38,13 +39,20 @@ pub(super) struct Session {
 
 impl<'a> Client<'a> {
     /// An anonymous client of the plaintext port.
-    pub(super) fn new(zk: &'a Ensemble<'a>) -> Self {
+    pub(crate) fn new(zk: &'a Ensemble<'a>) -> Self {
         // This installs kazoo.
         testbed::clients();
         Self {
             zk,
+            host: None,
             options: json!({}),
         }
+    }
+
+    /// Connects to this host instead of the client Service.
+    pub(crate) fn host(mut self, host: &str) -> Self {
+        self.host = Some(host.to_owned());
+        self
     }
 
     /// Uses the TLS port, and trusts the `ca.crt` in `files`.
@@ -66,7 +74,7 @@ impl<'a> Client<'a> {
         self
     }
 
-    pub(super) fn sasl(mut self, user: &str, password: &str) -> Self {
+    pub(crate) fn sasl(mut self, user: &str, password: &str) -> Self {
         self.options["sasl_options"] =
             json!({"mechanism": "DIGEST-MD5", "username": user, "password": password});
         self
@@ -74,7 +82,7 @@ impl<'a> Client<'a> {
 
     /// Returns the znode's value, or the server's refusal.
     #[track_caller]
-    pub(super) fn get(&self, path: &str) -> String {
+    pub(crate) fn get(&self, path: &str) -> String {
         run(self.command(&["get", path]), None)
             .ok()
             .trim()
@@ -83,7 +91,7 @@ impl<'a> Client<'a> {
 
     /// Creates a znode for this client's identities alone.
     #[track_caller]
-    pub(super) fn create(&self, path: &str, value: &str) {
+    pub(crate) fn create(&self, path: &str, value: &str) {
         assert_eq!(
             run(self.command(&["create", path, value]), None)
                 .ok()
@@ -119,7 +127,11 @@ impl<'a> Client<'a> {
         } else {
             2181
         };
-        options["hosts"] = json!(format!("{}:{port}", fixture::client_address(self.zk)));
+        let host = self
+            .host
+            .clone()
+            .unwrap_or_else(|| fixture::client_address(self.zk));
+        options["hosts"] = json!(format!("{host}:{port}"));
         let mut command = fixture::python("client.py");
         command.args(args).env("OPTIONS", options.to_string());
         command

@@ -3,7 +3,7 @@
 
 mod certificate_faults;
 mod certificates;
-mod client;
+pub(crate) mod client;
 mod external_certificate;
 mod fixture;
 mod leak_search;

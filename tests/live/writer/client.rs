@@ -2,7 +2,6 @@
 //! timeout divided by the number of servers (`ClientCnxn.onConnected`). It never retries a request,
 //! as only the caller knows whether that is safe.
 
-use std::net::SocketAddr;
 use std::time::Duration;
 
 use kubectl_zk::zookeeper::error::SessionError;
@@ -12,15 +11,14 @@ use tokio::net::TcpStream;
 use tokio::time::sleep;
 use tokio::time::timeout;
 
-/// The requested session timeout, as in most clients.
-const SESSION_TIMEOUT: Duration = Duration::from_secs(10);
-
 /// The pause after every server of the list has failed.
 const ROUND: Duration = Duration::from_millis(50);
 
 /// The server list, and the current session.
 pub(crate) struct Client {
-    servers: Vec<SocketAddr>,
+    /// Each is `HOST:PORT`. A name is resolved again for every connection.
+    servers: Vec<String>,
+    pub(crate) expired_sessions: u32,
     tried: usize,
     options: ConnectOptions,
     session: Option<Session<TcpStream>>,
@@ -28,15 +26,16 @@ pub(crate) struct Client {
 
 impl Client {
     /// A client that starts at an arbitrary server.
-    pub(crate) fn new(servers: Vec<SocketAddr>) -> Self {
+    pub(crate) fn new(servers: Vec<String>, session_timeout: Duration) -> Self {
         let options = ConnectOptions {
-            session_timeout: SESSION_TIMEOUT,
-            deadline: SESSION_TIMEOUT * 2 / 3, // the Java client's read timeout
+            session_timeout,
+            deadline: session_timeout * 2 / 3, // the Java client's read timeout
             ..ConnectOptions::default()
         };
         let tried = std::process::id() as usize;
         Self {
             servers,
+            expired_sessions: 0,
             tried,
             options,
             session: None,
@@ -58,7 +57,7 @@ impl Client {
             self.options.last_zxid_seen = session.last_zxid_seen();
         }
         if matches!(why, SessionError::SessionExpired) {
-            self.options.resume = None;
+            self.forget_expired_session();
         }
     }
 
@@ -69,15 +68,19 @@ impl Client {
         }
     }
 
+    fn forget_expired_session(&mut self) {
+        self.expired_sessions += u32::from(self.options.resume.take().is_some());
+    }
+
     async fn open(&mut self) -> Session<TcpStream> {
         for round in 1_usize.. {
-            let server = self.servers[self.tried % self.servers.len()];
+            let server = &self.servers[self.tried % self.servers.len()];
             match self.connect(server).await {
                 Ok(session) => {
                     self.options.resume = Some(session.credentials().clone());
                     return session;
                 }
-                Err(Some(SessionError::SessionExpired)) => self.options.resume = None,
+                Err(Some(SessionError::SessionExpired)) => self.forget_expired_session(),
                 Err(_) => self.tried += 1,
             }
             if round.is_multiple_of(self.servers.len()) {
@@ -87,11 +90,9 @@ impl Client {
         unreachable!("the rounds never end")
     }
 
-    async fn connect(
-        &self,
-        server: SocketAddr,
-    ) -> Result<Session<TcpStream>, Option<SessionError>> {
-        let patience = SESSION_TIMEOUT / u32::try_from(self.servers.len()).unwrap_or(1);
+    async fn connect(&self, server: &str) -> Result<Session<TcpStream>, Option<SessionError>> {
+        let patience =
+            self.options.session_timeout / u32::try_from(self.servers.len()).unwrap_or(1);
         let opening = async {
             let stream = TcpStream::connect(server).await.map_err(|_| None)?;
             stream.set_nodelay(true).map_err(|_| None)?;

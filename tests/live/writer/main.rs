@@ -1,7 +1,7 @@
 //! A test client that writes during faults, and afterwards reads everything back.
 //!
 //! `run` creates uniquely named znodes, increments a counter by compare-and-set, and journals
-//! every acknowledgement. `verify` compares the journal with the servers' data. It takes plain
+//! every acknowledgement. `verify` compares the journal with the servers' data. It takes names or
 //! addresses, and fails over between them like ZooKeeper's Java client.
 
 mod client;
@@ -12,7 +12,6 @@ mod run;
 mod verify;
 
 use std::io::Write as _;
-use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
@@ -28,8 +27,11 @@ struct Cli {
     #[command(subcommand)]
     command: Command,
     /// The servers' client addresses
-    #[arg(long, global = true, value_delimiter = ',', value_name = "IP:PORT,…")]
-    servers: Vec<SocketAddr>,
+    #[arg(long, global = true, value_delimiter = ',', value_name = "HOST:PORT,…")]
+    servers: Vec<String>,
+    /// The requested session timeout
+    #[arg(long, global = true, default_value = "10", value_name = "SECONDS")]
+    session_timeout: u64,
     /// The node below which is written
     #[arg(long, global = true, default_value = "/writer", value_name = "PATH")]
     path: String,
@@ -83,9 +85,9 @@ async fn main() -> ExitCode {
 
 async fn go(cli: Cli) -> Result<String, String> {
     if cli.servers.is_empty() {
-        return Err("--servers IP:PORT,… is needed".to_owned());
+        return Err("--servers HOST:PORT,… is needed".to_owned());
     }
-    let client = Client::new(cli.servers);
+    let client = Client::new(cli.servers, Duration::from_secs(cli.session_timeout));
     match cli.command {
         Command::Run {
             count,

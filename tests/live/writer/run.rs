@@ -51,7 +51,10 @@ pub(crate) async fn run(
     }
     work.journal.note(Event::End)?;
     let counter = work.counter.map_or(0, |(value, _)| value);
-    let text = format!("tried {} nodes, counted to {counter}", work.nodes);
+    let text = format!(
+        "tried {} nodes, counted to {counter}, expired sessions {}",
+        work.nodes, work.client.expired_sessions
+    );
     // An unfinished request makes the session unusable; it ends by itself then.
     work.client.close().await;
     Ok(text)
