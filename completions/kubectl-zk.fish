@@ -66,6 +66,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "replace" -d '
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "repair" -d 'Fix a lost quorum or the addresses in the member list'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "restore" -d 'Restore a backup, or a part of it'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "clone" -d 'Copy an ensemble\'s data and settings to a new ensemble'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "adopt" -d 'Take over another tool\'s ensemble while its clients keep writing'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "tls" -d 'Show and rotate an ensemble\'s certificates, and issue certificates for clients'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "user" -d 'Manage the logins of an ensemble\'s clients, and the superuser\'s password'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "delete" -d 'Delete an ensemble; its disks and identity are kept unless --delete-data is given'
@@ -1035,6 +1036,98 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l insecure
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l name -d 'Name of the new ensemble [default: zk, or else zookeeper, or else SOURCE-zk]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l save-to -d 'Directory for the backup that is taken before the votes move' -r -f -a "(__fish_complete_directories)"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l dns-delay -d 'Time for which a moved name may still resolve to its old address: the TTL of the cluster\'s DNS plus the 30s for which Java caches it' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s o -l output -d 'Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the status by default' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l timeout -d 'Maximum time for the operation' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l replicas -d 'Number of voting servers, 1 to 9, preferably odd [default: 3]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l observers -d 'Number of additional, non-voting servers [default: 0]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l storage-class -d 'StorageClass of the disks [default: the cluster\'s default]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l run-as-user -d 'User and group that own the data, or none to let the cluster choose [default: none on OpenShift, 1000 elsewhere]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l image -d 'Container image: the official `zookeeper` or a compatible one [default: docker.io/library/zookeeper:3.9.7]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l image-pull-policy -d 'Image pull policy [default: chosen by Kubernetes]' -r -f -a "Always\t'At every start'
+IfNotPresent\t'If it is not on the node'
+Never\t'Never'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l storage -d 'Size of each server\'s disk [default: 8Gi]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l cpu -d 'CPU request of each server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l cpu-limit -d 'CPU limit of each server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l memory -d 'Memory request and limit of each server [default: 1Gi]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l heap -d 'JVM heap size [default: 60 % of the memory]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l jvm-flags -d 'Additional flags for the server\'s JVM' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l service-type -d 'Type of the client Service [default: internal to the cluster]' -r -f -a "ClusterIP\t'Only inside the cluster'
+NodePort\t'A port on every node'
+LoadBalancer\t'An address outside the cluster'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l anti-affinity -d 'Pod anti-affinity between the servers [default: preferred]' -r -f -a "preferred\t'Place servers apart if possible'
+required\t'Servers that cannot be placed apart do not start'
+none\t'No anti-affinity'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l topology-key -d 'Topology key for the anti-affinity (can be repeated) [default: host and zone]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l priority-class -d 'PriorityClass of the pods' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up [default: 5s]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l network-policy -d 'Admit only members to the peer and election ports. open allows all other ports, isolated leaves them to the namespace\'s policies, auto chooses between the two, and true allows only the client and metrics ports [default: auto]' -r -f -a "auto\t''
+open\t''
+isolated\t''
+true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
+only\t''
+off\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l tls-secret -d 'TLS Secret with the certificate for the client port, such as one of cert-manager' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l tls-name -d 'Additional DNS name or IP address for the certificate of the client port (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l sasl -d 'Let the ensemble\'s users log in with SASL DIGEST-MD5' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]' -r -f -a "sasl\t''
+x509\t''
+none\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l observe -d 'Stop when the new servers are in sync without a vote, and the backup is taken'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l undo -d 'Delete the new servers, and leave the source as it was; possible until the votes move'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l controller-stopped -d 'Confirm that the source\'s operator or GitOps controller is stopped, and will not revert changes'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l no-backup -d 'Take no backup'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l ephemeral -d 'Use no persistent disks; the data is lost with the pods'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l cluster -d 'The kubeconfig cluster to use' -r

@@ -13,7 +13,7 @@ use crate::fake::ensemble::Behaviour;
 #[expect(clippy::too_many_lines, reason = "the snapshot has a line per rule")]
 async fn a_healthy_ensemble() {
     let world = World::with_zk().await;
-    insta::assert_snapshot!(world.zk("check zk -o wide").await.succeeded().stdout, @"
+    insta::assert_snapshot!(world.zk("check zk -o wide").await.succeeded().stdout, @r"
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
 
     Members
@@ -47,6 +47,8 @@ async fn a_healthy_ensemble() {
       ok        every disk says which ensemble it belongs to
       ok        nobody is changing the ensemble
       ok        no change was left unfinished
+      ok        no adoption is unfinished
+      ok        no name is inherited from another ensemble
       ok        the StatefulSets have an intent
       ok        the intent can be read
       ok        the client Service leads to the servers
@@ -115,7 +117,7 @@ async fn a_healthy_ensemble() {
       ok        no policy of the ensemble contradicts those of its namespace
       ok        every server has a readiness probe
 
-    72 ok, 7 unknown, 6 skipped
+    74 ok, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -133,7 +135,7 @@ async fn what_is_wrong_and_what_is_unknown() {
         .stdout
         .lines()
         .filter(|line| !line.starts_with("  ok "));
-    insta::assert_snapshot!(not_ok.collect::<Vec<_>>().join("\n"), @"
+    insta::assert_snapshot!(not_ok.collect::<Vec<_>>().join("\n"), @r"
     degraded · a leader that could not be asked · 2 of 3 voters in sync · not all could be asked
 
     Members
@@ -199,7 +201,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    38 ok, 1 warning, 1 info, 39 unknown, 6 skipped
+    40 ok, 1 warning, 1 info, 39 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

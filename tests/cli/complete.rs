@@ -35,7 +35,7 @@ async fn values(world: &World, line: &str) -> Vec<String> {
 
 #[tokio::test(start_paused = true)]
 async fn verbs() {
-    insta::assert_snapshot!(tab(&World::default(), "").await, @"
+    insta::assert_snapshot!(tab(&World::default(), "").await, @r"
     create	Create an ensemble
     status	Show the health of ensembles
     check	Check an ensemble
@@ -51,6 +51,7 @@ async fn verbs() {
     repair	Fix a lost quorum or the addresses in the member list
     restore	Restore a backup
     clone	Copy an ensemble's data and settings to a new ensemble
+    adopt	Take over another tool's ensemble while its clients keep writing
     tls	Show and rotate an ensemble's certificates
     user	Manage the logins of an ensemble's clients
     delete	Delete an ensemble

@@ -4,6 +4,7 @@
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by it")]
 
+mod adopt;
 mod api_outage;
 mod backup;
 mod bad_input;

@@ -11,12 +11,12 @@ async fn groups_that_passed_take_one_line_each() {
     let said = world.zk("check zk").await;
     let lines = said.succeeded().stdout.lines();
     let outline: Vec<&str> = lines.filter(|it| !it.starts_with(' ')).collect();
-    insta::assert_snapshot!(outline.join("\n"), @"
+    insta::assert_snapshot!(outline.join("\n"), @r"
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
 
     Members             9 ok
     Servers             12 ok
-    Disks and changes   20 ok
+    Disks and changes   22 ok
     Kubernetes          13 ok, 1 skipped
     Made by hand        3 skipped
 
@@ -24,7 +24,7 @@ async fn groups_that_passed_take_one_line_each() {
 
     Load and surroundings
 
-    72 ok, 7 unknown, 6 skipped; -o wide lists them all
+    74 ok, 7 unknown, 6 skipped; -o wide lists them all
     ");
     // A group that did not pass entirely is listed in full.
     let wide = world.zk("check zk -o wide").await.stdout;

@@ -1,5 +1,6 @@
 //! An in-memory cluster, and helpers that run commands against it.
 
+pub(crate) mod adoption;
 pub(crate) mod api_request;
 pub(crate) mod api_server;
 pub(crate) mod closed_port;

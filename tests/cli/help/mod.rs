@@ -29,6 +29,7 @@ fn of_the_plugin() {
       repair              Fix a lost quorum or the addresses in the member list
       restore             Restore a backup
       clone               Copy an ensemble's data and settings to a new ensemble
+      adopt               Take over another tool's ensemble while its clients keep writing
       tls                 Show and rotate an ensemble's certificates
       user                Manage the logins of an ensemble's clients
       delete              Delete an ensemble

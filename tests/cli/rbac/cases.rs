@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 use serde_json::json;
 
+use crate::adopt::committed;
+use crate::adopt::copying;
 use crate::clone::ready;
 use crate::fake::Outcome;
 use crate::fake::World;
@@ -143,6 +145,11 @@ const USER: [Case; 6] = [
     after("", denied, "user passwd zk --superuser --timeout 40s"),
 ];
 
+const ADOPT: [Case; 2] = [
+    after("", committed, "adopt old"),
+    after("", copying, "adopt old --undo --yes"),
+];
+
 pub(super) fn cases(verb: &str) -> &'static [Case] {
     match verb {
         "create" => &CREATE,
@@ -160,6 +167,7 @@ pub(super) fn cases(verb: &str) -> &'static [Case] {
         "repair" => &REPAIR,
         "restore" => &RESTORE,
         "clone" => &CLONE,
+        "adopt" => &ADOPT,
         "tls" => &TLS,
         "user" => &USER,
         "delete" => &DELETE,

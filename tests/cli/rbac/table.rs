@@ -11,9 +11,12 @@ use kubectl_zk::rights::requirement::Need;
 use kubectl_zk::rights::verb_spec::VerbSpec;
 use kubectl_zk::verbs::ALL;
 
+use crate::adopt::committed;
 use crate::fake::Outcome;
+use crate::fake::World;
 use crate::rbac::cases::FORWARD;
 use crate::rbac::cases::cases;
+use crate::security::refusal;
 
 /// Optional permissions, as `docs/rbac.md` describes: to explain why a node is not ready, and to
 /// recreate a failed pod at once.
@@ -77,7 +80,7 @@ macro_rules! hold {
 
         #[test]
         fn every_verb_that_needs_a_right_is_here() {
-            let held = [$($verb),*];
+            let held = ["adopt", $($verb),*];
             let mut needing = ALL.iter().filter(|verb| !verb.needs.is_empty());
             assert!(needing.all(|verb| held.contains(&verb.name)));
         }
@@ -104,6 +107,36 @@ hold! {
     of_user: "user",
     of_delete: "delete",
     of_connection_string: "connection-string",
+}
+
+/// Its preflight cannot run here, so the cases use only some of its permissions. It must ask for
+/// all of them before it changes anything.
+#[tokio::test(start_paused = true)]
+async fn of_adopt() {
+    let verb = ALL.iter().find(|verb| verb.name == "adopt").unwrap();
+    let table: BTreeSet<String> = verb.needs.iter().map(Need::rule).collect();
+    for case in cases("adopt") {
+        let (with, rights) = case.needed().await;
+        with.succeeded();
+        for right in rights.difference(&table) {
+            assert_eq!(
+                words(&with),
+                words(&case.without(right).await),
+                "not in the table: {right}"
+            );
+        }
+    }
+    let world = World::with_zk().await;
+    committed(&world);
+    for need in verb.needs.iter().filter(|it| it.without == IfDenied::Fails) {
+        world.api.deny(&need.rule());
+        let said = refusal(&world, "adopt old").await;
+        assert!(
+            said.contains(&need.rule()) || said.contains(&named(need)),
+            "{said}"
+        );
+        assert!(said.contains("kubectl zk rbac adopt"), "{said}");
+    }
 }
 
 fn is_told(verb: &VerbSpec, need: &Need, with: &Outcome, outcome: &Outcome) -> bool {

@@ -1,6 +1,7 @@
 //! The invariants that must hold after a run, judged only by disks, member lists and objects. They
 //! must stay independent of the planners.
 
+use crate::fake::adoption::record_in;
 use crate::search::actor::Ended;
 use crate::search::data::BACKUPS;
 use crate::search::model_sync::HELPER;
@@ -11,6 +12,22 @@ use crate::search::world::World;
 
 /// Returns the violations after both commands have ended and the cluster has settled.
 pub(crate) fn faults(world: &World, verbs: [&str; 2], ended: &[Option<Ended>; 2]) -> Vec<String> {
+    let mut faults = faults_except_data(world, verbs, ended);
+    let lasts = !verbs.contains(&"delete-data");
+    if lasts {
+        faults.extend(world.disks.violations.iter().cloned());
+        faults.extend(lost(world));
+        faults.extend(without_quorum(world));
+    }
+    faults
+}
+
+/// Returns the violations that count even if the data was meant to be deleted.
+pub(crate) fn faults_except_data(
+    world: &World,
+    verbs: [&str; 2],
+    ended: &[Option<Ended>; 2],
+) -> Vec<String> {
     let mut faults = Vec::new();
     for (verb, ended) in verbs.iter().zip(ended) {
         if let Some(Ended { code: None, said }) = ended {
@@ -21,12 +38,6 @@ pub(crate) fn faults(world: &World, verbs: [&str; 2], ended: &[Option<Ended>; 2]
         faults.push(
             "helper pod: a command deleted the pod of the command that had taken over".to_owned(),
         );
-    }
-    let lasts = !verbs.contains(&"delete-data");
-    if lasts {
-        faults.extend(world.disks.violations.iter().cloned());
-        faults.extend(lost(world));
-        faults.extend(without_quorum(world));
     }
     faults.extend(servers_without_intent(world));
     faults.extend(stranded(world));
@@ -52,6 +63,16 @@ pub(crate) fn is_kept_unrecovered(world: &World) -> bool {
     let mut disks = world.disks.claims.values();
     let is_kept = disks.any(|it| !it.going && it.last == world.disks.acknowledged);
     is_kept && !is_there(world) && world.disks.swaps == 0 && world.disks.served.is_empty()
+}
+
+pub(crate) fn adoption_phase(world: &World) -> Option<String> {
+    let record = record_in(one(&world.store, "configmaps", "zk")?);
+    record["phase"].as_str().map(str::to_owned)
+}
+
+/// Whether the Service of an adoption's source has left the old servers.
+pub(crate) fn has_inherited_clients(world: &World) -> bool {
+    one(&world.store, "services", "old").is_some_and(|it| it["spec"]["selector"]["app"] != "old")
 }
 
 /// Whether any StatefulSet or server pod exists. A helper pod that was created late is not a

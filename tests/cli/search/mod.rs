@@ -26,6 +26,7 @@ use std::env;
 
 use crate::search::explore::Explorer;
 use crate::search::explore::Strides;
+use crate::search::runner::adoption_pairs;
 use crate::search::runner::format_run;
 use crate::search::runner::pairs;
 use crate::search::runner::print_report;
@@ -40,6 +41,13 @@ const FEW: Strides = Strides {
     switches: [1, 4, 60, 600],
     torn: [1, 100, 1000, 10_000],
     late: [100, 1000],
+};
+
+/// The same for commands that send hundreds of requests.
+const SPARSE: Strides = Strides {
+    switches: [1, 12, 600, 6000],
+    torn: [1, 300, 10_000, 100_000],
+    late: [1000, 10_000],
 };
 
 /// A sample that takes some minutes.
@@ -129,6 +137,25 @@ fn all_recoveries() {
     search("recoveries", &pairs, seed(), |_| strides);
 }
 
+/// The pairs with `adopt`: all of them with `SEARCH=all` or `SEARCH=more`, otherwise a few.
+#[test]
+fn all_adoptions() {
+    let few = [
+        "1; adopt; adopt;",
+        "1; adopt; adopt-undo;",
+        "1; adopt-undo; adopt;",
+        "1; adopt; delete-data;",
+        "1; delete; adopt;",
+        "2; adopt; replace-1;",
+    ];
+    let (pairs, strides) = match env::var("SEARCH").as_deref() {
+        Ok("all") => (adoption_pairs(), FEW),
+        Ok("more") => (adoption_pairs(), MANY),
+        _ => (few.map(|pair| pair.parse().unwrap()).to_vec(), SPARSE),
+    };
+    search("adoptions", &pairs, seed(), |_| strides);
+}
+
 /// Stalls the first command for an hour before each request with the words `before`, and wakes it after each request of the second
 /// with the words `after`. A sample seldom hits these schedules.
 fn stall_and_wake(pairs: &[&str], before: &str, after: &str) {
@@ -174,6 +201,26 @@ fn a_stalled_command_does_not_mark_a_restored_disk_with_the_old_voters() {
     let mark = "patch persistentvolumeclaims/data-zk-server-1-0 ->";
     let pairs = ["3; restore; restore-other", "3; up; restore"];
     stall_and_wake(&pairs, mark, "delete persistentvolumeclaims");
+}
+
+#[test]
+fn an_adoption_and_its_undo_race_for_the_record() {
+    let write = "patch configmaps/zk ";
+    stall_and_wake(&["1; adopt; adopt-undo"], write, write);
+    stall_and_wake(
+        &["1; adopt-undo; adopt"],
+        write,
+        "delete statefulsets/zk-server-91 ",
+    );
+}
+
+#[test]
+fn a_stalled_adoption_leaves_no_server_behind_its_undo() {
+    stall_and_wake(
+        &["1; adopt; adopt-undo"],
+        "patch statefulsets/zk-server-91",
+        "delete configmaps/zk ",
+    );
 }
 
 /// Replays one schedule and prints its requests: `SCHEDULE='3; replace-1; one; late 18 killed 99'`.

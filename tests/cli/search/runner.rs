@@ -15,6 +15,7 @@ use crate::search::explore::Counterexample;
 use crate::search::explore::Counts;
 use crate::search::explore::Explorer;
 use crate::search::explore::Strides;
+use crate::search::scenarios::ADOPTIONS;
 use crate::search::scenarios::RECOVERIES;
 use crate::search::scenarios::SIZES;
 use crate::search::scenarios::Starts;
@@ -61,6 +62,21 @@ pub(crate) fn recovery_pairs() -> Vec<Schedule> {
     });
     pairs.retain(Schedule::is_possible);
     pairs
+}
+
+/// The pairs with `adopt`: with itself and its undo on every size, and with the other verbs on three servers.
+pub(crate) fn adoption_pairs() -> Vec<Schedule> {
+    let own = ADOPTIONS
+        .into_iter()
+        .flat_map(|first| ADOPTIONS.map(|second| [first, second]));
+    let own = own.flat_map(|verbs| SIZES.map(|size| Schedule::new(size, verbs)));
+    let others = VERBS
+        .into_iter()
+        .filter(|it| !it.starts_with("create-"))
+        .chain(["restore", "quorum"]);
+    let others = others.flat_map(|it| [["adopt", it], [it, "adopt"]]);
+    own.chain(others.map(|verbs| Schedule::new(3, verbs)))
+        .collect()
 }
 
 /// Searches these pairs, and panics with any violations.

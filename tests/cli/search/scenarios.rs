@@ -3,6 +3,8 @@
 
 use std::collections::BTreeMap;
 
+use serde_json::json;
+
 use crate::fake::objects::Key;
 use crate::search::actor::Actor;
 use crate::search::data::BACKUPS;
@@ -47,6 +49,9 @@ pub(crate) const RECOVERIES: [&str; 5] = [
     "quorum-lost",
 ];
 
+/// The verbs that continue an adoption. Its preflight and the old servers are outside the model.
+pub(crate) const ADOPTIONS: [&str; 2] = ["adopt", "adopt-undo"];
+
 /// The state before both commands start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Start {
@@ -66,6 +71,8 @@ pub(crate) enum Start {
     Emptied,
     /// There is no quorum, because the first servers are gone. Their disks exist, so they can come back.
     Stopped,
+    /// An adoption was killed after it had stopped the old servers.
+    Adopting,
 }
 
 const REPAIR: &str = "repair zk --quorum --confirm zk --save-to FOLDER";
@@ -101,6 +108,8 @@ pub(crate) fn line(verb: &str, size: u8) -> Option<String> {
             format!("restore zk --from BACKUP={last} --confirm zk --no-backup")
         }
         "restore-undo" => "restore zk --undo".to_owned(),
+        "adopt" => "adopt old --no-backup".to_owned(),
+        "adopt-undo" => "adopt old --undo".to_owned(),
         "quorum" => REPAIR.to_owned(),
         "quorum-lost" if 1 < size => {
             (1..=size.div_ceil(2)).fold(REPAIR.to_owned(), |line, id| format!("{line} --lost {id}"))
@@ -114,6 +123,7 @@ pub(crate) fn line(verb: &str, size: u8) -> Option<String> {
 pub(crate) fn start(verbs: [&str; 2]) -> Option<Start> {
     let has = |verb| verbs.contains(&verb);
     match () {
+        () if ADOPTIONS.into_iter().any(has) => Some(Start::Adopting),
         () if has("create-new") && has("create-kept") => None,
         () if RECOVERIES.into_iter().any(has) && (has("create-new") || has("create-kept")) => None,
         () if has("restore-undo") => Some(Start::Restoring),
@@ -142,6 +152,7 @@ impl Starts {
             worlds.insert((size, Start::Emptied), emptied(&updated, size));
             worlds.insert((size, Start::Stopped), stopped(&updated, size));
             worlds.insert((size, Start::Updated), updated);
+            worlds.insert((size, Start::Adopting), adopting(&serves, size));
             let mut drifted = serves.copy(Safeguards::default());
             drift(&mut drifted, size);
             worlds.insert((size, Start::Drifted), drifted);
@@ -179,6 +190,33 @@ fn restoring(world: &World, size: u8) -> World {
     actor.kill();
     let mut world = shared.lock().copy(Safeguards::default());
     world.age();
+    world
+}
+
+/// Two or five servers have taken the seats of a source, and must become three. One or three are yet
+/// to replace a standalone server by way of a temporary one, which can still be undone.
+fn adopting(serves: &World, size: u8) -> World {
+    if matches!(size, 2 | 5) {
+        let ids: Vec<u8> = (1..=size).collect();
+        let record = json!({"method": "seats", "phase": "resizing", "seats": ids, "stopped": ids});
+        let mut world = serves.copy(Safeguards::default());
+        world.prepare(|store| {
+            store.seed_adoption(size, &json!({"replicas": 3, "adoption": record}))
+        });
+        return world;
+    }
+    let record = json!({"method": "copy", "phase": "joining", "stopped": [1]});
+    let mut world = World::default();
+    world.prepare(|store| {
+        for (resource, name) in [("configmaps", "zk"), ("secrets", "zk-identity")] {
+            store.put(
+                resource,
+                "default",
+                one(&serves.store, resource, name).unwrap().clone(),
+            );
+        }
+        store.seed_adoption(1, &json!({"adoption": record}));
+    });
     world
 }
 

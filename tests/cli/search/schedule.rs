@@ -12,6 +12,7 @@ use crate::search::model_sync::all;
 use crate::search::request_gate::Gate;
 use crate::search::safeguards::Safeguards;
 use crate::search::scenarios::RECOVERIES;
+use crate::search::scenarios::Start;
 use crate::search::scenarios::Starts;
 use crate::search::scenarios::line;
 use crate::search::scenarios::start;
@@ -88,7 +89,11 @@ impl Schedule {
             None => self.switched(&world, &mut actors, &mut turns),
         }
         let mut ended = actors.map(|mut actor| actor.ended.take());
-        let faults = if self.names().iter().any(|verb| RECOVERIES.contains(verb)) {
+        let adoption_faults =
+            (begins == Start::Adopting).then(|| self.finish_adoption(&world, &ended));
+        let faults = if let Some(faults) = adoption_faults.flatten() {
+            faults
+        } else if self.names().iter().any(|verb| RECOVERIES.contains(verb)) {
             self.finish_recovery(&world, &lines, &ended)
         } else {
             self.finish(&world, &lines[0], &mut ended)
@@ -101,6 +106,47 @@ impl Schedule {
             announced: world.announced,
             faults,
         }
+    }
+
+    /// Continues an unfinished adoption, undo or deletion. Returns the faults, or `None` if the result
+    /// is an ordinary ensemble, to which the other checks apply.
+    fn finish_adoption(&self, world: &Shared, ended: &[Option<Ended>; 2]) -> Option<Vec<String>> {
+        let phase = || invariants::adoption_phase(&world.lock());
+        let change = world.lock().change();
+        let verb = match phase().as_deref() {
+            None | Some("done") => None,
+            _ if change["deleteData"] == true => Some("delete-data"),
+            _ if change["wish"] != "old" => {
+                return Some(vec![format!("unannounced adoption: {change}")]);
+            }
+            Some("undoing") => Some("adopt-undo"),
+            Some(_) => Some("adopt"),
+        };
+        if let Some(verb) = verb {
+            let ended = again(world, &line(verb, self.size).unwrap()).unwrap_or_default();
+            if ended.code != Some(0) {
+                return Some(vec![format!("stuck: {verb}: {}", ended.said)]);
+            }
+        }
+        let succeeded = |verb| {
+            self.names().into_iter().zip(ended).any(|(name, ended)| {
+                name == verb && ended.as_ref().is_some_and(|it| it.code == Some(0))
+            })
+        };
+        let has_clients = invariants::has_inherited_clients(&world.lock());
+        let untrue = if has_clients { "adopt-undo" } else { "adopt" };
+        if succeeded(untrue) {
+            return Some(vec![format!("false success: {untrue}")]);
+        }
+        if has_clients || phase().is_some() {
+            return None;
+        }
+        // No client has used the copy, so an undo may delete it.
+        Some(invariants::faults_except_data(
+            &world.lock(),
+            self.names(),
+            ended,
+        ))
     }
 
     /// Does what the owner would do after a restore or a repair, and returns the faults. However the two commands ended, the
