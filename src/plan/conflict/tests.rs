@@ -31,7 +31,8 @@ fn change(goal: ChangeGoal) -> Announcement {
 fn theirs(verb: Operation) -> ChangeGoal {
     ChangeGoal {
         voters: Some(9),
-        desired: Some("another".to_owned()),
+        // A `create` with this field is an adoption.
+        desired: (verb != Operation::Create).then(|| "another".to_owned()),
         ..ChangeGoal::of(verb)
     }
 }
