@@ -201,7 +201,7 @@ fn adopting(serves: &World, size: u8) -> World {
         let record = json!({"method": "seats", "phase": "resizing", "seats": ids, "stopped": ids});
         let mut world = serves.copy(Safeguards::default());
         world.prepare(|store| {
-            store.seed_adoption(size, &json!({"replicas": 3, "adoption": record}))
+            store.seed_adoption(size, &json!({"replicas": 3, "adoption": record}));
         });
         return world;
     }
