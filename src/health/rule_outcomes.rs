@@ -20,6 +20,7 @@ use crate::health::checks::required_objects::is_settled;
 use crate::health::checks::security;
 use crate::health::checks::znodes::incomplete_scan_reason;
 use crate::health::finding::Finding;
+use crate::health::rule::DURING_ADOPTION;
 use crate::health::rule::Group;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -71,6 +72,9 @@ fn outcome(group: &Group, rule: &Rule, seen: &Observed) -> Outcome {
     let findings = rule.findings(seen);
     if !findings.is_empty() {
         return Outcome::Found(findings);
+    }
+    if seen.unfinished_adoption().is_some() && !DURING_ADOPTION.contains(&rule.id) {
+        return Outcome::Skipped("an adoption is in progress");
     }
     let is_managed_only = rule.sees.iter().any(|it| it.is_managed_only());
     match seen.origin() {

@@ -260,7 +260,9 @@ pub(crate) enum UndoRefusal {
 pub(crate) fn undoable(change: Option<&Announcement>) -> Result<&Announcement, UndoRefusal> {
     let change = change.ok_or(UndoRefusal::NoRestore)?;
     match (change.aim.verb, &change.seeded) {
-        (Operation::Create, None) => Err(UndoRefusal::Starting),
+        (Operation::Create, None) if change.aim.adopted_source().is_none() => {
+            Err(UndoRefusal::Starting)
+        }
         (operation, _) if !operation.reseeds_data() => Err(UndoRefusal::NoRestore),
         (_, Some(_)) => Err(UndoRefusal::Committed(change.aim.clone())),
         (_, None) => Ok(change),

@@ -25,7 +25,7 @@ pub(crate) const ENSEMBLE: &str = "0d9a4d5e-8a1c-4f0e-9a1b-0a8f4c3b2d1e";
 /// A pod of server 1 in an ensemble of three, whose Services have the addresses 10.96.0.1, .2 and .3.
 pub(crate) struct Pod {
     dir: TempDir,
-    env: BTreeMap<String, String>,
+    pub(crate) env: BTreeMap<String, String>,
     /// The command that `run` passes to the script.
     pub(crate) command: &'static [&'static str],
 }

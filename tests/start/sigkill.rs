@@ -45,8 +45,14 @@ pub(crate) fn with_each_disk(mut pod: Pod, check: impl Fn(&Pod, &str)) {
         commands += 1;
     }
     let disks = seen.len();
+    // With `HOOKED`, the hook follows only the shorter script that runs behind the start script.
+    let least = if pod.env.contains_key("HOOKED") {
+        (20, 3)
+    } else {
+        (60, 4)
+    };
     assert!(
-        20 < commands && 3 < disks,
+        least.0 < commands && least.1 < disks,
         "{commands} commands, {disks} disks: is the hook alive?"
     );
 }

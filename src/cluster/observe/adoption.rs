@@ -265,9 +265,9 @@ impl Cluster {
                 .await?
                 .is_some()),
             Err(kube::Error::Discovery(_)) => Ok(false),
-            Err(error) => Some(Fault::from(error))
-                .filter(|it| !it.is_not_found())
-                .map_or(Ok(false), Err),
+            // The response for an unknown API group is not a `Status`, and so has no reason.
+            Err(kube::Error::Api(status)) if status.code == 404 => Ok(false),
+            Err(error) => Err(error.into()),
         }
     }
 

@@ -7,7 +7,6 @@ use std::fmt;
 use serde::Deserialize;
 use serde::Serialize;
 
-use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::security::CLIENT;
 use crate::ensemble::security::QUORUM_PORTS;
 
@@ -17,7 +16,7 @@ use crate::ensemble::security::QUORUM_PORTS;
 pub(crate) struct Source {
     pub(crate) name: String,
     /// The labels that all of its pods have.
-    pub(crate) labels: Labels,
+    pub(crate) labels: BTreeMap<String, String>,
     pub(crate) servers: BTreeMap<u8, SourceServer>,
     pub(crate) services: BTreeMap<String, SourceService>,
     pub(crate) claims: BTreeSet<String>,
@@ -34,7 +33,7 @@ pub(crate) struct Source {
 #[serde(rename_all = "camelCase", default, deny_unknown_fields)]
 pub(crate) struct SourceServer {
     /// The labels that select only this server's pod.
-    pub(crate) selector: Labels,
+    pub(crate) selector: BTreeMap<String, String>,
     /// The pod's controller, unless it is a bare pod.
     pub(crate) workload: Option<SourceWorkload>,
     /// The number of replicas at which the workload no longer runs this server.

@@ -200,6 +200,10 @@ impl Planner<'_> {
                 && !self.has_swapped()
                 && self.state.has_old_leader(),
         )?;
+        // Without a quorum, no server can tell whether the swap took place.
+        wait_unless(!is_held_back || self.newest_member_list().is_some(), || {
+            "no new server serves, and a scheduling gate holds back old pods; if this lasts, see docs/migrate.md#if-it-does-not-finish".to_owned()
+        })?;
         self.servers_are_in_sync()?;
         if self.has_swapped() {
             return Ok(AdoptStep::MoveNames);

@@ -11,6 +11,7 @@ use crate::cluster::observe::client_services::ClientService;
 use crate::cluster::observe::lists;
 use crate::cluster::observe::object_facts;
 use crate::ensemble::Observed;
+use crate::ensemble::adoption::ADOPTING;
 use crate::manifest::services::selects;
 
 impl Cluster {
@@ -34,6 +35,8 @@ impl Cluster {
             let selector = service.spec.as_ref().and_then(|it| it.selector.as_ref());
             selector.is_some_and(|selector| selects(selector, pod.labels()))
         });
+        // The peer Services of an adoption select these pods only for a while.
+        all.retain(|service| !service.labels().contains_key(ADOPTING));
         all.sort_by_key(|service| service.name_any().len());
         let (addressed, headless): (Vec<&Service>, Vec<&Service>) = all
             .iter()
