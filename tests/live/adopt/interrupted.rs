@@ -60,7 +60,10 @@ fn soak_seats_killed_at_every_step_while_old_servers_die_and_return() {
 fn observe_and_undo(source: &Source<'_>, adoption: &Adoption<'_>) {
     let namespace = source.namespace;
     let (before, written) = (objects(namespace), adoption.acknowledged());
+    let connection_string = || namespace.zk(&["connection-string", source.name]).ok();
+    let old_connection_string = connection_string();
     adoption.run(&["--observe"]).ok();
+    assert_eq!(connection_string(), old_connection_string);
     let saved = adoption
         .backups
         .path()
