@@ -18,11 +18,14 @@ Server {
 #[test]
 fn comments_quotes_and_escapes_are_read() {
     let sections = parse_jaas(FILE).unwrap();
-    assert_eq!(Vec::from_iter(sections.keys()), ["Client", "Server"]);
+    assert_eq!(sections.keys().collect::<Vec<_>>(), ["Client", "Server"]);
     let users = sections["Server"].users();
-    assert_eq!(Vec::from_iter(users.keys()), ["Quoted.1", "marks", "plain"]);
     assert_eq!(
-        Vec::from_iter(users.values()),
+        users.keys().collect::<Vec<_>>(),
+        ["Quoted.1", "marks", "plain"]
+    );
+    assert_eq!(
+        users.values().collect::<Vec<_>>(),
         ["a\"b\\c\r\n\t", "//{};=/* */", "word"]
     );
     assert!(sections["Client"].uses_kerberos() && !sections["Server"].uses_kerberos());

@@ -83,7 +83,10 @@ fn the_final_objects_are_those_of_a_created_ensemble() {
 #[test]
 fn the_start_script_differs_only_in_accepting_id_zero() {
     let scripts = adoption_scripts(&new_ensemble(3)).data.unwrap();
-    assert_eq!(Vec::from_iter(scripts.keys()), ["adopt", "secure", "start"]);
+    assert_eq!(
+        scripts.keys().collect::<Vec<_>>(),
+        ["adopt", "secure", "start"]
+    );
     assert_ne!(scripts["start"], START_SCRIPT);
     assert_eq!(
         scripts["start"].replacen("an_id='^(0|", "an_id='^(", 1),

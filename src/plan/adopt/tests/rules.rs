@@ -143,7 +143,7 @@ fn no_seat_is_vacated_during_a_rollout() {
     };
     assert_waits(
         &instead_of(Method::Seats, &stop, |it| {
-            it.old.get_mut(&1).unwrap().has_stale_revision = true
+            it.old.get_mut(&1).unwrap().has_stale_revision = true;
         }),
         "rollout",
     );

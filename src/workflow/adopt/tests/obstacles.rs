@@ -74,7 +74,7 @@ fn settings_that_the_new_servers_cannot_match_are_refused() {
         check(&Inspection::chart(3).with_entries(entries), &[reason]);
     }
     refused(3, "client port is 12181", |it| {
-        it.servers[2].facts.client_port = Some(12181)
+        it.servers[2].facts.client_port = Some(12181);
     });
 }
 
@@ -125,10 +125,10 @@ fn member_lists_that_cannot_be_joined_are_refused() {
     check(&Inspection::chart(2), &["needs three voters"]);
     check(&Inspection::chart(10), &["more than nine"]);
     refused(3, "only some", |it| {
-        it.servers[1].config.add_entries("reconfigEnabled=true")
+        it.servers[1].config.add_entries("reconfigEnabled=true");
     });
     refused(3, "standalone servers", |it| {
-        it.servers[0].is_standalone = true
+        it.servers[0].is_standalone = true;
     });
 }
 
@@ -139,16 +139,16 @@ fn pods_that_cannot_be_stopped_or_replaced_are_refused() {
         labels.insert("strimzi.io/cluster".to_owned(), "kafka".to_owned());
     });
     refused(3, "not among its servers", |it| {
-        it.leader_workload()["spec"]["replicas"] = json!(4)
+        it.leader_workload()["spec"]["replicas"] = json!(4);
     });
     refused(3, "addresses of their nodes", |it| {
-        it.leader_spec().host_network = Some(true)
+        it.leader_spec().host_network = Some(true);
     });
     refused(3, "no label in common", |it| {
-        it.leader_workload()["spec"]["selector"] = json!({})
+        it.leader_workload()["spec"]["selector"] = json!({});
     });
     refused(3, "rollout", |it| {
-        it.leader_workload()["status"] = json!({"updateRevision": "next"})
+        it.leader_workload()["status"] = json!({"updateRevision": "next"});
     });
     refused(3, "belong to daemonset/old", |it| {
         for server in &mut it.servers {
@@ -157,7 +157,7 @@ fn pods_that_cannot_be_stopped_or_replaced_are_refused() {
     });
     refused(1, "bare pod", |it| it.servers[0].workload = None);
     refused(1, "PersistentVolumeClaim", |it| {
-        it.servers[0].config.add_entries("dataLogDir=/app/datalog")
+        it.servers[0].config.add_entries("dataLogDir=/app/datalog");
     });
 }
 

@@ -134,7 +134,7 @@ fn authentication_is_not_weakened() {
         found.servers[0].config.jaas = Some("Server { M required user_app=x; };".to_owned());
         let security = defaults(&found).ensemble.security;
         assert_eq!(
-            Vec::from_iter(security.sasl_users.keys()),
+            security.sasl_users.keys().collect::<Vec<_>>(),
             ["app", "kubectl-zk"]
         );
         assert_eq!((security.require_auth, security.tls), (required, tls));

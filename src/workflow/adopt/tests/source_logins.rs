@@ -43,7 +43,7 @@ fn the_quorum_sections_get_their_default_names() {
     ] {
         let sections = parse_jaas(&logins(FILE, entries, true).unwrap().quorum.unwrap()).unwrap();
         assert_eq!(
-            Vec::from_iter(sections["QuorumServer"].users().keys()),
+            sections["QuorumServer"].users().keys().collect::<Vec<_>>(),
             [user]
         );
         assert_eq!(sections["QuorumLearner"].options["password"], "three");

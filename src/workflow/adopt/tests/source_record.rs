@@ -70,7 +70,7 @@ fn services_are_inherited_by_their_target_ports() {
     found.services[2].metadata.labels =
         object(json!({"app.kubernetes.io/managed-by": "kubectl-zk"}));
     let services = found.record().source.services;
-    assert_eq!(Vec::from_iter(services.keys()), ["mapped"]);
+    assert_eq!(services.keys().collect::<Vec<_>>(), ["mapped"]);
     assert_eq!(services["mapped"].targets[&80], 2181);
 }
 
