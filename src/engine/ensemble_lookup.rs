@@ -148,6 +148,18 @@ async fn not_found_with(
     } else {
         error.hint(missing_permissions_hint(missing))
     };
+    let has_adopted = |it: &&Ensemble| {
+        it.adoption
+            .as_ref()
+            .is_some_and(|it| it.source.name == name.as_str())
+    };
+    if let Some(adopter) = existing
+        .iter()
+        .filter_map(Observed::ensemble)
+        .find(has_adopted)
+    {
+        return error.hint(format!("it was adopted as ensemble {}", adopter.name));
+    }
     let names: Vec<&str> = existing.iter().map(|seen| seen.name.as_str()).collect();
     match nearest(name.as_str(), names.iter().copied()) {
         Some(near) => error.hint(format!("did you mean {near}?")),

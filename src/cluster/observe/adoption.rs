@@ -32,6 +32,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
 use crate::ensemble::adoption::ADOPTING;
 use crate::ensemble::adoption::SCHEDULING_GATE;
 use crate::ensemble::adoption::observed::NewServer;
@@ -284,6 +285,12 @@ impl Cluster {
             .source_pods(&adoption.source)
             .await
             .unwrap_or_default();
+        // While no new server serves, no member list names the old ones.
+        if seen.committed().is_none() {
+            for id in pods.iter().map(|(id, _)| ServerId::any(*id)) {
+                seen.members.entry(id).or_insert_with(|| Member::new(id));
+            }
+        }
         let (dial, list) = (cluster.dial(&cluster.namespace), seen.committed().cloned());
         let without_pod = seen
             .members
@@ -294,13 +301,10 @@ impl Cluster {
                 return;
             };
             let pod = member.pod.insert(object_facts::pod(pod));
-            member.probe = probe_at(
-                Access::new(&*dial, &*pod, cluster.deadline()),
-                Depth::Sparing,
-            )
-            .await;
+            member.probe =
+                probe_at(Access::new(&*dial, &*pod, cluster.deadline()), Depth::Brief).await;
             // Its static list names the same members by other addresses.
-            if let Probe::Answered(response) = &mut member.probe {
+            if let (Probe::Answered(response), Some(_)) = (&mut member.probe, &list) {
                 response.config.clone_from(&list);
             }
         }))

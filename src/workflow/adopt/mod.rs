@@ -366,7 +366,7 @@ fn confirm(
     let point = match ensemble.adoption_record().method {
         Method::Copy => "until the new server has loaded the copy",
         Method::Swap | Method::Seats => {
-            "until the new servers are in sync and the votes begin to move; --observe stops before that"
+            "until the votes begin to move, which follows the join and the backup; --observe stops before that"
         }
     };
     let (namespace, cluster) = (&context.cluster.namespace, &context.cluster.context);
@@ -527,6 +527,13 @@ async fn after_failure(
     {
         Ok(Ok((Intent::Known(ensemble), _))) if ensemble.adoption_record().can_undo() => {
             ensemble.adoption_record()
+        }
+        Ok(Ok((Intent::Known(ensemble), _)))
+            if ensemble.adoption_record().phase == Phase::MovingVotes =>
+        {
+            return error
+                .hint("the votes are moving, and a server may stay down until you continue")
+                .hint(resume);
         }
         _ => return error.hint(resume),
     };
