@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::discovery::v1::EndpointSlice;
@@ -10,6 +11,7 @@ use k8s_openapi::api::networking::v1::NetworkPolicy;
 use kube::Resource as _;
 use kube::ResourceExt as _;
 use kube::api::DeleteParams;
+use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::change::apply::options::ApplyOptions;
@@ -19,6 +21,7 @@ use crate::cluster::observe::object_facts::Versions;
 use crate::cluster::observe::preflight::network_policies::isolated_directions;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
+use crate::ensemble::adoption::ADOPTING;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::Phase;
@@ -26,6 +29,7 @@ use crate::ensemble::intent::labels;
 use crate::manifest::adoption::inherited_names::DnsRecord;
 use crate::manifest::adoption::inherited_names::alias_service;
 use crate::manifest::adoption::inherited_names::endpoint_slice;
+use crate::manifest::adoption::inherited_names::mixed_service_patch;
 use crate::manifest::adoption::inherited_names::moved_pod_names;
 use crate::manifest::adoption::inherited_names::service_patch;
 use crate::manifest::adoption::inherited_names::slice_name;
@@ -136,6 +140,7 @@ impl Cluster {
         if adoption.source.headless_service().is_some() {
             self.apply_one(&alias_service(ensemble), options).await?;
         }
+        let is_mixed = self.label_old_backends(adoption).await?;
         let all: Vec<Service> = self.list_all().await?;
         let named = |name: &str| all.iter().find(|it| it.name_any() == name);
         for (name, service) in &adoption.source.services {
@@ -153,13 +158,38 @@ impl Cluster {
                 self.apply_one(&endpoint_slice(live, &records), options)
                     .await?;
             }
-            if let Some(mut patch) = service_patch(&ensemble.name, adoption, service, live) {
+            let mixed = (is_mixed && service.is_shared())
+                .then(|| mixed_service_patch(adoption, service, live));
+            if let Some(mut patch) =
+                mixed.or_else(|| service_patch(&ensemble.name, adoption, service, live))
+            {
                 self.check_optional_fence(options.held).await?;
                 patch["metadata"]["resourceVersion"] = live.resource_version().into();
                 self.merge_patch::<Service>(name, &patch).await?;
             }
         }
         Ok(())
+    }
+
+    /// Returns whether the shared Services can select old and new pods by one label.
+    async fn label_old_backends(&self, adoption: &Adoption) -> Result<bool, Fault> {
+        let backends = adoption.old_client_backends();
+        if backends.is_empty() {
+            return Ok(false);
+        }
+        let patch = json!({"metadata": {"labels": {ADOPTING: adoption.source.name}}});
+        for (_, pod) in self
+            .source_pods(&adoption.source)
+            .await?
+            .iter()
+            .filter(|(id, _)| backends.contains(id))
+        {
+            match self.merge_patch::<Pod>(&pod.name_any(), &patch).await {
+                Err(fault) if fault.is_forbidden() => return Ok(false),
+                patched => patched?,
+            }
+        }
+        Ok(true)
     }
 
     /// Deletes the record that the DNS test added to the source's headless Service.

@@ -74,7 +74,13 @@ impl Cluster {
         if !labels::is_label_value(source) {
             return Ok(None);
         }
-        let pods: Vec<Pod> = self.list_labelled(&format!("{ADOPTING}={source}")).await?;
+        let pods: Vec<Pod> = self
+            .list_labelled(&format!(
+                "{ADOPTING}={source},{}={}",
+                labels::MANAGED_BY,
+                labels::MANAGER
+            ))
+            .await?;
         Ok(pods
             .iter()
             .rev()

@@ -23,7 +23,8 @@ pub(crate) const FIRST_TEMPORARY_ID: u8 = 91;
 /// Label of the source's objects once they are detached from their tool: the new ensemble's name.
 pub(crate) const ADOPTED_BY: &str = "kubectl-zk/adopted-by";
 
-/// Label of the new pods and Services that depend on the source: the source's name.
+/// Label of the new pods and Services that depend on the source, and of the old pods that share
+/// Services with them: the source's name.
 pub(crate) const ADOPTING: &str = "kubectl-zk/adopting";
 
 /// The scheduling gate that keeps the source's pods from ever running again.
@@ -103,6 +104,28 @@ impl Adoption {
     /// Whether all of the source's names lead to the new servers' client port, and to no other.
     pub(crate) fn has_moved_names(&self) -> bool {
         Phase::StoppingSource <= self.phase || self.method == Method::Copy && !self.can_undo()
+    }
+
+    /// Returns the old servers that share the client Services with the new ones while the first seats
+    /// are handed over. They are the last to stop, so no Service leads to a pod that is about to vanish.
+    pub(crate) fn old_client_backends(&self) -> BTreeSet<u8> {
+        if (self.method, self.phase, self.clients_moved)
+            != (Method::Seats, Phase::MovingVotes, false)
+        {
+            return BTreeSet::new();
+        }
+        let mut servers: Vec<(i64, u8)> = self
+            .source
+            .servers
+            .iter()
+            .map(|(id, it)| (it.index, *id))
+            .collect();
+        servers.sort_unstable();
+        servers
+            .iter()
+            .take(servers.len().div_ceil(2))
+            .map(|(_, id)| *id)
+            .collect()
     }
 
     /// Returns the new servers that this phase starts and keeps running.

@@ -22,6 +22,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::adoption::ADOPTED_BY;
+use crate::ensemble::adoption::ADOPTING;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::source::SourceService;
 use crate::ensemble::intent::labels;
@@ -78,14 +79,7 @@ pub(crate) fn service_patch(
         _ => return None,
     };
     let spec = live.spec.clone().unwrap_or_default();
-    let removed = spec
-        .selector
-        .into_iter()
-        .flatten()
-        .map(|(key, _)| (key, None));
-    let selector: BTreeMap<String, Option<String>> = removed
-        .chain(pods.into_iter().map(|(key, value)| (key, Some(value))))
-        .collect();
+    let selector = replaced_selector(live, pods);
     let open: &[NamedPort] = if is_final {
         &[CLIENT]
     } else {
@@ -106,6 +100,49 @@ pub(crate) fn service_patch(
     Some(
         json!({"spec": {"selector": selector, "ports": ports, "publishNotReadyAddresses": !is_final}}),
     )
+}
+
+/// Returns the patch with which a shared Service selects the old and new pods that have the label
+/// `ADOPTING`. Their ports may have different names.
+pub(crate) fn mixed_service_patch(
+    adoption: &Adoption,
+    service: &SourceService,
+    live: &Service,
+) -> Value {
+    let selector = replaced_selector(
+        live,
+        [(ADOPTING.to_owned(), adoption.source.name.clone())].into(),
+    );
+    let retarget = |port: &ServicePort| {
+        let target = if service.targets.get(&port.port) == Some(&CLIENT.1) {
+            IntOrString::Int(CLIENT.1)
+        } else {
+            IntOrString::String(NO_PORT.to_owned())
+        };
+        ServicePort {
+            target_port: Some(target),
+            ..port.clone()
+        }
+    };
+    let ports: Vec<ServicePort> = live
+        .spec
+        .iter()
+        .flat_map(|it| it.ports.iter().flatten())
+        .map(retarget)
+        .collect();
+    json!({"spec": {"selector": selector, "ports": ports, "publishNotReadyAddresses": false}})
+}
+
+/// A merge patch removes only the keys that it sets to null.
+fn replaced_selector(live: &Service, pods: labels::Labels) -> BTreeMap<String, Option<String>> {
+    let removed = live
+        .spec
+        .iter()
+        .flat_map(|it| it.selector.iter().flatten())
+        .map(|(key, _)| (key.clone(), None));
+    removed
+        .chain(pods.into_iter().map(|(key, value)| (key, Some(value))))
+        .collect()
 }
 
 /// Returns the records that the plugin adds to a headless Service, each with the name of the

@@ -29,6 +29,9 @@ use crate::plan::adopt::step::AdoptStep;
 /// probed at the same instant.
 const MAX_LAG: u64 = 10_000;
 
+/// The time allowed for kube-proxy and load balancers to remove an endpoint.
+const ENDPOINT_DELAY: Duration = Duration::from_secs(10);
+
 /// What a run of `adopt` is asked to do.
 #[derive(Clone, Debug)]
 pub(crate) struct AdoptGoal {
@@ -252,8 +255,14 @@ impl Planner<'_> {
             !self.state.old.values().any(|it| it.has_stale_revision),
             || "the old StatefulSet has not finished its rollout".to_owned(),
         )?;
-        // The old servers must be able to find a new leader by its name.
-        if !seats.is_empty() {
+        // The old servers must be able to find a new leader by its name. Before the first seat, only
+        // the Services' endpoints have changed.
+        if seats.is_empty() {
+            wait_unless(
+                ENDPOINT_DELAY.min(self.goal.dns_delay) <= self.run.routing_age,
+                || format!("old server {id} is leaving the client Services"),
+            )?;
+        } else {
             self.routing_has_spread()?;
         }
         Ok(AdoptStep::StopSource {

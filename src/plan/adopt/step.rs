@@ -117,7 +117,7 @@ impl AdoptStep {
     pub(crate) fn changes_routing(&self) -> bool {
         matches!(
             self,
-            Self::MoveClients | Self::TakeSeat { .. } | Self::MoveNames
+            Self::Detach | Self::MoveClients | Self::TakeSeat { .. } | Self::MoveNames
         )
     }
 }

@@ -12,6 +12,7 @@ use crate::ensemble::adoption::tests::fixture::record;
 use crate::ensemble::intent::labels;
 use crate::manifest::adoption::inherited_names::alias_service;
 use crate::manifest::adoption::inherited_names::endpoint_slice;
+use crate::manifest::adoption::inherited_names::mixed_service_patch;
 use crate::manifest::adoption::inherited_names::moved_pod_names;
 use crate::manifest::adoption::inherited_names::service_patch;
 
@@ -129,4 +130,24 @@ fn a_slice_belongs_to_its_service_in_either_address_family() {
             json!([{"addresses": [address], "hostname": "old-0", "conditions": {"ready": true}}])
         );
     }
+}
+
+#[test]
+fn a_shared_service_never_selects_the_old_pods_that_stop_first() {
+    for (size, staying) in [(3, 2), (4, 2), (5, 3)] {
+        let mut adoption = record(Method::Seats, 1..=size);
+        assert!(adoption.old_client_backends().is_empty());
+        adoption.phase = Phase::MovingVotes;
+        assert_eq!(adoption.old_client_backends(), (1..=staying).collect());
+        adoption.clients_moved = true;
+        assert!(adoption.old_client_backends().is_empty());
+    }
+    let adoption = with_one_seat();
+    let patch = mixed_service_patch(&adoption, &adoption.source.services["old"], &live());
+    assert_eq!(
+        patch["spec"]["selector"],
+        json!({"chart": null, "kubectl-zk/adopting": adoption.source.name})
+    );
+    assert_eq!(patch["spec"]["ports"][0]["targetPort"], 2181);
+    assert_eq!(patch["spec"]["ports"][1]["targetPort"], "closed");
 }
