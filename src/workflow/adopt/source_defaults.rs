@@ -79,6 +79,9 @@ const UNPORTABLE_KEYS: &[&str] = &[
     "syncEnabled",
 ];
 
+/// The least memory for a source without a limit. The new servers have one, and the JVM needs room beside its heap.
+const LEAST_DERIVED_MEBIBYTES: i128 = 512;
+
 /// ZooKeeper's own default, which differs from the plugin's.
 const DEFAULT_TICK_TIME: &str = "3000";
 
@@ -156,7 +159,8 @@ impl SourceDefaults {
             .unwrap_or_default();
         let (limits, requests) = (resources.limits.as_ref(), resources.requests.as_ref());
         let heap = heap::max_from_flags(&server.config.flags.join(" "));
-        let for_heap = heap.map(|it| Quantity::from_mebibytes((it * 5 / 3).max(256)));
+        let for_heap =
+            heap.map(|it| Quantity::from_mebibytes((it * 5 / 3).max(LEAST_DERIVED_MEBIBYTES)));
         let ensemble = &mut self.ensemble;
         ensemble.memory = quantity(limits, "memory")
             .or(quantity(requests, "memory").max(for_heap))

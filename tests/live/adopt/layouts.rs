@@ -127,3 +127,31 @@ fn soak_manually_created() {
     adoption.complete();
     adoption.verify("examples/by-hand.yaml", "swap");
 }
+
+#[test]
+fn soak_pinot() {
+    let namespace = Namespace::new("adopt-pinot");
+    let source = Source::stateful_set(
+        &namespace,
+        "pinot-zookeeper",
+        ["pinot-zookeeper", "pinot-zookeeper-headless"],
+        3,
+    );
+    let mut adoption = start(&source, include_str!("layouts/pinot.yaml"));
+    adoption.complete();
+    adoption.verify("Pinot", "seats");
+    let pod = namespace.get("pod", "zk-server-1-0").to_string();
+    assert!(pod.contains("-Djute.maxbuffer=4000000"), "{pod}");
+}
+
+/// The three nodes must have room for a temporary fourth server, despite the required anti-affinity.
+#[test]
+fn soak_pulsar() {
+    let namespace = Namespace::new("adopt-pulsar");
+    let source = Source::stateful_set(&namespace, "pulsar-zookeeper", ["pulsar-zookeeper"; 2], 3);
+    let mut adoption = start(&source, include_str!("layouts/pulsar.yaml"));
+    adoption.complete();
+    adoption.verify("Pulsar", "seats");
+    let pod = namespace.get("pod", "zk-server-1-0");
+    assert!(pod["spec"]["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"].is_array());
+}
