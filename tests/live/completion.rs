@@ -58,7 +58,7 @@ fn offered(kubectl: &Path, dir: &Path, line: &str) -> String {
 const SITUATIONS: &[(&str, &str)] = &[
     (
         "",
-        "create status check exec logs report backup scale restart update diff replace repair restore clone tls user delete connection-string rbac version completion options :4",
+        "create status check exec logs report backup scale restart update diff replace repair restore clone adopt tls user delete connection-string rbac version completion options :4",
     ),
     ("s", "status scale :4"),
     ("sta", "status :4"),
