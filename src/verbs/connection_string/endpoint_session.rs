@@ -30,7 +30,7 @@ pub(crate) async fn open_at_endpoint(
         [] => None,
         secrets => {
             cluster
-                .probe_over_tls(server, &cluster.namespace, secrets, Depth::Brief)
+                .probe_over_tls(server, &cluster.namespace, secrets, false, Depth::Brief)
                 .await
         }
     };
