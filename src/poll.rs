@@ -3,7 +3,7 @@
 //! The step defines the condition to wait for. No progress is stored between rounds, so rerunning a
 //! command resumes where it stopped.
 
-mod cancellation;
+pub(crate) mod cancellation;
 
 use std::cell::Cell;
 use std::cell::RefCell;

@@ -248,7 +248,7 @@ impl Tally {
         match part {
             Part::Session(..) => self.sessions += 1,
             Part::Node(node) => {
-                self.contents.count_totals(node);
+                self.contents.count_totals(node, node.size());
                 if let Some(top) = self.top.iter_mut().find(|it| node.is_within(&it.path)) {
                     top.nodes += 1;
                     top.bytes += node.size();

@@ -39,6 +39,7 @@ use crate::ui::Ui;
 use crate::ui::UiOptions;
 use crate::ui::terminal::escape;
 use crate::verbs::completion::link::LINK;
+use crate::verbs::znode::path_completion;
 
 /// The timeout for cluster lookups. A hanging shell is worse than missing candidates.
 const DEADLINE: Duration = Duration::from_millis(1500);
@@ -99,7 +100,7 @@ impl CompletionRequest {
         reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
     ) -> String {
         let (candidates, directive) = self.candidates(reach).await;
-        let unfinished = |candidate: &Candidate| candidate.value.ends_with('=');
+        let unfinished = |candidate: &Candidate| candidate.value.ends_with(['=', '/']);
         let directive = if candidates.iter().any(unfinished) {
             directive | NO_SPACE
         } else {
@@ -138,6 +139,24 @@ impl CompletionRequest {
                         ValueSource::Files => return (Vec::new(), FILES),
                         ValueSource::Directories => return (Vec::new(), DIRECTORIES),
                         ValueSource::Fixed(candidates) => candidates,
+                        ValueSource::Znodes(scheme) => match begun.strip_prefix(scheme) {
+                            Some(path) => znodes(&typed, path, reach)
+                                .await
+                                .into_iter()
+                                .flatten()
+                                .map(|it| Candidate::new(format!("{scheme}{it}"), ""))
+                                .collect(),
+                            None => return (Vec::new(), FILES),
+                        },
+                        // Whatever opens a client session works on third-party ensembles too.
+                        ValueSource::Lookup(CandidateKind::Ensembles)
+                            if typed
+                                .command
+                                .get_arguments()
+                                .any(|it| it.get_id() == "password_file") =>
+                        {
+                            look_up(&typed, CandidateKind::AnyEnsembles, reach).await
+                        }
                         ValueSource::Lookup(wanted) => look_up(&typed, wanted, reach).await,
                     };
                 let put = |candidate: Candidate| Candidate {
@@ -235,4 +254,18 @@ fn flags(typed: &PartialLine<'_>, word: &str) -> Vec<Candidate> {
 fn first_line(text: Option<&clap::builder::StyledStr>) -> String {
     let text = text.map(ToString::to_string).unwrap_or_default();
     text.lines().next().unwrap_or_default().to_owned()
+}
+
+async fn znodes(
+    typed: &PartialLine<'_>,
+    path: &str,
+    reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
+) -> Option<Vec<String>> {
+    let lookup = async {
+        let cluster = reach(connection(typed)?).await.ok()?;
+        path_completion::complete(&cluster, path, &|id| typed.value(id).map(str::to_owned)).await
+    };
+    tokio::time::timeout(DEADLINE, Box::pin(lookup))
+        .await
+        .ok()?
 }

@@ -46,8 +46,7 @@ pub(crate) fn with_help(command: Command) -> Command {
                 .mut_args(|flag| {
                     let hyphens = flag.is_allow_hyphen_values_set() || takes_a_number(&flag);
                     flag.allow_hyphen_values(hyphens)
-                })
-                .mut_subcommands(with_help_flag);
+                });
             let verb = if VERBS_WITHOUT_DEFAULTS.contains(&verb.get_name()) { verb.mut_args(without_default) } else { verb };
             let examples = paragraph(verb.get_name());
             with_help_flag(verb).after_help(format!("{examples}{OPTIONS}"))
@@ -62,12 +61,12 @@ pub(crate) fn with_help(command: Command) -> Command {
 /// Adds `-h, --help` without hiding the global flags, for completion.
 pub(crate) fn with_help_flags(command: Command) -> Command {
     with_help_flag(command)
-        .mut_subcommands(|verb| with_help_flag(verb.mut_subcommands(with_help_flag)))
 }
 
-/// Gives one command or subcommand the help flag and the pointer to `options`.
+/// Gives a command and its subcommands the help flag and the pointer to `options`.
 fn with_help_flag(part: Command) -> Command {
-    part.disable_help_flag(true)
+    part.mut_subcommands(with_help_flag)
+        .disable_help_flag(true)
         .arg(help_flag())
         .args_override_self(true)
         .after_help(OPTIONS)

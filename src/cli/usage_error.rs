@@ -39,7 +39,11 @@ const IMMUTABLE_HINT: &str =
 
 /// Converts a clap error to a usage error with a hint. `verb` is the verb that was typed, if any.
 pub(crate) fn usage_error(error: &clap::Error, verb: Option<&str>) -> Error {
-    if let (ErrorKind::InvalidSubcommand, Some(verb @ ("tls" | "user"))) = (error.kind(), verb) {
+    if let (
+        ErrorKind::InvalidSubcommand,
+        Some(verb @ ("tls" | "user" | "znode" | "znode acl" | "znode quota")),
+    ) = (error.kind(), verb)
+    {
         let typed = context_value(error, ContextKind::InvalidSubcommand);
         return Error::new(
             Kind::Usage,
@@ -48,6 +52,9 @@ pub(crate) fn usage_error(error: &clap::Error, verb: Option<&str>) -> Error {
         .hint(format!("see {}", help_command(Some(verb))));
     }
     let told = Error::new(Kind::Usage, message(error));
+    if let Some(hint) = znode_hint(error, verb) {
+        return told.hint(hint);
+    }
     if let Some(other) = misplaced_flag_hint(error) {
         return told.hint(other);
     }
@@ -224,4 +231,34 @@ fn context_values(error: &clap::Error, kind: ContextKind) -> Vec<String> {
         Some(ContextValue::Strings(texts)) => texts.clone(),
         _ => Vec::new(),
     }
+}
+
+/// Points to `znode` if one of zkCli's commands was typed as a verb or as a four-letter word.
+fn znode_hint(error: &clap::Error, verb: Option<&str>) -> Option<String> {
+    let typed = match error.kind() {
+        ErrorKind::InvalidSubcommand => context_value(error, ContextKind::InvalidSubcommand),
+        ErrorKind::ValueValidation
+            if verb == Some("exec")
+                && argument_name(&context_value(error, ContextKind::InvalidArg)) == "WORD" =>
+        {
+            context_value(error, ContextKind::InvalidValue)
+        }
+        _ => return None,
+    };
+    let command = match typed.as_str() {
+        "shell" | "cli" | "zkcli" | "zkCli" | "zkCli.sh" => {
+            return Some("to read and change znodes: kubectl zk znode --help".to_owned());
+        }
+        "ls" | "tree" | "get" | "set" | "create" | "edit" | "rm" | "cp" | "find" | "du"
+        | "watch" => &typed,
+        "cat" => "get",
+        "delete" => "rm",
+        "deleteall" | "rmr" => "rm -r",
+        "getAcl" => "acl get",
+        "setAcl" => "acl set",
+        // `stat` is also a four-letter word, so only the path after it is an error.
+        path if path.starts_with('/') => "stat",
+        _ => return None,
+    };
+    Some(format!("for znodes: kubectl zk znode {command} NAME PATH"))
 }

@@ -4,7 +4,6 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
-use std::collections::VecDeque;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
@@ -34,12 +33,17 @@ use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Unseen;
 use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::inspection::Znodes;
-use crate::zookeeper::error::Code;
+use crate::ensemble::znode_path::ZnodePath;
+use crate::zookeeper::acl_audit::allows_anyone;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::message::stat_and_acl::Stat;
+use crate::zookeeper::walk::Reads;
+use crate::zookeeper::walk::Selection;
+use crate::zookeeper::walk::Walk;
+use crate::zookeeper::walk::WalkedZnode;
 
-/// Limits of the znode scan. Its requests are sequential, and each is a round trip to the cluster.
+/// Limits of the znode scan.
 const MAX_ZNODES: usize = 200;
 const MAX_SCAN_TIME: Duration = Duration::from_secs(3);
 
@@ -52,9 +56,6 @@ const MEASURED_CHILD_COUNTS: RangeInclusive<u64> = 100..=100_000;
 
 /// The maximum scan depth. The root's children are at depth 1.
 const MAX_DEPTH: usize = 2;
-
-/// ZooKeeper's internal subtree.
-const SYSTEM_SUBTREE: &str = "/zookeeper";
 
 /// Adds diagnostics about the ensemble's data, clients and environment to an observation.
 pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) {
@@ -168,37 +169,46 @@ async fn znodes(context: &Context<'_>, seen: &Observed) -> Fact<Znodes> {
     looked.ok().flatten().map_or(Fact::Unknown, Fact::Known)
 }
 
+/// Reads the znodes at one depth of the tree, and only the names of their children.
+struct Level(usize);
+
+impl Selection for Level {
+    fn inspects(&self, znode: &WalkedZnode) -> bool {
+        znode.depth == 0
+    }
+
+    fn reads(&self, _: &WalkedZnode, stat: &Stat) -> Reads {
+        Reads {
+            children: self.0 < MAX_DEPTH && stat.children() <= MAX_CHILDREN as u64,
+            data: false,
+            acl: self.0 == 1,
+        }
+    }
+}
+
+/// Scans level by level, so that one large subtree cannot hide the other top-level znodes.
 async fn scan_top_levels(session: &mut ServerSession) -> Result<Znodes, SessionError> {
     let (mut znodes, until) = (Znodes::default(), Instant::now() + MAX_SCAN_TIME);
-    let mut next = VecDeque::from([("/".to_owned(), 0)]);
-    while let Some((path, depth)) = next.pop_front() {
-        if znodes.seen.len() == MAX_ZNODES || until < Instant::now() {
+    let mut next: Vec<ZnodePath> = vec![ZnodePath::default()];
+    for depth in 0..=MAX_DEPTH {
+        let room = if until < Instant::now() {
+            0
+        } else {
+            MAX_ZNODES - znodes.seen.len()
+        };
+        let (level, is_cut) = (Level(depth), room < next.len());
+        let mut walk = Walk::new(next.drain(..).take(room), &level);
+        while let Some(znode) = walk.next(session).await? {
+            if znode.depth == 0 {
+                record(&mut znodes, &znode, depth);
+            } else if !znode.path.is_reserved() {
+                next.push(znode.path);
+            }
+        }
+        if is_cut {
             znodes.unseen.push(Unseen::Rest);
             break;
         }
-        let stat = match if_readable(session.exists(&path).await)? {
-            Some(Some(stat)) => stat,
-            Some(None) => continue,
-            None => {
-                znodes.unseen.push(Unseen::Forbidden(path));
-                continue;
-            }
-        };
-        let children = usize::try_from(stat.num_children).unwrap_or(0);
-        if depth < MAX_DEPTH && 0 < children {
-            match child_paths(session, &path, children).await? {
-                Ok(paths) => next.extend(paths.into_iter().map(|path| (path, depth + 1))),
-                Err(why) => znodes.unseen.push(why),
-            }
-        }
-        let is_open = depth == 1 && is_world_writable(session, &path).await?;
-        znodes.seen.push(Znode {
-            path,
-            children: children as u64,
-            list_size: None,
-            size: u64::try_from(stat.data_length).unwrap_or(0),
-            is_open,
-        });
     }
     measure_lists(session, &mut znodes, until).await;
     Ok(znodes)
@@ -230,39 +240,29 @@ async fn measure_lists(session: &mut ServerSession, znodes: &mut Znodes, until: 
     }
 }
 
-/// Returns the children's paths, or the reason for skipping them.
-async fn child_paths(
-    session: &mut ServerSession,
-    path: &str,
-    children: usize,
-) -> Result<Result<Vec<String>, Unseen>, SessionError> {
-    if MAX_CHILDREN < children {
-        return Ok(Err(Unseen::Children(path.to_owned(), children)));
+fn record(znodes: &mut Znodes, znode: &WalkedZnode, depth: usize) {
+    let path = znode.path.to_string();
+    if znode.is_refused && znode.stat.is_none_or(|it| 0 < it.children()) {
+        znodes.unseen.push(Unseen::Forbidden(path.clone()));
     }
-    let above = path.trim_end_matches('/');
-    let paths = |(names, _): (Vec<String>, Stat)| {
-        let paths = names.iter().map(|name| format!("{above}/{name}"));
-        paths.filter(|path| path != SYSTEM_SUBTREE).collect()
+    let Some(stat) = znode.stat else {
+        return;
     };
-    match session.get_children2(path).await {
-        Err(SessionError::Server(Code::NoAuth)) => Ok(Err(Unseen::Forbidden(path.to_owned()))),
-        answer => Ok(Ok(if_readable(answer)?.map(paths).unwrap_or_default())),
+    let children = usize::try_from(stat.num_children).unwrap_or(0);
+    if depth < MAX_DEPTH && MAX_CHILDREN < children {
+        znodes.unseen.push(Unseen::Children(path.clone(), children));
     }
-}
-
-/// Returns true if the ACL grants `world` more than read access.
-async fn is_world_writable(session: &mut ServerSession, path: &str) -> Result<bool, SessionError> {
-    let list = if_readable(session.get_acl(path).await)?;
-    let is_open = |acl: &Acl| acl.scheme == "world" && acl.perms & !Acl::READ != 0;
-    Ok(list.is_some_and(|(list, _)| list.iter().any(is_open)))
-}
-
-/// Maps `NoAuth` and `NoNode` to `None`.
-fn if_readable<T>(answer: Result<T, SessionError>) -> Result<Option<T>, SessionError> {
-    match answer {
-        Err(SessionError::Server(Code::NoAuth | Code::NoNode)) => Ok(None),
-        answer => answer.map(Some),
-    }
+    let is_open = znode
+        .acl
+        .as_ref()
+        .is_some_and(|acl| allows_anyone(acl, !Acl::READ));
+    znodes.seen.push(Znode {
+        path,
+        children: stat.children(),
+        list_size: None,
+        size: stat.size(),
+        is_open,
+    });
 }
 
 /// Collects the disruption budgets and JVM properties of a third-party ensemble, which has no

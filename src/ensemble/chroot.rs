@@ -1,55 +1,24 @@
 //! The chroot suffix of a connection string: the znode that a client sees as its root.
-//!
-//! Validation follows `org.apache.zookeeper.common.PathUtils.validatePath` of ZooKeeper 3.9.
 
 use std::fmt;
 use std::str::FromStr;
 
+pub use crate::ensemble::znode_path::InvalidZnodePath as InvalidChroot;
+use crate::ensemble::znode_path::ZnodePath;
+
 /// A valid chroot. The default, also written `/`, gives clients the whole tree.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Chroot(String);
-
-/// An error from parsing a chroot. Positions are in characters and start at 1.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum InvalidChroot {
-    /// The path is empty or does not start with a slash.
-    #[error("a path must begin with /")]
-    Relative,
-    /// The path ends with a slash.
-    #[error("a path must not end with /")]
-    TrailingSlash,
-    /// The path has two consecutive slashes.
-    #[error("a path must not contain an empty znode (// at {0})")]
-    EmptyNode(usize),
-    /// A path segment is `.` or `..`.
-    #[error("a path must not contain a znode named {node} (at {at})")]
-    DotNode {
-        /// The segment.
-        node: &'static str,
-        /// The position of the segment.
-        at: usize,
-    },
-    /// The path has a character that ZooKeeper rejects.
-    #[error("ZooKeeper does not accept the character U+{code:04X} (at {at})")]
-    Character {
-        /// The code point.
-        code: u32,
-        /// The position of the character.
-        at: usize,
-    },
-}
+pub struct Chroot(ZnodePath);
 
 impl Chroot {
     /// Returns the path, or `None` for the root.
     pub fn path(&self) -> Option<&str> {
-        Some(self.0.as_str()).filter(|path| !path.is_empty())
+        Some(self.0.prefix()).filter(|path| !path.is_empty())
     }
 
     /// Returns the znodes that must exist, parents first: `/a` and `/a/b` for `/a/b`.
     pub fn nodes(&self) -> impl Iterator<Item = &str> {
-        let ends = self.0.match_indices('/').map(|(at, _)| at).skip(1);
-        let whole = self.path().map(str::len);
-        ends.chain(whole).map(|end| &self.0[..end])
+        self.0.with_ancestors()
     }
 }
 
@@ -57,46 +26,14 @@ impl FromStr for Chroot {
     type Err = InvalidChroot;
 
     fn from_str(text: &str) -> Result<Self, InvalidChroot> {
-        let Some(names) = text.strip_prefix('/') else {
-            return Err(InvalidChroot::Relative);
-        };
-        if names.is_empty() {
-            return Ok(Self::default());
-        }
-        if names.ends_with('/') {
-            return Err(InvalidChroot::TrailingSlash);
-        }
-        let mut at = 2;
-        for name in names.split('/') {
-            check_segment(name, at)?;
-            at += name.chars().count() + 1;
-        }
-        Ok(Self(text.to_owned()))
+        text.parse().map(Self)
     }
-}
-
-/// Validates the path segment that starts at position `at`.
-fn check_segment(name: &str, at: usize) -> Result<(), InvalidChroot> {
-    match name {
-        "" => Err(InvalidChroot::EmptyNode(at)),
-        "." => Err(InvalidChroot::DotNode { node: ".", at }),
-        ".." => Err(InvalidChroot::DotNode { node: "..", at }),
-        _ => match name.chars().zip(at..).find(|(c, _)| is_forbidden_char(*c)) {
-            Some((c, at)) => Err(InvalidChroot::Character { code: c.into(), at }),
-            None => Ok(()),
-        },
-    }
-}
-
-/// Java uses UTF-16, so a character above U+FFFF is a surrogate pair, which ZooKeeper rejects.
-fn is_forbidden_char(c: char) -> bool {
-    matches!(c, '\0'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{e000}'..='\u{f8ff}' | '\u{fff0}'..)
 }
 
 /// Formats the suffix of a connection string, which is empty for the root.
 impl fmt::Display for Chroot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
+        f.write_str(self.0.prefix())
     }
 }
 

@@ -27,6 +27,7 @@ pub mod service_address_drift;
 pub(crate) mod shell;
 pub(crate) mod text_input;
 pub mod version;
+pub(crate) mod znode_path;
 pub mod zxid;
 
 pub(crate) use crate::ensemble::observed::manual_peer_service::PeerService;

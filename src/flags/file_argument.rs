@@ -24,7 +24,7 @@ pub(crate) fn display_name(path: &Path) -> String {
 ///
 /// # Errors
 /// Fails if the file cannot be read, is too large, or is not text.
-pub(super) fn read_text(path: &Path) -> Result<String, Error> {
+pub(crate) fn read_text(path: &Path) -> Result<String, Error> {
     let bytes = if is_standard_input(path) {
         text_input::read_at_most(io::stdin(), MAX_SIZE_MIB)
     } else {

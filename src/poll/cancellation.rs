@@ -71,3 +71,13 @@ fn take_pending_signal() -> Option<Ended> {
         _ => None,
     }
 }
+
+/// Runs `work` until it ends or a signal arrives.
+pub(crate) async fn interruptible<T, E: From<Ended>>(
+    work: impl Future<Output = Result<T, E>>,
+) -> Result<T, E> {
+    tokio::select! {
+        result = work => result,
+        ended = signal() => Err(ended.into()),
+    }
+}

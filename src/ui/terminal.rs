@@ -99,6 +99,15 @@ impl Ui {
         self.write(text.as_bytes())
     }
 
+    /// Like `data`, for very many lines, which are written in chunks.
+    pub(crate) fn lines(&self, lines: impl Iterator<Item = String>) -> Result<(), UiError> {
+        let mut lines = lines.peekable();
+        while lines.peek().is_some() {
+            self.data(&lines.by_ref().take(10_000).collect::<String>())?;
+        }
+        Ok(())
+    }
+
     /// Writes a server's response to stdout verbatim, except that control characters are escaped on
     /// a terminal.
     pub fn bytes(&self, bytes: &[u8]) -> Result<(), UiError> {

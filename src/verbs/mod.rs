@@ -23,6 +23,7 @@ pub(crate) mod tls;
 pub mod update;
 pub(crate) mod user;
 pub mod version;
+pub(crate) mod znode;
 
 use clap::Subcommand;
 use futures::future::LocalBoxFuture;
@@ -41,6 +42,7 @@ pub(crate) enum Command {
     Status(status::StatusArgs),
     Check(Box<check::CheckArgs>),
     Exec(exec::ExecArgs),
+    Znode(Box<znode::ZnodeArgs>),
     Logs(Box<logs::LogsArgs>),
     Report(report::ReportArgs),
     Backup(Box<backup::BackupArgs>),
@@ -77,6 +79,7 @@ pub const ALL: &[&VerbSpec] = &[
     &status::VERB,
     &check::VERB,
     &exec::VERB,
+    &znode::VERB,
     &logs::VERB,
     &report::VERB,
     &backup::VERB,
@@ -100,7 +103,7 @@ pub const ALL: &[&VerbSpec] = &[
 ];
 
 /// The subcommands that have permissions of their own.
-const SUBCOMMANDS: &[&VerbSpec] = &[&backup::diff::SUBCOMMAND, &tls::STATUS];
+const SUBCOMMANDS: &[&VerbSpec] = &[&backup::diff::SUBCOMMAND, &tls::STATUS, &znode::ANONYMOUS];
 
 impl Command {
     pub(crate) fn verb(&self) -> &'static VerbSpec {
@@ -109,6 +112,7 @@ impl Command {
             Self::Status(_) => &status::VERB,
             Self::Check(_) => &check::VERB,
             Self::Exec(_) => &exec::VERB,
+            Self::Znode(args) => znode::spec(args),
             Self::Logs(_) => &logs::VERB,
             Self::Report(_) => &report::VERB,
             Self::Backup(args) => backup::spec(args),
@@ -154,6 +158,7 @@ impl Command {
             Self::Status(args) => Box::pin(status::run(&context.await?, args)).await,
             Self::Check(args) => Box::pin(check::execute(&context.await?, *args)).await,
             Self::Exec(args) => Box::pin(exec::run(&context.await?, args)).await,
+            Self::Znode(args) => Box::pin(znode::run(&context.await?, *args)).await,
             Self::Logs(args) => Box::pin(logs::run(&context.await?, *args)).await,
             Self::Report(args) => Box::pin(report::run(&context.await?, args)).await,
             Self::Scale(args) => Box::pin(scale::run(&context.await?, *args)).await,

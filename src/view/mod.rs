@@ -15,9 +15,11 @@ pub mod server_status;
 pub mod status;
 pub mod status_list;
 pub mod steps;
+pub(crate) mod subtree_usage;
 pub(crate) mod tls_status;
 pub(crate) mod users;
 pub mod version;
+pub(crate) mod znode;
 
 /// The version of every view.
 pub const API_VERSION: &str = "kubectl-zk/v1";

@@ -20,6 +20,13 @@ use crate::view::steps::StepsView;
 use crate::view::tls_status::TlsStatus;
 use crate::view::users::UserList;
 use crate::view::version::VersionView;
+use crate::view::znode::acls::AclList;
+use crate::view::znode::acls::AuditView;
+use crate::view::znode::detail::ZnodeView;
+use crate::view::znode::event::EventView;
+use crate::view::znode::list::ZnodeList;
+use crate::view::znode::quotas::QuotaList;
+use crate::view::znode::usage::UsageView;
 
 /// Returns the name and schema of each view. A view is named after its verb where that is
 /// unambiguous.
@@ -39,6 +46,13 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("tls-status", schema::<TlsStatus>()),
         ("user-list", schema::<UserList>()),
         ("version", schema::<VersionView>()),
+        ("znode", schema::<ZnodeView>()),
+        ("znode-acl-audit", schema::<AuditView>()),
+        ("znode-acl-list", schema::<AclList>()),
+        ("znode-event", schema::<EventView>()),
+        ("znode-list", schema::<ZnodeList>()),
+        ("znode-quota-list", schema::<QuotaList>()),
+        ("znode-usage", schema::<UsageView>()),
     ]
 }
 

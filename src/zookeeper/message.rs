@@ -3,6 +3,7 @@
 pub mod multi;
 pub mod reply;
 pub mod stat_and_acl;
+pub(crate) mod watch_event;
 
 use std::collections::BTreeMap;
 
@@ -122,6 +123,21 @@ pub enum CreateMode {
     EphemeralSequential,
 }
 
+/// The kinds of znode that outlive the session which creates them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ZnodeKind {
+    Persistent {
+        sequential: bool,
+    },
+    /// The leader deletes it after its last child.
+    Container,
+    /// The leader deletes it once it has no children and has not changed for this long.
+    Ttl {
+        sequential: bool,
+        milliseconds: i64,
+    },
+}
+
 /// A reconfiguration request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reconfig {
@@ -199,7 +215,7 @@ impl Request<'_> {
                 encoder.vector(acl, Acl::encode).int(mode.flags())
             }
             Self::Delete { path, version } => encoder.ustring(Some(path)).int(version),
-            // The boolean asks for a watch, which we never do.
+            // The boolean asks for a one-time watch.
             Self::Exists { path } | Self::GetData { path } | Self::GetChildren2 { path } => {
                 encoder.ustring(Some(path)).bool(false)
             }

@@ -5,22 +5,26 @@
 //! 1. `jute`: the binary encoding.
 //! 2. [`message`]: requests and replies.
 //! 3. [`error`]: error codes and session errors.
-//! 4. [`session`]: a client session with one request at a time.
+//! 4. [`session`]: a client session; `walk`: reading a subtree with it.
 //! 5. [`four_letter`]: four-letter words and their responses.
 //! 6. [`http`], [`admin`]: AdminServer commands.
 //! 7. `snapshot`: snapshots, transaction logs and the observer protocol.
 //!
 //! The caller chooses the server, opens the stream and acts on the response.
 
+pub(crate) mod acl_audit;
 pub(crate) mod acl_edit;
+pub(crate) mod acl_text;
 pub mod admin;
 pub mod error;
 pub mod four_letter;
 pub mod http_response_parser;
 pub mod jute;
 pub mod message;
+pub(crate) mod quota;
 pub mod session;
 pub mod snapshot;
+pub(crate) mod walk;
 pub(crate) mod zxid_from_logged_votes;
 
 // Former public names, kept for compatibility.

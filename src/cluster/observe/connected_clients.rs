@@ -10,6 +10,7 @@ use kube::ResourceExt as _;
 use kube::api::ListParams;
 
 use crate::cluster::Cluster;
+use crate::cluster::fault::Fault;
 use crate::cluster::observe::logs::Container;
 use crate::cluster::observe::logs::LogOptions;
 use crate::cluster::server::access::Access;
@@ -67,6 +68,21 @@ impl Cluster {
             Some(sessions)
         };
         tokio::time::timeout(LOG_TIMEOUT, read).await.ok()?
+    }
+
+    /// Returns a pod's addresses, or `None` if it does not exist.
+    pub(crate) async fn addresses_of_pod(
+        &self,
+        namespace: &str,
+        name: &str,
+    ) -> Result<Option<Vec<IpAddr>>, Fault> {
+        let params = ListParams::default().fields(&format!("metadata.name={name}"));
+        let pod: Option<Pod> = Api::namespaced(self.client.clone(), namespace)
+            .list(&params)
+            .await?
+            .items
+            .pop();
+        Ok(pod.map(|pod| pod_addresses(&pod).collect()))
     }
 
     /// Returns `NAMESPACE/NAME` of the running pod with this address, among those that may be listed.
@@ -144,4 +160,13 @@ fn ip_address(socket: &str) -> Option<IpAddr> {
         .next()?
         .parse()
         .ok()
+}
+
+fn pod_addresses(pod: &Pod) -> impl Iterator<Item = IpAddr> {
+    let all = pod.status.iter().flat_map(|it| {
+        it.pod_ip
+            .iter()
+            .chain(it.pod_ips.iter().flatten().map(|it| &it.ip))
+    });
+    all.filter_map(|it| it.parse().ok())
 }

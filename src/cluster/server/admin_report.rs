@@ -189,6 +189,34 @@ pub(crate) async fn properties(server: &Access<'_>) -> Option<Properties> {
     })
 }
 
+/// The settings that decide how a server treats ACLs and quotas.
+pub(crate) struct AccessSettings {
+    pub(crate) skips_acl: bool,
+    pub(crate) enforces_quotas: bool,
+    /// The ACL schemes with which no client can log in.
+    pub(crate) missing_schemes: Vec<&'static str>,
+}
+
+/// Returns `None` if the AdminServer does not respond.
+pub(crate) async fn access_settings(server: &Access<'_>) -> Option<AccessSettings> {
+    let all = admin_command(server, "system_properties").await?;
+    all.get("java.version")?;
+    let schemes = [
+        ("sasl", "java.security.auth.login.config"),
+        ("x509", "zookeeper.ssl.keyStore.location"),
+    ];
+    Some(AccessSettings {
+        skips_acl: all["zookeeper.skipACL"] == "yes",
+        enforces_quotas: all["zookeeper.enforceQuota"]
+            .as_str()
+            .is_some_and(|it| it.eq_ignore_ascii_case("true")),
+        missing_schemes: schemes
+            .into_iter()
+            .filter_map(|(scheme, key)| all[key].is_null().then_some(scheme))
+            .collect(),
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

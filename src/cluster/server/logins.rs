@@ -120,7 +120,7 @@ impl Cluster {
     }
 
     /// Returns a Secret's password, and the previous one during a rotation.
-    async fn passwords(
+    pub(crate) async fn passwords(
         &self,
         namespace: &str,
         name: &str,
@@ -134,7 +134,7 @@ impl Cluster {
         Ok((current.ok_or_else(missing)?, previous))
     }
 
-    async fn key_pair(&self, namespace: &str, name: &str) -> Result<Tls, Fault> {
+    pub(crate) async fn key_pair(&self, namespace: &str, name: &str) -> Result<Tls, Fault> {
         let secret: Secret = Api::namespaced(self.client.clone(), namespace)
             .get(name)
             .await?;

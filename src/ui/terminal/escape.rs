@@ -91,6 +91,13 @@ fn is_deceptive(c: char) -> bool {
         | '\u{2066}'..='\u{2069}')
 }
 
+/// Like [`text`], and shows bytes that are not UTF-8 as `\xff`.
+pub(crate) fn binary(raw: &[u8]) -> String {
+    raw.utf8_chunks()
+        .map(|it| text(it.valid()) + &it.invalid().escape_ascii().to_string())
+        .collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -17,8 +17,9 @@ use crate::ui::render;
 use crate::ui::terminal::escape;
 use crate::verbs::backup::args::ShowArgs;
 use crate::view::backup_contents::ContentsView;
-use crate::view::backup_contents::NodeView;
-use crate::view::backup_contents::SubtreeSizes;
+use crate::view::subtree_usage::NodeView;
+use crate::view::subtree_usage::SubtreeSizes;
+use crate::view::subtree_usage::SubtreeUsage;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::snapshot::tree_records::Part;
 use crate::zookeeper::snapshot::znode::StoredZnode;
@@ -48,26 +49,31 @@ pub(super) fn show(ui: &Ui, file: &BackupSource, args: &ShowArgs) -> Result<(), 
         acl,
         manifest,
     } = walk(ui, file, path, |node| sizes.count(node))?;
-    let view = ContentsView::new(manifest.map(Into::into), NodeView::new(&node, acl), sizes);
+    let view = ContentsView::new(
+        manifest.map(Into::into),
+        SubtreeUsage::new(NodeView::new(&node, acl), sizes),
+    );
     print(ui, view, args.output.as_ref().unwrap_or(&Format::Table))
 }
 
 fn print(ui: &Ui, mut view: ContentsView, format: &Format) -> Result<(), Error> {
-    let is_long = PAGE < view.children.len();
+    let is_long = PAGE < view.usage.children.len();
     match format {
         Format::Json => json_stream::json(ui, &view)?,
         Format::Table | Format::Wide if is_long => {
             if matches!(format, Format::Wide) {
                 ui.data(&view.heading(ui.table_style().width))?;
             }
-            print_lines(ui, view.table_lines())?;
+            ui.lines(view.usage.table_lines())?;
         }
-        Format::Name => print_lines(
-            ui,
-            view.children.iter().map(|it| escape::name(&it.path) + "\n"),
+        Format::Name => ui.lines(
+            view.usage
+                .children
+                .iter()
+                .map(|it| escape::name(&it.path) + "\n"),
         )?,
         Format::Yaml if is_long => {
-            let children = std::mem::take(&mut view.children);
+            let children = std::mem::take(&mut view.usage.children);
             let frame = serialize::yaml(&view)?;
             let (before, after) = frame.split_once("\nchildren: []\n").unwrap_or((&frame, ""));
             ui.data(&format!("{before}\nchildren:\n"))?;
@@ -77,14 +83,6 @@ fn print(ui: &Ui, mut view: ContentsView, format: &Format) -> Result<(), Error> 
             ui.data(after)?;
         }
         _ => ui.data(&render(&view, format, true, ui.table_style())?)?,
-    }
-    Ok(())
-}
-
-fn print_lines(ui: &Ui, lines: impl Iterator<Item = String>) -> Result<(), Error> {
-    let mut lines = lines.peekable();
-    while lines.peek().is_some() {
-        ui.data(&lines.by_ref().take(PAGE).collect::<String>())?;
     }
     Ok(())
 }

@@ -1,90 +1,114 @@
-//! Determines which of the znodes to be restored already exist. Lists children instead of querying
-//! each znode, because round trips dominate over a port-forward.
+//! Determines which of the znodes to be restored or copied already exist.
 
 use std::collections::HashMap;
 use std::collections::HashSet;
 
 use crate::cluster::server::access::ServerSession;
+use crate::ensemble::znode_path::ZnodePath;
 use crate::ui::Progress;
-use crate::zookeeper::error::Code;
+use crate::ui::Ui;
 use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::stat_and_acl::Stat;
 use crate::zookeeper::snapshot::subtree_requests::DesiredZnode;
 use crate::zookeeper::snapshot::subtree_requests::ZnodeState;
 use crate::zookeeper::snapshot::subtree_requests::children;
+use crate::zookeeper::snapshot::znode::parent;
+use crate::zookeeper::walk::Reads;
+use crate::zookeeper::walk::Selection;
+use crate::zookeeper::walk::Walk;
+use crate::zookeeper::walk::WalkedZnode;
 
-pub(super) struct ZnodeScanner<'a, 'b> {
-    pub(super) session: &'a mut ServerSession,
-    pub(super) progress: Progress<'b>,
-    /// Whether to compare the data as well.
-    pub(super) with_data: bool,
+pub(crate) struct ExistingZnodes {
+    /// The state of each desired znode, in their order.
+    pub(crate) states: Vec<ZnodeState>,
     /// The first ephemeral znode that would be overwritten.
-    pub(super) ephemeral: Option<String>,
+    pub(crate) ephemeral: Option<ZnodePath>,
+    /// The first znode that may not be read. The states are then incomplete.
+    pub(crate) refused: Option<ZnodePath>,
 }
 
-impl ZnodeScanner<'_, '_> {
-    /// Returns the current state of each znode. Parents must precede their children in `wanted`.
-    pub(super) async fn scan(
-        &mut self,
-        wanted: &[DesiredZnode],
-    ) -> Result<Vec<ZnodeState>, SessionError> {
-        self.session.sync("/").await?;
-        let mut lists: HashMap<&str, HashSet<String>> = HashMap::new();
-        let mut missing = HashSet::new();
-        let mut all = Vec::new();
-        for node in wanted {
-            let (above, name) = node.path.rsplit_once('/').unwrap_or_default();
-            let list = lists.get(above);
-            let is_missing = list.is_some_and(|names| !names.contains(name));
-            let existing = if is_missing || missing.contains(above) {
-                ZnodeState::Missing
-            } else {
-                self.znode_state(node, list.is_none(), &mut lists).await?
-            };
-            if existing == ZnodeState::Missing {
-                missing.insert(node.path.as_str());
-            }
-            all.push(existing);
-            let state = || format!("{} of {} znodes", all.len(), wanted.len());
-            self.progress.count("looked at", state);
-        }
-        Ok(all)
+/// Limits a walk to the desired znodes. For most, it suffices that their parent lists them.
+struct Desired<'a> {
+    by_path: HashMap<&'a str, (usize, &'a DesiredZnode)>,
+    parents: HashSet<&'a str>,
+    with_data: bool,
+}
+
+impl Desired<'_> {
+    fn compares(&self, znode: &DesiredZnode) -> bool {
+        self.with_data && !znode.is_ancestor
+    }
+}
+
+impl Selection for Desired<'_> {
+    fn inspects(&self, znode: &WalkedZnode) -> bool {
+        let path = znode.path.prefix();
+        self.by_path.get(path).is_some_and(|(_, it)| {
+            znode.depth == 0 || 0 < it.children || self.compares(it) || self.parents.contains(path)
+        })
     }
 
-    /// Reads one znode's state. Its child list is needed for its descendants and for its sequence
-    /// counter.
-    async fn znode_state<'n>(
-        &mut self,
-        node: &'n DesiredZnode,
-        is_first: bool,
-        lists: &mut HashMap<&'n str, HashSet<String>>,
-    ) -> Result<ZnodeState, SessionError> {
-        let mut had = 0;
-        if is_first || 0 < node.children {
-            let path = if node.path.is_empty() {
-                "/"
-            } else {
-                &node.path
-            };
-            match self.session.get_children2(path).await {
-                Ok((names, stat)) => {
-                    lists.insert(&node.path, names.into_iter().collect());
-                    had = children(&stat);
-                }
-                Err(SessionError::Server(Code::NoNode)) => return Ok(ZnodeState::Missing),
-                Err(error) => return Err(error),
-            }
-        }
-        if !self.with_data || node.is_ancestor {
-            return Ok(ZnodeState::Exists(had));
-        }
-        let (data, stat) = self.session.get_data_or_null(&node.path).await?;
-        if data == node.data {
-            Ok(ZnodeState::Exists(had))
-        } else {
-            if stat.ephemeral_owner != 0 {
-                self.ephemeral.get_or_insert_with(|| node.path.clone());
-            }
-            Ok(ZnodeState::Differs(had, stat.version))
+    fn reads(&self, znode: &WalkedZnode, _: &Stat) -> Reads {
+        let path = znode.path.prefix();
+        Reads {
+            children: self.parents.contains(path),
+            data: self
+                .by_path
+                .get(path)
+                .is_some_and(|(_, it)| self.compares(it)),
+            acl: false,
         }
     }
+}
+
+/// `with_data` also compares the data.
+pub(crate) async fn scan(
+    ui: &Ui,
+    session: &mut ServerSession,
+    wanted: &[DesiredZnode],
+    with_data: bool,
+) -> Result<ExistingZnodes, SessionError> {
+    session.sync("/").await?;
+    let desired = Desired {
+        by_path: wanted
+            .iter()
+            .enumerate()
+            .map(|it| (it.1.path.as_str(), it))
+            .collect(),
+        parents: wanted.iter().filter_map(|it| parent(&it.path)).collect(),
+        with_data,
+    };
+    let roots = wanted
+        .iter()
+        .filter(|it| parent(&it.path).is_none_or(|it| !desired.by_path.contains_key(it)));
+    let mut walk = Walk::new(roots.map(|it| ZnodePath::from_server(&it.path)), &desired);
+    let mut existing = ExistingZnodes {
+        states: vec![ZnodeState::Missing; wanted.len()],
+        ephemeral: None,
+        refused: None,
+    };
+    let (mut progress, mut found) = (Progress::new(ui), 0_usize);
+    while let Some(znode) = walk.next(session).await? {
+        let Some(&(index, goal)) = desired.by_path.get(znode.path.prefix()) else {
+            continue;
+        };
+        if znode.is_refused {
+            existing.refused = Some(znode.path);
+            break;
+        }
+        let stat = znode.stat.unwrap_or_default();
+        existing.states[index] = if desired.compares(goal) && znode.data != goal.data {
+            if stat.session().is_some() {
+                existing.ephemeral.get_or_insert(znode.path);
+            }
+            ZnodeState::Differs(children(&stat), stat.version)
+        } else {
+            ZnodeState::Exists(children(&stat))
+        };
+        found += 1;
+        progress.count("looked at", || {
+            format!("{found} of {} znodes", wanted.len())
+        });
+    }
+    Ok(existing)
 }

@@ -1,8 +1,9 @@
 //! Restores data to a new ensemble, over an existing one (`in_place`), or in part (`subtree`).
 
+pub(crate) mod batched_writes;
 pub(crate) mod discard_old_data;
 mod executor;
-mod existing_znodes;
+pub(crate) mod existing_znodes;
 mod helper_pod;
 pub(crate) mod in_place;
 pub(crate) mod new_ensemble;

@@ -15,33 +15,31 @@ use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::formatting;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::shell;
+use crate::ensemble::znode_path::is_below;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::plan::restore::sizing::Severity;
 use crate::plan::restore::step::RestoreStep;
 use crate::poll;
-use crate::ui::Progress;
-use crate::workflow::restore::existing_znodes::ZnodeScanner;
+use crate::workflow::restore::batched_writes;
+use crate::workflow::restore::batched_writes::BatchError;
+use crate::workflow::restore::batched_writes::MAX_BATCH_BYTES;
+use crate::workflow::restore::existing_znodes;
+use crate::workflow::restore::existing_znodes::ExistingZnodes;
 use crate::workflow::restore::helper_pod::with_rerun_hint;
 use crate::workflow::restore::permissions::RESTORE_NEEDS;
 use crate::workflow::restore::settings_for_data;
 use crate::workflow::restore::step_report::StepReport;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
-use crate::zookeeper::message::multi::Batch;
 use crate::zookeeper::snapshot::data_profiler::Profiler;
 use crate::zookeeper::snapshot::subtree_requests::DesiredZnode;
 use crate::zookeeper::snapshot::subtree_requests::Op;
 use crate::zookeeper::snapshot::subtree_requests::SubtreeSelector;
 use crate::zookeeper::snapshot::subtree_requests::ZnodeState;
-use crate::zookeeper::snapshot::subtree_requests::is_below;
 use crate::zookeeper::snapshot::subtree_requests::plan_ops;
 use crate::zookeeper::snapshot::znode::parent;
-
-/// The batch size in bytes, unless a single znode is larger. Servers accept at most 1 MiB by
-/// default.
-const MAX_BATCH_BYTES: usize = 256 << 10;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -68,15 +66,16 @@ pub(crate) async fn run(
     let to = options.to.as_ref().unwrap_or(from);
     let wanted = read_desired_znodes(context, options, backup, [from, to])?;
     let mut session = open(context, options).await?;
-    let mut look = ZnodeScanner {
-        session: &mut session,
-        progress: Progress::new(context.ui),
-        with_data: options.overwrite,
-        ephemeral: None,
-    };
-    let existing = look.scan(&wanted).await.map_err(scan_error)?;
-    let ephemeral = look.ephemeral.take();
-    drop(look);
+    let ExistingZnodes {
+        states: existing,
+        ephemeral,
+        refused,
+    } = existing_znodes::scan(context.ui, &mut session, &wanted, options.overwrite)
+        .await
+        .map_err(scan_error)?;
+    if refused.is_some() {
+        return Err(scan_error(Code::NoAuth.into()));
+    }
     require_parent(context, options, &mut session, &wanted[0], existing[0]).await?;
     // The session would expire while the user considers the prompt.
     let _ = session.close().await;
@@ -109,7 +108,9 @@ pub(crate) async fn run(
     confirm_overwrite(context, options, others)?;
     let work = async {
         let mut session = open(context, options).await?;
-        apply_ops(context, &mut session, &ops).await?;
+        batched_writes::apply(context.ui, &mut session, &ops)
+            .await
+            .map_err(write_error)?;
         // A failure to close the session does not affect the result.
         let _ = session.close().await;
         Ok::<_, Error>(())
@@ -275,7 +276,10 @@ fn confirm_overwrite(
 }
 
 /// Drops, with a warning, the sequence counter adjustments that would take too long.
-fn skip_large_sequence_gaps<'a>(context: &Context<'_>, mut ops: Vec<Op<'a>>) -> Vec<Op<'a>> {
+pub(crate) fn skip_large_sequence_gaps<'a>(
+    context: &Context<'_>,
+    mut ops: Vec<Op<'a>>,
+) -> Vec<Op<'a>> {
     ops.retain(|op| {
         let times = op.times();
         if MAX_SEQUENCE_GAP < times {
@@ -290,53 +294,20 @@ fn skip_large_sequence_gaps<'a>(context: &Context<'_>, mut ops: Vec<Op<'a>>) -> 
     ops
 }
 
-/// Sends the operations in batches that fit the server's request limit.
-async fn apply_ops(
-    context: &Context<'_>,
-    session: &mut ServerSession,
-    ops: &[Op<'_>],
-) -> Result<(), Error> {
-    let mut progress = Progress::new(context.ui);
-    let all: u64 = ops.iter().map(|op| u64::from(op.times())).sum();
-    let (mut batch, mut paths, mut done) = (Batch::default(), Vec::new(), 0_u64);
-    for op in ops {
-        for _ in 0..op.times() {
-            if MAX_BATCH_BYTES < batch.size() + op.size() {
-                send(session, &batch, &paths).await?;
-                (batch, paths) = (Batch::default(), Vec::new());
-                progress.count("written", || format!("{}%", done * 100 / all));
-            }
-            op.add(&mut batch);
-            paths.resize(batch.count(), op.path());
-            done += 1;
-        }
-    }
-    send(session, &batch, &paths).await
-}
-
-/// `paths` holds the znode path of each request in the batch.
-async fn send(session: &mut ServerSession, batch: &Batch, paths: &[&str]) -> Result<(), Error> {
-    if paths.is_empty() {
-        return Ok(());
-    }
-    match session.multi(batch).await {
-        Ok(None) => Ok(()),
-        Ok(Some((index, code))) => {
-            let path = paths.get(index).copied().unwrap_or_default();
-            Err(rejected_znode_error(path, code))
-        }
-        Err(why) => {
+fn write_error(error: BatchError) -> Error {
+    match error.cause {
+        SessionError::Server(code) => rejected_znode_error(&error.path, code),
+        why => {
             let text = "not all znodes were restored; those that were stay";
-            let error = Error::new(Kind::Cluster, text)
-                .caused_by(client_session::describe_session_error(why));
-            let error = with_rerun_hint(error);
-            Err(match batch.count() {
-                2.. => error,
-                _ => error.hint(format!(
-                    "znode {} is large: do the servers have the jute.maxbuffer that the others had?",
-                    paths[0]
-                )),
-            })
+            let failed = with_rerun_hint(
+                Error::new(Kind::Cluster, text)
+                    .caused_by(client_session::describe_session_error(why)),
+            );
+            if error.is_alone {
+                failed.hint(format!("znode {} is large: do the servers have the jute.maxbuffer that the others had?", error.path))
+            } else {
+                failed
+            }
         }
     }
 }

@@ -10,6 +10,7 @@ use crate::engine::client_session::open_any_session;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Observed;
 use crate::ensemble::formatting::count;
+use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::Progress;
@@ -17,6 +18,8 @@ use crate::zookeeper::acl_edit::AclEdit;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::walk::Reads;
+use crate::zookeeper::walk::Walk;
 
 /// The timeout of each request. A list of children can be large.
 pub(super) const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
@@ -64,19 +67,27 @@ pub(crate) async fn rewrite(
 ) -> Result<(), Error> {
     let mut session = superuser_session(context, seen).await?;
     let mut progress = Progress::new(context.ui);
-    let (mut pending, mut visited, mut changed) = (vec![root.to_owned()], 0_u64, 0_u64);
-    while let Some(path) = pending.pop() {
-        match visit(context, &mut session, &path, edit).await {
-            Ok((is_changed, children)) => {
-                changed += u64::from(is_changed);
-                pending.extend(
-                    children
-                        .iter()
-                        .map(|child| format!("{}/{child}", path.trim_end_matches('/'))),
-                );
+    let (mut visited, mut changed) = (0_u64, 0_u64);
+    let mut walk = Walk::new(
+        [ZnodePath::from_server(root)],
+        &Reads {
+            children: true,
+            data: false,
+            acl: true,
+        },
+    );
+    while let Some(znode) = walk
+        .next(&mut session)
+        .await
+        .map_err(|why| znode_error(root, why))?
+    {
+        let path = znode.path.as_str();
+        if znode.acl.is_none_or(|acl| edit.apply(&acl).is_some()) {
+            match edit_acl(context, &mut session, path, edit).await {
+                Ok(is_changed) => changed += u64::from(is_changed),
+                Err(SessionError::Server(Code::NoNode)) => {}
+                Err(why) => return Err(znode_error(path, why)),
             }
-            Err(SessionError::Server(Code::NoNode)) => {}
-            Err(why) => return Err(znode_error(&path, why)),
         }
         visited += 1;
         progress.count("checked", || count(visited, "ACL"));
@@ -88,13 +99,13 @@ pub(crate) async fn rewrite(
     Ok(())
 }
 
-/// Edits one ACL. Returns whether it changed, and the znode's children.
-async fn visit(
+/// Edits one ACL. Returns whether it changed.
+async fn edit_acl(
     context: &Context<'_>,
     session: &mut ServerSession,
     path: &str,
     edit: AclEdit<'_>,
-) -> Result<(bool, Vec<String>), SessionError> {
+) -> Result<bool, SessionError> {
     for _ in 0..ATTEMPTS {
         let (acl, stat) = session.get_acl(path).await?;
         let edited = edit.apply(&acl);
@@ -104,12 +115,7 @@ async fn visit(
                 result => result?,
             }
         }
-        let children = if stat.num_children == 0 {
-            Vec::new()
-        } else {
-            session.get_children2(path).await?.0
-        };
-        return Ok((edited.is_some(), children));
+        return Ok(edited.is_some());
     }
     Err(Code::BadVersion.into())
 }

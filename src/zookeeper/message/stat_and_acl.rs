@@ -37,6 +37,20 @@ pub struct Stat {
 }
 
 impl Stat {
+    /// Returns the data size in bytes.
+    pub(crate) fn size(&self) -> u64 {
+        u64::try_from(self.data_length).unwrap_or(0)
+    }
+
+    pub(crate) fn children(&self) -> u64 {
+        u64::try_from(self.num_children).unwrap_or(0)
+    }
+
+    /// Returns the owning session if the znode is ephemeral.
+    pub(crate) fn session(&self) -> Option<u64> {
+        (self.ephemeral_owner != 0).then_some(self.ephemeral_owner.cast_unsigned())
+    }
+
     pub(crate) fn decode(decoder: &mut Decoder<'_>) -> Result<Self, Malformed> {
         Ok(Self {
             czxid: decoder.long()?,

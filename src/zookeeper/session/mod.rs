@@ -1,22 +1,26 @@
-//! A client session over a stream that the caller opened, with one request at a time.
+//! A client session over a stream that the caller opened. It sends single or pipelined requests, and
+//! delivers watch events.
 //!
 //! After anything but a well-formed reply the session becomes unusable, so a reply is never matched
-//! to the wrong request. The session never reconnects, retries or pings by itself. The caller
-//! decides whether a request may be repeated, and must ping at least every third of
-//! [`Session::timeout`].
+//! to the wrong request. The session never reconnects or retries: the caller decides whether a request
+//! may be repeated. It has no background task, so it expires if it is idle for [`Session::timeout`].
 
+mod frame_stream;
 pub(crate) mod member_list;
 mod operations;
 mod sasl;
 
+use std::collections::VecDeque;
 use std::fmt;
 use std::io;
 use std::time::Duration;
 
+use bytes::Bytes;
 use tokio::io::AsyncRead;
 use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWrite;
 use tokio::io::AsyncWriteExt as _;
+use tokio::time::Instant;
 
 use crate::ensemble::zxid::Zxid;
 use crate::zookeeper::error::BadReply;
@@ -33,10 +37,15 @@ use crate::zookeeper::message::WATCH_XID;
 use crate::zookeeper::message::reply::Connected;
 use crate::zookeeper::message::reply::Header;
 use crate::zookeeper::message::stat_and_acl::Credentials;
+use crate::zookeeper::message::watch_event::WatchEvent;
+use crate::zookeeper::session::frame_stream::FrameStream;
 
-/// The reply size limit. `jute.maxbuffer` is 1 MiB by default, and a few MiB in ensembles with huge
-/// znodes. A peer that exceeds this limit is not a ZooKeeper server.
+/// The size limit of a connection's first replies. A peer that exceeds it is not a ZooKeeper server.
 const MAX_REPLY_SIZE: i32 = 64 << 20;
+
+/// The limit on unanswered requests. A follower throttles all its clients at a few hundred
+/// (`globalOutstandingLimit`, divided among the followers).
+const MAX_IN_FLIGHT: usize = 128;
 
 /// Options for opening a session.
 #[derive(Clone, Debug)]
@@ -69,7 +78,9 @@ impl Default for ConnectOptions {
 /// An open session. If it is dropped without [`Session::close`], the servers keep it until it
 /// expires.
 pub struct Session<S> {
-    stream: S,
+    stream: FrameStream<S>,
+    /// The undelivered watch events, once the session has a watch.
+    events: Option<VecDeque<WatchEvent>>,
     connected: Connected,
     deadline: Duration,
     last_zxid_seen: Zxid,
@@ -87,7 +98,8 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
             return Err(SessionError::SessionExpired);
         }
         Ok(Self {
-            stream,
+            stream: FrameStream::new(stream),
+            events: None,
             connected,
             deadline: options.deadline,
             last_zxid_seen: options.last_zxid_seen,
@@ -139,10 +151,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         if !std::mem::replace(&mut self.usable, false) {
             return Err(SessionError::Unusable);
         }
-
-        let body = within(self.deadline, name, self.exchange(name, xid, frame)).await?;
-        let mut decoder = Decoder::new(&body);
-        let answer = self.answer(&mut decoder, name, read);
+        self.stream.queue(frame);
+        let body = self.reply(name, xid).await?;
+        let answer = self.answer(&mut Decoder::new(&body), name, read);
         self.usable = match &answer {
             Ok(_) => true,
             Err(SessionError::Server(code)) => *code != Code::AuthFailed,
@@ -151,25 +162,86 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         answer
     }
 
-    /// Sends a request and returns its reply, skipping watch events and pings.
-    async fn exchange(
+    /// Pipelines requests, and returns each one's reply or error code in the same order.
+    pub(crate) async fn call_all<'r, T>(
         &mut self,
-        name: &'static str,
-        expected: i32,
-        frame: &[u8],
-    ) -> Result<Vec<u8>, SessionError> {
-        send(&mut self.stream, frame, name).await?;
+        requests: impl IntoIterator<Item = Request<'r>>,
+        read: impl Fn(&mut Decoder<'_>) -> Result<T, Malformed>,
+    ) -> Result<Vec<Result<T, Code>>, SessionError> {
+        if !std::mem::replace(&mut self.usable, false) {
+            return Err(SessionError::Unusable);
+        }
+        let mut requests = requests.into_iter().fuse();
+        let mut in_flight: VecDeque<(&'static str, i32)> = VecDeque::new();
+        let mut replies: Vec<Result<T, Code>> = Vec::new();
         loop {
-            let body = read_frame(&mut self.stream, name).await?;
-            let xid = Header::decode(&mut Decoder::new(&body))
-                .map_err(malformed_reply(name))?
-                .xid;
-            match xid {
-                got if got == expected => return Ok(body),
-                WATCH_XID | PING_XID => {}
-                got => return Err(malformed_reply(name)(BadReply::Xid { expected, got })),
+            // Requests leave in groups, because each message of a port-forward has a cost.
+            if in_flight.len() <= MAX_IN_FLIGHT / 2 {
+                for request in requests.by_ref().take(MAX_IN_FLIGHT - in_flight.len()) {
+                    let xid = self.take_xid();
+                    self.stream.queue(&request.frame(xid));
+                    in_flight.push_back((request.name(), xid));
+                }
+            }
+            let Some((name, xid)) = in_flight.pop_front() else {
+                self.usable = true;
+                return Ok(replies);
+            };
+            let body = self.reply(name, xid).await?;
+            replies.push(match self.answer(&mut Decoder::new(&body), name, &read) {
+                Err(SessionError::Server(code)) if code != Code::SessionClosedRequireSaslAuth => {
+                    Err(code)
+                }
+                answer => Ok(answer?),
+            });
+        }
+    }
+
+    /// Returns the reply to the oldest request. Queues watch events and skips pings.
+    async fn reply(&mut self, name: &'static str, expected: i32) -> Result<Bytes, SessionError> {
+        let began = Instant::now();
+        loop {
+            match self.receive(name, began, self.deadline).await? {
+                (got, body) if got == expected => return Ok(body),
+                (WATCH_XID | PING_XID, _) => {}
+                (got, _) => return Err(malformed_reply(name)(BadReply::Xid { expected, got })),
             }
         }
+    }
+
+    /// Waits for a watch event, and fails if the server stops answering pings. It is safe to cancel.
+    pub(crate) async fn next_event(&mut self) -> Result<WatchEvent, SessionError> {
+        loop {
+            if let Some(event) = self.events.as_mut().and_then(VecDeque::pop_front) {
+                return Ok(event);
+            }
+            if !self.usable {
+                return Err(SessionError::Unusable);
+            }
+            self.receive("ping", Instant::now(), self.timeout())
+                .await
+                .inspect_err(|_| self.usable = false)?;
+        }
+    }
+
+    /// Returns the next frame and its xid.
+    async fn receive(
+        &mut self,
+        during: &'static str,
+        began: Instant,
+        within: Duration,
+    ) -> Result<(i32, Bytes), SessionError> {
+        let body = self.stream.next(during, began, within).await?;
+        let mut decoder = Decoder::new(&body);
+        let header = Header::decode(&mut decoder).map_err(malformed_reply(during))?;
+        if header.xid == WATCH_XID
+            && let Some(events) = &mut self.events
+        {
+            events.extend(
+                WatchEvent::decode(header.zxid, &mut decoder).map_err(malformed_reply(during))?,
+            );
+        }
+        Ok((header.xid, body))
     }
 
     fn answer<T>(
@@ -197,6 +269,17 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
 }
 
 impl<S> Session<S> {
+    /// Sets the timeout of each request, and pings the server while a reply or an event is awaited.
+    pub(crate) fn keep_alive(&mut self, deadline: Duration) {
+        self.deadline = deadline;
+        self.stream.ping_interval = Some(self.timeout() / 4);
+    }
+
+    /// Whether the session is usable and has not been idle for so long that it may expire.
+    pub(crate) fn is_fresh(&self) -> bool {
+        self.usable && self.stream.last_sent.elapsed() < self.timeout() / 2
+    }
+
     /// Returns the negotiated session timeout.
     pub fn timeout(&self) -> Duration {
         Duration::from_millis(u64::try_from(self.connected.timeout_ms).unwrap_or(0))

@@ -10,15 +10,22 @@ use crate::ensemble::membership::parse_config;
 use crate::zookeeper::error::BadReply;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
+use crate::zookeeper::jute::Encoder;
 use crate::zookeeper::message::CreateMode;
 use crate::zookeeper::message::Reconfig;
 use crate::zookeeper::message::Request;
+use crate::zookeeper::message::ZnodeKind;
 use crate::zookeeper::message::multi;
 use crate::zookeeper::message::multi::Batch;
 use crate::zookeeper::message::reply;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::message::stat_and_acl::Stat;
 use crate::zookeeper::session::Session;
+
+const CREATE: (&str, i32) = ("create", 1);
+const CREATE_CONTAINER: (&str, i32) = ("createContainer", 19);
+const CREATE_TTL: (&str, i32) = ("createTTL", 21);
+const ADD_WATCH: (&str, i32) = ("addWatch", 106);
 
 impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
     /// Keeps the session alive.
@@ -59,6 +66,44 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         .await
     }
 
+    /// Like `create`, for a container, or for a znode with null data or a TTL.
+    pub(crate) async fn create_with(
+        &mut self,
+        path: &str,
+        data: Option<&[u8]>,
+        acl: &[Acl],
+        kind: ZnodeKind,
+    ) -> Result<String, SessionError> {
+        // `org.apache.zookeeper.CreateMode.toFlag`.
+        let (operation, flags) = match kind {
+            ZnodeKind::Persistent { sequential } => (CREATE, 2 * i32::from(sequential)),
+            ZnodeKind::Container => (CREATE_CONTAINER, 4),
+            ZnodeKind::Ttl { sequential, .. } => (CREATE_TTL, 5 + i32::from(sequential)),
+        };
+        let mut body = Encoder::default();
+        body.ustring(Some(path))
+            .buffer(data)
+            .vector(acl, Acl::encode)
+            .int(flags);
+        if let ZnodeKind::Ttl { milliseconds, .. } = kind {
+            body.long(milliseconds);
+        }
+        self.call_opcode(operation, &body, reply::path).await
+    }
+
+    /// Sets a persistent watch, whose events `next_event` returns. Requires ZooKeeper 3.6.
+    pub(crate) async fn add_watch(
+        &mut self,
+        path: &str,
+        recursive: bool,
+    ) -> Result<(), SessionError> {
+        self.keep_alive(self.deadline);
+        self.events.get_or_insert_default();
+        let mut body = Encoder::default();
+        body.ustring(Some(path)).int(recursive.into());
+        self.call_opcode(ADD_WATCH, &body, reply::nothing).await
+    }
+
     /// Deletes a znode that has no children.
     pub async fn delete(&mut self, path: &str, version: i32) -> Result<(), SessionError> {
         self.call(Request::Delete { path, version }, reply::nothing)
@@ -94,10 +139,20 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         data: &[u8],
         version: i32,
     ) -> Result<Stat, SessionError> {
+        self.set_data_or_null(path, Some(data), version).await
+    }
+
+    /// Like `set_data`, but stores null data for `None`.
+    pub(crate) async fn set_data_or_null(
+        &mut self,
+        path: &str,
+        data: Option<&[u8]>,
+        version: i32,
+    ) -> Result<Stat, SessionError> {
         self.call(
             Request::SetData {
                 path,
-                data: Some(data),
+                data,
                 version,
             },
             reply::stat,

@@ -57,14 +57,19 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
 
     /// Whether the server treats this session as the superuser's. Requires ZooKeeper 3.7.
     pub(crate) async fn is_superuser(&mut self) -> Result<bool, SessionError> {
-        let empty = Encoder::default();
-        let identities = self.call_opcode(WHO_AM_I, &empty, |reply| {
-            reply.vector(|it| Ok((text(it)?, text(it)?)))
-        });
-        Ok(identities
+        Ok(self
+            .identities()
             .await?
             .iter()
             .any(|(scheme, _)| scheme == "super"))
+    }
+
+    /// Returns the session's identities as pairs of scheme and user. A server before 3.7 closes the connection instead.
+    pub(crate) async fn identities(&mut self) -> Result<Vec<(String, String)>, SessionError> {
+        self.call_opcode(WHO_AM_I, &Encoder::default(), |reply| {
+            reply.vector(|it| Ok((text(it)?, text(it)?)))
+        })
+        .await
     }
 
     async fn exchange_token(&mut self, token: &str) -> Result<String, SessionError> {

@@ -22,6 +22,7 @@ macro_rules! recorded {
 }
 
 mod faults;
+mod pipelining;
 
 /// The mock server's reaction to a request.
 enum Answer {

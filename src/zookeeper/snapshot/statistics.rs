@@ -39,8 +39,7 @@ impl Contents {
     }
 
     /// Counts a znode in all fields but `top`, which grows with the number of children.
-    pub(crate) fn count_totals(&mut self, node: &StoredZnode) {
-        let bytes = node.size();
+    pub(crate) fn count_totals(&mut self, node: &StoredZnode, bytes: u64) {
         self.nodes += 1;
         self.bytes += bytes;
         self.ephemerals += u64::from(node.stat.session().is_some());
@@ -53,8 +52,8 @@ impl Contents {
 
     /// Counts a znode.
     pub fn count(&mut self, node: &StoredZnode) {
-        self.count_totals(node);
         let bytes = node.size();
+        self.count_totals(node, bytes);
         let below = node.path.strip_prefix(&self.of).unwrap_or_default();
         if let Some(("", below)) = below.split_once('/') {
             let top = below.split('/').next().unwrap_or_default();

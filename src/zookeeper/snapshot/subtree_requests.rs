@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use crate::ensemble::znode_path::is_below;
 use crate::zookeeper::message::CreateMode;
 use crate::zookeeper::message::Request;
 use crate::zookeeper::message::multi::Batch;
@@ -99,12 +100,6 @@ impl<'a> SubtreeSelector<'a> {
             is_ancestor: is_above || is_root,
         });
     }
-}
-
-/// Whether `path` is at or below `node`.
-pub(crate) fn is_below(path: &str, node: &str) -> bool {
-    let rest = path.strip_prefix(node);
-    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
 /// The state of a destination znode.
@@ -211,7 +206,11 @@ impl Op<'_> {
                 batch.add(&create(&node.path, node.data.as_deref(), &node.acl));
             }
             Self::SetData(node, version) => batch.add(&Request::SetData {
-                path: &node.path,
+                path: if node.path.is_empty() {
+                    "/"
+                } else {
+                    &node.path
+                },
                 data: node.data.as_deref(),
                 version: *version,
             }),

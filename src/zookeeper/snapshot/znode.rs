@@ -1,8 +1,10 @@
 //! A znode as servers store it, and its contribution to the tree's digest.
 
+use crate::ensemble::znode_path::ZnodePath;
 use crate::zookeeper::jute::Decoder;
 use crate::zookeeper::jute::Encoder;
 use crate::zookeeper::jute::Malformed;
+use crate::zookeeper::message::stat_and_acl::Stat;
 
 /// Each server updates these znodes independently, so the digest excludes them
 /// (`DigestCalculator`).
@@ -51,6 +53,23 @@ pub struct StatPersisted {
 }
 
 impl StatPersisted {
+    /// Returns the metadata as clients see it (`DataNode.copyStat`).
+    pub(crate) fn for_clients(&self, size: u64, num_children: i32) -> Stat {
+        Stat {
+            czxid: self.czxid,
+            mzxid: self.mzxid,
+            ctime: self.ctime,
+            mtime: self.mtime,
+            version: self.version,
+            cversion: self.cversion.wrapping_mul(2).wrapping_sub(num_children),
+            aversion: self.aversion,
+            ephemeral_owner: self.session().unwrap_or(0),
+            data_length: i32::try_from(size).unwrap_or(i32::MAX),
+            num_children,
+            pzxid: self.pzxid,
+        }
+    }
+
     /// Returns the metadata of a new znode.
     pub fn new(zxid: i64, time: i64, owner: i64) -> Self {
         Self {
@@ -87,6 +106,33 @@ pub fn parent(path: &str) -> Option<&str> {
 }
 
 impl StoredZnode {
+    /// Builds a znode from a server's reply, without its ACL. Clients cannot see the sign of the sequence counter.
+    pub(crate) fn from_reply(path: &ZnodePath, data: Option<Vec<u8>>, stat: &Stat) -> Self {
+        let cversion = (stat
+            .cversion
+            .wrapping_add(stat.num_children)
+            .cast_unsigned()
+            / 2)
+        .cast_signed();
+        let stat = StatPersisted {
+            czxid: stat.czxid,
+            mzxid: stat.mzxid,
+            ctime: stat.ctime,
+            mtime: stat.mtime,
+            version: stat.version,
+            cversion,
+            aversion: stat.aversion,
+            owner: stat.ephemeral_owner,
+            pzxid: stat.pzxid,
+        };
+        Self {
+            path: path.prefix().to_owned(),
+            data,
+            acl: -1,
+            stat,
+        }
+    }
+
     /// Returns the path as clients write it, with `/` for the root.
     pub fn name(&self) -> &str {
         if self.path.is_empty() {

@@ -1,0 +1,256 @@
+//! `znode`: reads and changes the znodes of a running ensemble.
+
+mod acl;
+mod args;
+mod client;
+mod copy;
+mod directory_format;
+mod edit;
+mod errors;
+mod find;
+mod guards;
+mod list;
+mod local_files;
+mod login;
+mod owners;
+pub(crate) mod path_completion;
+mod quotas;
+mod read;
+mod remove;
+mod server_choice;
+mod snapshot_scan;
+mod subtree_reader;
+mod usage;
+mod watch;
+mod write;
+
+use clap::Args;
+use clap::Subcommand;
+use futures::FutureExt as _;
+
+use crate::engine::Context;
+use crate::engine::ensemble_lookup::not_found_for_verb;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::poll::cancellation::interruptible;
+use crate::rights::requirement::DISCOVER_UNMANAGED;
+use crate::rights::requirement::Need;
+use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::optional;
+use crate::rights::requirement::required;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::STEP_FORMATS;
+use crate::rights::verb_spec::VerbSpec;
+use crate::verbs::znode::args::CopyArgs;
+use crate::verbs::znode::args::CopyLocation;
+use crate::verbs::znode::args::CreateArgs;
+use crate::verbs::znode::args::FindArgs;
+use crate::verbs::znode::args::GetAclArgs;
+use crate::verbs::znode::args::ListArgs;
+use crate::verbs::znode::args::PathArgs;
+use crate::verbs::znode::args::ReadArgs;
+use crate::verbs::znode::args::RemoveArgs;
+use crate::verbs::znode::args::SessionFlags;
+use crate::verbs::znode::args::SetAclArgs;
+use crate::verbs::znode::args::SetArgs;
+use crate::verbs::znode::args::SetQuotaArgs;
+use crate::verbs::znode::args::SubtreeArgs;
+use crate::verbs::znode::args::TreeArgs;
+use crate::verbs::znode::args::UsageArgs;
+use crate::verbs::znode::args::WatchArgs;
+use crate::verbs::znode::client::ZnodeClient;
+use crate::verbs::znode::server_choice::Workload;
+
+const WHY_CONNECT: &str = "opens a session over a port-forward";
+
+const NEEDS: &[Need] = &[
+    required(
+        "pods",
+        "list",
+        "the servers; the owners of ephemeral znodes",
+    ),
+    required(PORT_FORWARD, "get", WHY_CONNECT),
+    required(PORT_FORWARD, "create", WHY_CONNECT),
+    DISCOVER_UNMANAGED,
+    optional(
+        "secrets",
+        "get",
+        "the passwords and certificates for logging in",
+    ),
+];
+
+pub(crate) const VERB: VerbSpec = VerbSpec {
+    name: "znode",
+    group: Group::Look,
+    place: 2,
+    examples: &[
+        ("List the top-level znodes", "znode ls zk /"),
+        ("Print a znode's data", "znode get zk /kafka/controller"),
+        (
+            "Find the pod that owns an ephemeral znode",
+            "znode stat zk /kafka/brokers/ids/1",
+        ),
+        ("See what fills the tree", "znode du zk /"),
+        (
+            "Upload a directory",
+            "znode cp zk -r ./conf zk:/solr/configs/books",
+        ),
+        (
+            "Delete a protected subtree",
+            "znode rm zk /old -r --superuser",
+        ),
+    ],
+    needs: NEEDS,
+    formats: STEP_FORMATS,
+};
+
+/// The permissions without access to Secrets.
+pub(crate) const ANONYMOUS: VerbSpec =
+    VerbSpec::subcommand("znode.anonymous", NEEDS.split_at(NEEDS.len() - 1).0);
+
+/// Read and change znodes, without a JVM or a shell in a pod
+///
+/// The session is anonymous unless --login or --superuser is given. A command that reads a subtree
+/// does not show a picture of one moment, because clients keep writing.
+#[derive(Args, Debug)]
+pub(crate) struct ZnodeArgs {
+    #[command(subcommand)]
+    command: ZnodeCommand,
+}
+
+#[derive(Subcommand, Debug)]
+enum ZnodeCommand {
+    /// List a znode's children, however many there are
+    Ls(ListArgs),
+    /// Draw a subtree
+    Tree(TreeArgs),
+    /// Print a znode's data: exact in a pipe, and escaped on a terminal
+    Get(ReadArgs),
+    /// Show a znode's metadata, and the pod that owns an ephemeral znode
+    Stat(ReadArgs),
+    /// Create a znode
+    Create(CreateArgs),
+    /// Replace a znode's data
+    Set(SetArgs),
+    /// Edit a znode's data, and write it back unless it has changed meanwhile
+    Edit(PathArgs),
+    /// Delete a znode or a subtree, after showing what it holds
+    Rm(RemoveArgs),
+    /// Copy between znodes and files, or from one subtree to another
+    Cp(CopyArgs),
+    /// Find znodes by name, data, size, age, number of children or owner
+    Find(FindArgs),
+    /// Show the largest subtrees, values and child lists
+    Du(UsageArgs),
+    /// Print a line for each change, until interrupted
+    Watch(WatchArgs),
+    /// Show, replace and audit ACLs
+    #[command(subcommand)]
+    Acl(AclCommand),
+    /// Show, set and remove quotas
+    #[command(subcommand)]
+    Quota(QuotaCommand),
+}
+
+#[derive(Subcommand, Debug)]
+enum AclCommand {
+    /// Show a znode's ACL
+    Get(GetAclArgs),
+    /// Replace a znode's ACL
+    Set(SetAclArgs),
+    /// List what anyone may change or delete, and ACLs that no client can satisfy
+    Audit(SubtreeArgs),
+}
+
+#[derive(Subcommand, Debug)]
+enum QuotaCommand {
+    /// Show the quotas at, above and below a znode
+    Get(SubtreeArgs),
+    /// Set the quota of a subtree; a limit that is not given stays as it is
+    Set(SetQuotaArgs),
+    /// Remove the quota of a subtree
+    Rm(PathArgs),
+}
+
+impl ZnodeCommand {
+    fn session(&self) -> &SessionFlags {
+        match self {
+            Self::Ls(ListArgs { tree, .. })
+            | Self::Find(FindArgs { tree, .. })
+            | Self::Tree(tree) => &tree.session,
+            Self::Get(it) | Self::Stat(it) => &it.session,
+            Self::Edit(it) | Self::Quota(QuotaCommand::Rm(it)) => &it.session,
+            Self::Acl(AclCommand::Audit(it)) | Self::Quota(QuotaCommand::Get(it)) => &it.session,
+            Self::Create(it) => &it.session,
+            Self::Set(it) => &it.session,
+            Self::Rm(it) => &it.session,
+            Self::Cp(it) => &it.session,
+            Self::Du(it) => &it.session,
+            Self::Watch(it) => &it.session,
+            Self::Acl(AclCommand::Get(it)) => &it.session,
+            Self::Acl(AclCommand::Set(it)) => &it.session,
+            Self::Quota(QuotaCommand::Set(it)) => &it.session,
+        }
+    }
+
+    fn workload(&self) -> Workload {
+        match self {
+            Self::Get(_) | Self::Stat(_) => Workload::OneRead,
+            Self::Cp(it) if matches!(it.copy_to, CopyLocation::Local(_)) => Workload::ManyReads,
+            Self::Create(_)
+            | Self::Set(_)
+            | Self::Edit(_)
+            | Self::Rm(_)
+            | Self::Cp(_)
+            | Self::Acl(AclCommand::Set(_))
+            | Self::Quota(QuotaCommand::Set(_) | QuotaCommand::Rm(_)) => Workload::Writes,
+            _ => Workload::ManyReads,
+        }
+    }
+}
+
+pub(crate) fn spec(args: &ZnodeArgs) -> &'static VerbSpec {
+    let flags = args.command.session();
+    if flags.superuser || flags.login.is_some() {
+        &VERB
+    } else {
+        &ANONYMOUS
+    }
+}
+
+pub(crate) async fn run(context: &Context<'_>, args: ZnodeArgs) -> Result<Exit, Error> {
+    let (flags, workload) = (args.command.session(), args.command.workload());
+    let Some(seen) = context.cluster.observe_pods(&flags.name).await? else {
+        return Err(not_found_for_verb(context, &flags.name, NEEDS).await);
+    };
+    let client = &mut ZnodeClient::new(context, seen, flags, workload);
+    let work = match &args.command {
+        ZnodeCommand::Ls(it) => list::ls(client, it).boxed_local(),
+        ZnodeCommand::Tree(it) => list::tree(client, it).boxed_local(),
+        ZnodeCommand::Get(it) => read::get(client, it).boxed_local(),
+        ZnodeCommand::Stat(it) => read::stat(client, it).boxed_local(),
+        ZnodeCommand::Create(it) => write::create(client, it).boxed_local(),
+        ZnodeCommand::Set(it) => write::set(client, it).boxed_local(),
+        ZnodeCommand::Edit(it) => edit::run(client, it).boxed_local(),
+        ZnodeCommand::Rm(it) => remove::run(client, it).boxed_local(),
+        ZnodeCommand::Cp(it) => copy::run(client, it).boxed_local(),
+        ZnodeCommand::Find(it) => find::run(client, it).boxed_local(),
+        ZnodeCommand::Du(it) => usage::run(client, it).boxed_local(),
+        ZnodeCommand::Watch(it) => watch::run(client, it).boxed_local(),
+        ZnodeCommand::Acl(AclCommand::Get(it)) => acl::get(client, it).boxed_local(),
+        ZnodeCommand::Acl(AclCommand::Set(it)) => acl::set(client, it).boxed_local(),
+        ZnodeCommand::Acl(AclCommand::Audit(it)) => acl::audit(client, it).boxed_local(),
+        ZnodeCommand::Quota(QuotaCommand::Get(it)) => quotas::get(client, it).boxed_local(),
+        ZnodeCommand::Quota(QuotaCommand::Set(it)) => quotas::set(client, it).boxed_local(),
+        ZnodeCommand::Quota(QuotaCommand::Rm(it)) => quotas::remove(client, it).boxed_local(),
+    };
+    // A prompt or an editor could not be interrupted once signals are handled, so such commands handle them later.
+    let may_prompt = workload == Workload::Writes || matches!(args.command, ZnodeCommand::Cp(_));
+    let result = if may_prompt {
+        work.await
+    } else {
+        interruptible(work).await
+    };
+    client.close().await;
+    result.map(|()| Exit::Success)
+}

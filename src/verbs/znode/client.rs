@@ -1,0 +1,254 @@
+//! The session of a `znode` command. It is opened on first use, and again after a long pause such as a pager.
+
+use std::time::Duration;
+
+use futures::FutureExt as _;
+
+use crate::cluster::server::access::Access;
+use crate::cluster::server::access::OpenSessionError;
+use crate::cluster::server::access::ServerSession;
+use crate::engine::Context;
+use crate::engine::client_session::describe_session_error;
+use crate::ensemble::Observed;
+use crate::ensemble::observed::Pod;
+use crate::ensemble::znode_path::ZnodePath;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::ui::terminal::escape;
+use crate::verbs::znode::args::SessionFlags;
+use crate::verbs::znode::errors;
+use crate::verbs::znode::errors::Action;
+use crate::verbs::znode::login::SessionCredentials;
+use crate::verbs::znode::server_choice;
+use crate::verbs::znode::server_choice::Workload;
+use crate::zookeeper::error::Code;
+use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::ZnodeKind;
+use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::message::stat_and_acl::Stat;
+use crate::zookeeper::message::watch_event::WatchEvent;
+
+const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
+
+pub(super) struct ZnodeClient<'a> {
+    pub(super) context: &'a Context<'a>,
+    pub(super) seen: Observed,
+    pub(super) flags: &'a SessionFlags,
+    workload: Workload,
+    credentials: Option<SessionCredentials>,
+    /// The server of the last session.
+    pub(super) pod: Pod,
+    session: Option<ServerSession>,
+}
+
+impl<'a> ZnodeClient<'a> {
+    pub(super) fn new(
+        context: &'a Context<'a>,
+        seen: Observed,
+        flags: &'a SessionFlags,
+        workload: Workload,
+    ) -> Self {
+        Self {
+            context,
+            seen,
+            flags,
+            workload,
+            credentials: None,
+            pod: Pod::default(),
+            session: None,
+        }
+    }
+
+    pub(super) fn is_anonymous(&self) -> bool {
+        !self.flags.superuser && self.flags.login.is_none()
+    }
+
+    pub(super) async fn session(&mut self) -> Result<&mut ServerSession, Error> {
+        let session = match self.session.take_if(|it| it.is_fresh()) {
+            Some(session) => session,
+            None => self.connect().boxed_local().await?,
+        };
+        Ok(self.session.insert(session))
+    }
+
+    async fn connect(&mut self) -> Result<ServerSession, Error> {
+        self.close().await;
+        let (context, name) = (self.context, &self.seen.name);
+        let credentials = match &mut self.credentials {
+            Some(credentials) => credentials,
+            unread => {
+                unread.insert(SessionCredentials::read(context, &self.seen, self.flags).await?)
+            }
+        };
+        let mut error = Error::new(
+            Kind::Cluster,
+            format!("cannot open a session with ensemble {name}"),
+        );
+        for (id, pod) in
+            server_choice::candidates(context, &self.seen, self.flags.id, self.workload).await?
+        {
+            let why = match credentials.open(context, &pod).await? {
+                Ok(session) => {
+                    self.pod = pod;
+                    return Ok(session);
+                }
+                Err(OpenSessionError::Session(why)) => describe_session_error(why),
+                Err(why) => why.to_string(),
+            };
+            error = error.caused_by(format!("server {id}: {why}"));
+        }
+        Err(error.hint(context.in_namespace(&format!("kubectl zk status {name}"))))
+    }
+
+    /// Closes the session. If that fails, the session expires.
+    pub(super) async fn close(&mut self) {
+        if let Some(session) = self.session.take() {
+            drop(tokio::time::timeout(CLOSE_TIMEOUT, session.close()).await);
+        }
+    }
+
+    /// Waits for an event. It opens no new session, because that would have no watch.
+    pub(super) async fn next_event(&mut self) -> Result<WatchEvent, SessionError> {
+        self.session
+            .as_mut()
+            .ok_or(SessionError::Unusable)?
+            .next_event()
+            .await
+    }
+
+    /// Runs requests for one znode, and explains their failure.
+    pub(super) async fn request<T>(
+        &mut self,
+        action: Action,
+        path: &ZnodePath,
+        requests: impl AsyncFnOnce(&mut ServerSession, &str) -> Result<T, SessionError>,
+    ) -> Result<T, Error> {
+        match requests(self.session().await?, path.as_str()).await {
+            Ok(value) => Ok(value),
+            Err(why) => Err(self.error(action, path, why).await),
+        }
+    }
+
+    /// Returns the `Stat` of a znode, which must exist.
+    pub(super) async fn stat(&mut self, path: &ZnodePath) -> Result<Stat, Error> {
+        self.request(Action::Read, path, async |it, path| {
+            it.exists(path).await?.ok_or(Code::NoNode.into())
+        })
+        .await
+    }
+
+    pub(super) async fn data(
+        &mut self,
+        path: &ZnodePath,
+    ) -> Result<(Option<Vec<u8>>, Stat), Error> {
+        self.request(Action::Read, path, async |it, path| {
+            it.get_data_or_null(path).await
+        })
+        .await
+    }
+
+    pub(super) async fn acl(&mut self, path: &ZnodePath) -> Result<(Vec<Acl>, Stat), Error> {
+        self.request(Action::Read, path, async |it, path| it.get_acl(path).await)
+            .await
+    }
+
+    /// Creates the znode and its ancestors where they are missing.
+    pub(super) async fn ensure_path(&mut self, path: &ZnodePath, acl: &[Acl]) -> Result<(), Error> {
+        for path in path.with_ancestors().map(ZnodePath::from_server) {
+            // A server checks the permission to create before it checks whether the znode exists.
+            self.request(Action::Create, &path, async |session, path| {
+                match session.exists(path).await {
+                    Ok(None) => match session
+                        .create_with(path, None, acl, ZnodeKind::Persistent { sequential: false })
+                        .await
+                    {
+                        Err(SessionError::Server(Code::NodeExists)) => Ok(()),
+                        created => created.map(drop),
+                    },
+                    Err(SessionError::Server(Code::NoAuth)) => Ok(()),
+                    found => found.map(drop),
+                }
+            })
+            .await?;
+        }
+        Ok(())
+    }
+
+    /// Asks before a change. `action` is the beginning of the question.
+    pub(super) async fn confirm(&mut self, action: &str) -> Result<(), Error> {
+        let Context { ui, cluster } = self.context;
+        if !ui.options.yes {
+            // The session would expire while the user considers the prompt.
+            self.close().await;
+        }
+        let question = format!(
+            "{action} of ensemble {} in namespace {}, context {}?",
+            self.seen.name, cluster.namespace, cluster.context
+        );
+        ui.confirm(&question)?
+            .then_some(())
+            .ok_or_else(|| Error::new(Kind::Refused, "nothing was changed"))
+    }
+
+    /// Prints the outcome of a change, as kubectl does.
+    pub(super) fn report(&self, text: &str) -> Result<(), Error> {
+        Ok(self.context.ui.data(&(escape::name(text) + "\n"))?)
+    }
+
+    pub(super) fn command(&self, verb: &str, path: &ZnodePath) -> String {
+        errors::command(self.context, self.flags, verb, path)
+    }
+
+    pub(super) async fn error(
+        &mut self,
+        action: Action,
+        path: &ZnodePath,
+        why: SessionError,
+    ) -> Error {
+        let is_refused = matches!(why, SessionError::Server(Code::NoAuth));
+        let error = errors::request_error(self.context, self.flags, action, path, why);
+        if is_refused {
+            self.with_access_hints(error, &action.guarded_by(path))
+                .boxed_local()
+                .await
+        } else {
+            error
+        }
+    }
+
+    pub(super) async fn with_access_hints(&mut self, error: Error, guard: &ZnodePath) -> Error {
+        let Ok(session) = self.session().await else {
+            return error;
+        };
+        let mut acl = session.get_acl(guard.as_str()).await.ok();
+        let identities = session.identities().await.ok();
+        // Servers hide an ACL from those whom it excludes.
+        if acl.is_none()
+            && let Some(superuser) =
+                SessionCredentials::superuser(self.context, &self.seen.name).await
+            && let Ok(Ok(mut session)) = superuser.open(self.context, &self.pod).await
+        {
+            acl = session.get_acl(guard.as_str()).await.ok();
+            drop(session.close().await);
+        }
+        errors::with_access_hints(
+            error,
+            self.flags,
+            guard,
+            acl.map(|(acl, _)| acl).as_deref(),
+            identities.as_deref(),
+        )
+    }
+
+    /// Queries the AdminServer of the session's server.
+    pub(super) async fn ask_admin_server<T>(
+        &mut self,
+        query: impl AsyncFnOnce(&Access<'_>) -> Option<T>,
+    ) -> Result<Option<T>, Error> {
+        self.session().await?;
+        let cluster = self.context.cluster;
+        let port = Box::pin(cluster.admin_port_of(&cluster.namespace, &self.pod)).await;
+        let dial = cluster.dial(&cluster.namespace);
+        Ok(query(&Access::new(&*dial, &self.pod, cluster.deadline()).with_admin_port(port)).await)
+    }
+}

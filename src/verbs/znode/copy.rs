@@ -1,0 +1,363 @@
+//! `znode cp`: reads the whole source, compares it with the destination, and writes what differs.
+
+use std::collections::HashSet;
+use std::path::Path;
+use std::sync::Arc;
+
+use crate::ensemble::formatting::count;
+use crate::ensemble::znode_path::ZnodePath;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::poll::cancellation::interruptible;
+use crate::ui::Progress;
+use crate::ui::Ui;
+use crate::ui::format::serialize::RenderError;
+use crate::verbs::znode::args::CopyArgs;
+use crate::verbs::znode::args::CopyLocation;
+use crate::verbs::znode::client::ZnodeClient;
+use crate::verbs::znode::directory_format;
+use crate::verbs::znode::directory_format::LocalContent;
+use crate::verbs::znode::directory_format::LocalEntry;
+use crate::verbs::znode::errors::Action;
+use crate::verbs::znode::errors::CONTINUE_HINT;
+use crate::verbs::znode::guards;
+use crate::verbs::znode::local_files;
+use crate::verbs::znode::local_files::FileState;
+use crate::verbs::znode::subtree_reader::WalkOptions;
+use crate::verbs::znode::subtree_reader::note_not_atomic;
+use crate::verbs::znode::subtree_reader::read_subtree;
+use crate::workflow::restore::batched_writes;
+use crate::workflow::restore::existing_znodes;
+use crate::workflow::restore::subtree::skip_large_sequence_gaps;
+use crate::zookeeper::acl_audit::allows_anyone;
+use crate::zookeeper::acl_text;
+use crate::zookeeper::error::Code;
+use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::snapshot::subtree_requests;
+use crate::zookeeper::snapshot::subtree_requests::DesiredZnode;
+use crate::zookeeper::snapshot::subtree_requests::Op;
+use crate::zookeeper::snapshot::subtree_requests::plan_ops;
+use crate::zookeeper::snapshot::znode::parent;
+
+struct Changes {
+    created: usize,
+    overwritten: usize,
+}
+
+pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &CopyArgs) -> Result<(), Error> {
+    validate(args)?;
+    let acl: Option<Arc<[Acl]>> = match &args.acl {
+        Some(text) => Some(guards::resolve_acl(client, text).await?.into()),
+        None => None,
+    };
+    let mut znodes = match &args.copy_from {
+        CopyLocation::Znode(path) => read_znodes(client, path, args.recursive).await?,
+        CopyLocation::Local(root) => {
+            directory_format::to_znodes(local_files::read_all(client.context.ui, root)?).map_err(
+                |(path, why)| {
+                    Error::new(
+                        Kind::Usage,
+                        format!("cannot copy {}", root.join(path).display()),
+                    )
+                    .caused_by(why)
+                },
+            )?
+        }
+    };
+    if let Some(acl) = &acl {
+        for znode in &mut znodes {
+            znode.acl = acl.clone();
+        }
+    }
+    let total = count(znodes.len(), "znode");
+    let (destination, changes) = match &args.copy_to {
+        CopyLocation::Znode(path) => (
+            format!("zk:{path}"),
+            upload(client, args, path, znodes, acl.as_deref()).await?,
+        ),
+        CopyLocation::Local(path) => {
+            client.close().await;
+            (
+                path.display().to_string(),
+                download(client.context.ui, args, path, znodes).await?,
+            )
+        }
+    };
+    client.report(&format!(
+        "{total} copied to {destination}: {} created, {} overwritten{}",
+        changes.created,
+        changes.overwritten,
+        args.preview.suffix()
+    ))
+}
+
+fn validate(args: &CopyArgs) -> Result<(), Error> {
+    let usage = |text: &str, hint: &str| Err(Error::new(Kind::Usage, text).hint(hint));
+    match (&args.copy_from, &args.copy_to) {
+        (CopyLocation::Local(_), CopyLocation::Local(_)) => usage(
+            "neither the source nor the destination is a znode",
+            "write a znode as zk:/PATH",
+        ),
+        (CopyLocation::Local(path), _) if path.is_dir() && !args.recursive => {
+            usage(&format!("{} is a directory", path.display()), "add -r")
+        }
+        (CopyLocation::Znode(from), CopyLocation::Znode(to))
+            if args.recursive && (to.is_within(from) || from.is_within(to)) =>
+        {
+            usage(
+                "the source and the destination overlap",
+                "copy to a directory first, and from there to the destination",
+            )
+        }
+        (_, CopyLocation::Znode(to)) => guards::refuse_reserved(to),
+        _ => Ok(()),
+    }
+}
+
+/// Returns the znodes with paths relative to `root`.
+async fn read_znodes(
+    client: &mut ZnodeClient<'_>,
+    root: &ZnodePath,
+    recursive: bool,
+) -> Result<Vec<DesiredZnode>, Error> {
+    let ui = client.context.ui;
+    let options = WalkOptions {
+        acl: true,
+        needs_data: &|_, _| true,
+        ..WalkOptions::recursive_if(ui, recursive)
+    };
+    let (mut znodes, mut ephemerals) = (Vec::<DesiredZnode>::new(), 0_u64);
+    let mut have_sequence: HashSet<String> = HashSet::new();
+    let refusals = read_subtree(client, root, &options, &mut |znode| {
+        let (stat, path) = (
+            znode.stat.unwrap_or_default(),
+            &znode.path.prefix()[root.prefix().len()..],
+        );
+        if path.matches('/').count() != znode.depth {
+            return Err(Error::new(
+                Kind::Cluster,
+                format!(
+                    "nothing was copied: the server sent the invalid path {:?}",
+                    znode.path.as_str()
+                ),
+            ));
+        }
+        if !recursive && 0 < stat.children() {
+            ui.warning(&format!("the children of {root} are not copied without -r"));
+        }
+        if 0 < znode.depth && stat.session().is_some() {
+            ephemerals += 1;
+        } else if root.is_reserved() || !znode.path.is_reserved() {
+            if is_sequential(path) {
+                have_sequence.extend(parent(path).map(str::to_owned));
+            }
+            znodes.push(DesiredZnode {
+                path: path.to_owned(),
+                data: znode.data,
+                acl: znode.acl.unwrap_or_default().into(),
+                children: subtree_requests::children(&stat),
+                is_ancestor: false,
+            });
+        }
+        Ok(())
+    })
+    .await?;
+    refusals.fail(client, "nothing was copied").await?;
+    // A counter matters only where the next sequential child must sort after the copied ones.
+    for znode in znodes
+        .iter_mut()
+        .filter(|it| !have_sequence.contains(&it.path))
+    {
+        znode.children = 0;
+    }
+    if 0 < ephemerals {
+        ui.status(&format!("{} skipped", count(ephemerals, "ephemeral znode")));
+    }
+    if recursive {
+        note_not_atomic(ui);
+    }
+    Ok(znodes)
+}
+
+fn is_sequential(path: &str) -> bool {
+    path.as_bytes()
+        .last_chunk::<10>()
+        .is_some_and(|it| it.iter().all(u8::is_ascii_digit))
+}
+
+fn has_hidden_hash(znode: &DesiredZnode) -> bool {
+    znode
+        .acl
+        .iter()
+        .any(|it| acl_text::masked_user(it).is_some())
+}
+
+async fn upload(
+    client: &mut ZnodeClient<'_>,
+    args: &CopyArgs,
+    root: &ZnodePath,
+    mut znodes: Vec<DesiredZnode>,
+    acl: Option<&[Acl]>,
+) -> Result<Changes, Error> {
+    let context = client.context;
+    for znode in &mut znodes {
+        znode.path.insert_str(0, root.prefix());
+        guards::refuse_reserved(&ZnodePath::from_server(&znode.path))?;
+    }
+    if let Some((size, path)) = znodes
+        .iter()
+        .filter_map(|it| Some((it.data.as_ref()?.len(), &it.path)))
+        .max_by_key(|(size, path)| size + path.len())
+    {
+        guards::require_fit(client, path, size).await?;
+    }
+    let existing = client
+        .request(Action::Read, root, async |it, _| {
+            existing_znodes::scan(context.ui, it, &znodes, true).await
+        })
+        .await?;
+    if let Some(path) = &existing.refused {
+        return Err(client.error(Action::Read, path, Code::NoAuth.into()).await);
+    }
+    if let Some(path) = &existing.ephemeral {
+        return Err(Error::new(
+            Kind::Refused,
+            format!(
+                "nothing was copied: znode {:?} is ephemeral, and belongs to a live client",
+                path.as_str()
+            ),
+        )
+        .hint(client.command("stat", path)));
+    }
+    let ops = skip_large_sequence_gaps(context, plan_ops(&znodes, &existing.states));
+    let created: Vec<&DesiredZnode> = ops
+        .iter()
+        .filter_map(|op| match op {
+            Op::Create(znode) => Some(*znode),
+            _ => None,
+        })
+        .collect();
+    if let Some(znode) = created.iter().find(|it| has_hidden_hash(it)) {
+        let text = format!(
+            "nothing was copied: the server hid a password hash in the ACL for znode {:?}, so the copy would lock that user out",
+            znode.path
+        );
+        return Err(
+            Error::new(Kind::Refused, text).hint("read the source with --superuser, or add --acl")
+        );
+    }
+    let changes = Changes {
+        created: created.len(),
+        overwritten: ops
+            .iter()
+            .filter(|it| matches!(it, Op::SetData(..)))
+            .count(),
+    };
+    if args.preview.is_dry_run() {
+        return Ok(changes);
+    }
+    if 0 < changes.overwritten {
+        client
+            .confirm(&format!(
+                "Overwrite the data of {} at {:?}",
+                count(changes.overwritten, "znode"),
+                root.as_str()
+            ))
+            .await?;
+    }
+    let open = [Acl::world(Acl::ALL)];
+    if acl.is_none() && created.iter().any(|it| *it.acl == open) {
+        guards::warn_of_open_acl(client);
+    }
+    let work = async {
+        client
+            .ensure_path(&root.parent().unwrap_or_default(), acl.unwrap_or(&open))
+            .await?;
+        let Err(failed) = batched_writes::apply(context.ui, client.session().await?, &ops).await
+        else {
+            return Ok(changes);
+        };
+        let is_overwrite = ops
+            .iter()
+            .any(|it| matches!(it, Op::SetData(..)) && it.path() == failed.path);
+        Err(client
+            .error(
+                if is_overwrite {
+                    Action::Write
+                } else {
+                    Action::Create
+                },
+                &ZnodePath::from_server(failed.path),
+                failed.cause,
+            )
+            .await)
+    };
+    interruptible(work)
+        .await
+        .map_err(|error| error.hint(CONTINUE_HINT))
+}
+
+async fn download(
+    ui: &Ui,
+    args: &CopyArgs,
+    root: &Path,
+    mut znodes: Vec<DesiredZnode>,
+) -> Result<Changes, Error> {
+    let entries = if let Some(znode) = znodes.pop_if(|_| !args.recursive) {
+        let name = match &args.copy_from {
+            CopyLocation::Znode(path)
+                if root.is_dir() && directory_format::is_safe_file_name(path.name()) =>
+            {
+                path.name()
+            }
+            _ => "",
+        };
+        vec![LocalEntry {
+            path: name.into(),
+            is_private: !allows_anyone(&znode.acl, Acl::READ),
+            content: LocalContent::File(znode.data.unwrap_or_default()),
+        }]
+    } else {
+        if znodes.iter().any(has_hidden_hash) {
+            ui.warning("the server hid password hashes in some ACLs; --superuser copies them too");
+        }
+        directory_format::to_files(znodes).map_err(RenderError::from)?
+    };
+    let states: Vec<FileState> = entries
+        .iter()
+        .map(|it| local_files::compare(root, it))
+        .collect::<Result<_, _>>()?;
+    let [created, overwritten] = [FileState::Missing, FileState::Differs]
+        .map(|state| states.iter().filter(|it| **it == state).count());
+    if args.preview.is_dry_run() {
+        return Ok(Changes {
+            created,
+            overwritten,
+        });
+    }
+    if 0 < overwritten
+        && !ui.confirm(&format!(
+            "Overwrite {} at {}?",
+            count(overwritten, "file"),
+            root.display()
+        ))?
+    {
+        return Err(Error::new(Kind::Refused, "nothing was changed"));
+    }
+    let work = async {
+        let mut progress = Progress::transient(ui);
+        for (index, (entry, state)) in entries.iter().zip(states).enumerate() {
+            // This lets a signal end the copy between two files.
+            tokio::task::yield_now().await;
+            local_files::write(root, entry, state)?;
+            progress.count("written", || format!("{}%", index * 100 / entries.len()));
+        }
+        Ok(Changes {
+            created,
+            overwritten,
+        })
+    };
+    interruptible(work)
+        .await
+        .map_err(|error: Error| error.hint(CONTINUE_HINT))
+}

@@ -1,0 +1,159 @@
+//! Explains why a request for a znode failed, and what to type next.
+
+use clap::ValueEnum as _;
+
+use crate::engine::Context;
+use crate::engine::client_session::describe_session_error;
+use crate::ensemble::shell::quote;
+use crate::ensemble::znode_path::ZnodePath;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::verbs::znode::args::SessionFlags;
+use crate::zookeeper::acl_text;
+use crate::zookeeper::error::Code;
+use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::stat_and_acl::Acl;
+
+pub(super) const CONTINUE_HINT: &str = "run the same command again to continue";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Action {
+    Read,
+    Create,
+    Write,
+    Delete,
+    SetAcl,
+    Watch,
+}
+
+impl Action {
+    fn verb(self) -> &'static str {
+        match self {
+            Self::Read => "read",
+            Self::Create => "create",
+            Self::Write => "write",
+            Self::Delete => "delete",
+            Self::SetAcl => "set the ACL of",
+            Self::Watch => "watch",
+        }
+    }
+
+    /// Returns the znode whose ACL decides.
+    pub(super) fn guarded_by(self, path: &ZnodePath) -> ZnodePath {
+        match self {
+            Self::Create | Self::Delete => path.parent().unwrap_or_default(),
+            _ => path.clone(),
+        }
+    }
+}
+
+/// Builds a `znode` command for a hint, with the login of the current one.
+pub(super) fn command(
+    context: &Context<'_>,
+    flags: &SessionFlags,
+    verb: &str,
+    path: &ZnodePath,
+) -> String {
+    let mut words: Vec<String> = vec![format!(
+        "kubectl zk znode {verb} {} {}",
+        flags.name,
+        quote(path.as_str())
+    )];
+    words.extend(flags.superuser.then(|| "--superuser".to_owned()));
+    words.extend(flags.login.as_ref().map(|it| format!("--login {it}")));
+    words.extend(
+        flags
+            .password_file
+            .as_ref()
+            .map(|it| format!("--password-file {}", quote(&it.to_string_lossy()))),
+    );
+    words.extend(flags.auth_scheme.and_then(|it| {
+        Some(format!(
+            "--auth-scheme {}",
+            it.to_possible_value()?.get_name()
+        ))
+    }));
+    context.in_namespace(&words.join(" "))
+}
+
+pub(super) fn request_error(
+    context: &Context<'_>,
+    flags: &SessionFlags,
+    action: Action,
+    path: &ZnodePath,
+    why: SessionError,
+) -> Error {
+    let (name, parent) = (&flags.name, path.parent().unwrap_or_default());
+    let command = |verb: &str, path: &ZnodePath| command(context, flags, verb, path);
+    let failure = format!("cannot {} znode {:?}", action.verb(), path.as_str());
+    let SessionError::Server(code) = why else {
+        let error = Error::new(Kind::Cluster, failure).caused_by(describe_session_error(why));
+        return match action {
+            Action::Read | Action::Watch => error.hint(context.in_namespace(&format!(
+                "the request was not repeated; check the servers first: kubectl zk status {name}"
+            ))),
+            _ => error.hint(format!(
+                "the change may have been applied; to check: {}",
+                command("ls -o wide", &parent)
+            )),
+        };
+    };
+    let hint = match (code, action) {
+(Code::NoNode, Action::Create) => return Error::new(Kind::NotFound, format!("{failure}: its parent does not exist")).hint("add --parents"),
+(Code::NoNode, _) => return Error::new(Kind::NotFound, format!("znode {:?} not found in ensemble {name}", path.as_str())).hint(command("ls", &parent)),
+(Code::NodeExists, _) => Some(format!("to change its data: {}", command("edit", path))),
+(Code::BadVersion, _) => Some(format!("to see its version: {}", command("stat", path))),
+(Code::NotEmpty, _) => Some("add -r to delete its descendants too".to_owned()),
+(Code::QuotaExceeded, _) => Some(command("quota get", path)),
+(Code::InvalidAcl, _) => Some("the servers must have each scheme and accept its id, and the auth scheme needs --login".to_owned()),
+(Code::Unimplemented, Action::Watch) => return Error::new(Kind::Cluster, format!("{failure}: the server has no persistent watches, which need ZooKeeper 3.6")),
+(Code::Unimplemented, Action::Create) => return Error::new(Kind::Cluster, format!("{failure}: the servers do not support this kind of znode")).hint(context.in_namespace(&format!("to enable TTLs, with a rolling restart: kubectl zk update {name} --config extendedTypesEnabled=true"))),
+_ => None };
+    let error = Error::new(
+        Kind::Cluster,
+        format!("{failure}: {} ({code:?})", code.meaning()),
+    );
+    hint.into_iter().fold(error, Error::hint)
+}
+
+/// Adds the deciding ACL, the session's identities and the flag to add to a `NoAuth` error.
+pub(super) fn with_access_hints(
+    error: Error,
+    flags: &SessionFlags,
+    guard: &ZnodePath,
+    acl: Option<&[Acl]>,
+    identities: Option<&[(String, String)]>,
+) -> Error {
+    let who = match &flags.login {
+        Some(user) => format!("user {user}"),
+        None if flags.superuser => "user super".to_owned(),
+        None => "anonymous".to_owned(),
+    };
+    let identities = identities.map_or("identities unknown".to_owned(), |all| {
+        all.iter()
+            .map(|(scheme, user)| format!("{scheme}:{user}"))
+            .collect::<Vec<String>>()
+            .join(", ")
+    });
+    let users: Vec<&str> = acl
+        .unwrap_or_default()
+        .iter()
+        .filter(|it| matches!(it.scheme.as_str(), "digest" | "sasl"))
+        .filter_map(|it| it.id.split(':').next())
+        .collect();
+    let advice = match users.iter().find(|it| Some(**it) != flags.login.as_deref() && **it != "super") {
+_ if flags.superuser => "the server does not accept the superuser's password, which it reads only when it starts".to_owned(),
+Some(user) => format!("use --login {}, or --superuser", quote(user)),
+None if acl.is_none() && flags.login.is_none() => "use --login USER, or --superuser".to_owned(),
+None if flags.password_file.is_some() => "check the password and --auth-scheme, or use --superuser".to_owned(),
+None => "use --superuser".to_owned(),
+};
+    let acl = acl.map_or(
+        "unknown, because this session may not read it".to_owned(),
+        acl_text::format,
+    );
+    error
+        .hint(format!("the ACL of {:?} is {acl}", guard.as_str()))
+        .hint(format!("this session is {who} ({identities})"))
+        .hint(advice)
+}

@@ -1,0 +1,104 @@
+//! The checks that precede a write: the path, the size of the data and the ACL.
+
+use secrecy::ExposeSecret as _;
+
+use crate::cluster::server::admin_report::running_max_buffer;
+use crate::ensemble::max_buffer_errors;
+use crate::ensemble::security::SUPERUSER;
+use crate::ensemble::znode_path::ZnodePath;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::security::existing_user_name;
+use crate::manifest::identity_secret;
+use crate::verbs::znode::client::ZnodeClient;
+use crate::zookeeper::acl_text;
+use crate::zookeeper::message::stat_and_acl::Acl;
+
+/// Room for the header of a request, and for the `Stat` with which clients read the data back.
+const OVERHEAD: usize = 128;
+
+pub(super) fn refuse_reserved(path: &ZnodePath) -> Result<(), Error> {
+    if path.is_reserved() {
+        return Err(Error::new(
+            Kind::Refused,
+            format!("znode {:?} belongs to ZooKeeper itself", path.as_str()),
+        )
+        .hint("`kubectl zk znode quota` changes quotas, and `kubectl zk scale` the member list"));
+    }
+    Ok(())
+}
+
+/// Refuses data over the server's `jute.maxbuffer`, at which it would close the connection without a reason.
+pub(super) async fn require_fit(
+    client: &mut ZnodeClient<'_>,
+    path: &str,
+    size: usize,
+) -> Result<(), Error> {
+    let needed = size + path.len() + OVERHEAD;
+    if needed <= max_buffer_errors::DEFAULT as usize {
+        return Ok(());
+    }
+    match client.ask_admin_server(async |it| running_max_buffer(it).await).await? {
+Some(limit) if (limit as usize) < needed => {
+let text = format!("the data for znode {path:?} is too large: it needs {needed} bytes, and the server's jute.maxbuffer is {limit}");
+return Err(Error::new(Kind::Refused, text).hint("store less, or raise -Djute.maxbuffer on all servers and clients"));
+}
+Some(_) => {}
+None => client.context.ui.warning("the data exceeds the default jute.maxbuffer; unless that was raised, the server will close the connection"),
+}
+    Ok(())
+}
+
+/// Parses an ACL argument, and replaces each `x` with the hashes of that user's passwords.
+pub(super) async fn resolve_acl(client: &ZnodeClient<'_>, text: &str) -> Result<Vec<Acl>, Error> {
+    let cluster = client.context.cluster;
+    let mut acl: Vec<Acl> = Vec::new();
+    for entry in acl_text::parse(text)
+        .map_err(|why| Error::new(Kind::Usage, "invalid ACL").caused_by(why))?
+    {
+        let Some(user) = acl_text::masked_user(&entry) else {
+            acl.push(entry);
+            continue;
+        };
+        let unknown = || {
+            Error::new(
+                Kind::NotFound,
+                format!("the password hash of user {user:?} is unknown"),
+            )
+            .hint("replace x with the hash, or log in as that user and write auth::PERMISSIONS")
+        };
+        let secret = if user == SUPERUSER {
+            client.seen.name.identity()
+        } else {
+            client
+                .seen
+                .name
+                .user_secret(&existing_user_name(user).map_err(|_| unknown())?)
+        };
+        let (current, previous) = cluster
+            .passwords(&cluster.namespace, &secret)
+            .await
+            .map_err(|fault| {
+                if fault.is_not_found() {
+                    unknown()
+                } else {
+                    Error::from(fault).with_other_role("znode")
+                }
+            })?;
+        acl.extend([current].into_iter().chain(previous).map(|it| Acl {
+            id: identity_secret::digest_id(user, it.expose_secret()),
+            ..entry.clone()
+        }));
+    }
+    Ok(acl)
+}
+
+/// A user who logged in probably expects a new znode to be as protected as its parent.
+pub(super) fn warn_of_open_acl(client: &ZnodeClient<'_>) {
+    if !client.is_anonymous() {
+        client
+            .context
+            .ui
+            .warning("ACLs are not inherited: without --acl, a new znode is open to everyone");
+    }
+}

@@ -1,0 +1,157 @@
+//! `znode ls` and `znode tree`, and the output of `znode find`.
+
+use crate::engine::plan_output::print_view;
+use crate::ensemble::znode_path::ZnodePath;
+use crate::error::Error;
+use crate::ui::Format;
+use crate::ui::Ui;
+use crate::ui::format::json_stream;
+use crate::ui::format::units;
+use crate::ui::terminal::escape;
+use crate::verbs::znode::args::ListArgs;
+use crate::verbs::znode::args::TreeArgs;
+use crate::verbs::znode::client::ZnodeClient;
+use crate::verbs::znode::owners;
+use crate::verbs::znode::subtree_reader::WalkOptions;
+use crate::verbs::znode::subtree_reader::note_not_atomic;
+use crate::verbs::znode::subtree_reader::read_subtree;
+use crate::view::znode::list::ZnodeList;
+use crate::zookeeper::message::stat_and_acl::Stat;
+
+/// Prints lines as they come. Only a pipe is buffered, because it may get millions.
+pub(super) struct LinePrinter<'a> {
+    ui: &'a Ui,
+    buffer: String,
+    capacity: usize,
+}
+
+impl<'a> LinePrinter<'a> {
+    pub(super) fn new(ui: &'a Ui) -> Self {
+        Self {
+            ui,
+            buffer: String::new(),
+            capacity: if ui.stdout_is_terminal() { 0 } else { 8 << 10 },
+        }
+    }
+
+    pub(super) fn print(&mut self, line: &str) -> Result<(), Error> {
+        self.buffer.extend([&escape::name(line), "\n"]);
+        if self.capacity < self.buffer.len() {
+            self.flush()
+        } else {
+            Ok(())
+        }
+    }
+
+    pub(super) fn flush(&mut self) -> Result<(), Error> {
+        Ok(self.ui.data(&std::mem::take(&mut self.buffer))?)
+    }
+}
+
+pub(super) fn max_depth(args: &TreeArgs) -> usize {
+    args.depth.map_or(usize::MAX, |it| it.get() as usize)
+}
+
+pub(super) async fn ls(client: &mut ZnodeClient<'_>, args: &ListArgs) -> Result<(), Error> {
+    let is_recursive = args.recursive || args.tree.depth.is_some();
+    list(client, &args.tree, is_recursive).await
+}
+
+async fn list(
+    client: &mut ZnodeClient<'_>,
+    args: &TreeArgs,
+    is_recursive: bool,
+) -> Result<(), Error> {
+    let ui = client.context.ui;
+    let names_suffice = matches!(args.output, Format::Table | Format::Name);
+    let options = WalkOptions {
+        max_depth: if is_recursive { max_depth(args) } else { 1 },
+        names_suffice,
+        ..WalkOptions::new(ui)
+    };
+    let (mut lines, mut znodes) = (LinePrinter::new(ui), Vec::new());
+    let refusals = read_subtree(
+        client,
+        &args.path,
+        &options,
+        &mut |znode| match args.output {
+            _ if znode.depth == 0 => Ok(()),
+            Format::Table if !is_recursive => lines.print(znode.path.name()),
+            _ if names_suffice => lines.print(znode.path.as_str()),
+            _ => {
+                znodes.push((znode.path, znode.stat));
+                Ok(())
+            }
+        },
+    )
+    .await?;
+    lines.flush()?;
+    if !names_suffice {
+        print_details(client, znodes, refusals.count, &args.output).await?;
+    }
+    if is_recursive {
+        note_not_atomic(ui);
+    }
+    refusals.report(client).await
+}
+
+pub(super) async fn print_details(
+    client: &mut ZnodeClient<'_>,
+    znodes: Vec<(ZnodePath, Option<Stat>)>,
+    refused: u64,
+    format: &Format,
+) -> Result<(), Error> {
+    client.close().await;
+    let owners = owners::look_up(
+        client,
+        znodes
+            .iter()
+            .filter_map(|(_, stat)| stat.as_ref()?.session())
+            .collect(),
+    )
+    .await;
+    let (ui, view) = (client.context.ui, ZnodeList::new(znodes, &owners, refused));
+    match format {
+        Format::Json => Ok(json_stream::json(ui, &view)?),
+        Format::Wide => Ok(ui.lines(view.table_lines())?),
+        _ => print_view(client.context, format, &view),
+    }
+}
+
+pub(super) async fn tree(client: &mut ZnodeClient<'_>, args: &TreeArgs) -> Result<(), Error> {
+    if !args.output.is_human_readable() {
+        return list(client, args, true).await;
+    }
+    let (ui, is_wide) = (client.context.ui, matches!(args.output, Format::Wide));
+    let options = WalkOptions {
+        max_depth: max_depth(args),
+        names_suffice: !is_wide,
+        ..WalkOptions::new(ui)
+    };
+    let (mut lines, mut indents) = (LinePrinter::new(ui), Vec::<&str>::new());
+    let refusals = read_subtree(client, &args.path, &options, &mut |znode| {
+        let (branch, indent, name) = match (znode.depth, znode.is_last) {
+            (0, _) => ("", "", znode.path.as_str()),
+            (_, true) => ("└── ", "    ", znode.path.name()),
+            (_, false) => ("├── ", "│   ", znode.path.name()),
+        };
+        let details = match znode.stat {
+            _ if znode.is_refused => " [not readable]".to_owned(),
+            Some(stat) if is_wide => format!(
+                " [{}, version {}{}]",
+                units::size(stat.size()),
+                stat.version,
+                stat.session().map_or("", |_| ", ephemeral")
+            ),
+            _ => String::new(),
+        };
+        indents.truncate(znode.depth);
+        lines.print(&format!("{}{branch}{name}{details}", indents.concat()))?;
+        indents.push(indent);
+        Ok(())
+    })
+    .await?;
+    lines.flush()?;
+    note_not_atomic(ui);
+    refusals.report(client).await
+}

@@ -1,0 +1,158 @@
+//! Reads and writes the local files of `znode` commands.
+
+use std::fmt::Display;
+use std::fs;
+use std::io;
+use std::io::Write as _;
+use std::path::Path;
+use std::path::PathBuf;
+
+use walkdir::WalkDir;
+
+use crate::ensemble::formatting::count;
+use crate::ensemble::text_input;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::file_argument;
+use crate::ui::Progress;
+use crate::ui::Ui;
+use crate::verbs::znode::directory_format::LocalContent;
+use crate::verbs::znode::directory_format::LocalEntry;
+
+/// Far above any `jute.maxbuffer` that is in use.
+const MAX_FILE_MIB: u64 = 256;
+
+/// Reads a file, or standard input for `-`.
+pub(super) fn read(path: &Path) -> Result<Vec<u8>, Error> {
+    let bytes = if file_argument::is_standard_input(path) {
+        text_input::read_at_most(io::stdin(), MAX_FILE_MIB)
+    } else {
+        fs::File::open(path).and_then(|it| text_input::read_at_most(it, MAX_FILE_MIB))
+    };
+    bytes.map_err(|why| read_error(path, &why))
+}
+
+pub(super) fn read_error(path: &Path, why: &dyn Display) -> Error {
+    Error::new(
+        Kind::Usage,
+        format!("cannot read {}", file_argument::display_name(path)),
+    )
+    .caused_by(why.to_string())
+}
+
+/// Reads a file, or a directory with all that is in it.
+pub(super) fn read_all(ui: &Ui, root: &Path) -> Result<Vec<LocalEntry>, Error> {
+    let mut entries: Vec<LocalEntry> = Vec::new();
+    let mut progress = Progress::transient(ui);
+    for entry in WalkDir::new(root).follow_links(true).sort_by_file_name() {
+        let entry = entry.map_err(|why| match why.io_error() {
+            Some(cause) => read_error(why.path().unwrap_or(root), cause),
+            None => read_error(root, &why),
+        })?;
+        let (path, kind) = (entry.path(), entry.file_type());
+        if !kind.is_dir() && !kind.is_file() {
+            return Err(read_error(path, &"it is neither a file nor a directory"));
+        }
+        let content = if kind.is_dir() {
+            LocalContent::Directory
+        } else {
+            LocalContent::File(read(path)?)
+        };
+        entries.push(LocalEntry {
+            path: path.strip_prefix(root).unwrap_or(path).to_owned(),
+            content,
+            is_private: false,
+        });
+        progress.count("read", || count(entries.len(), "file"));
+    }
+    Ok(entries)
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum FileState {
+    Missing,
+    Same,
+    Differs,
+}
+
+fn location(root: &Path, entry: &LocalEntry) -> PathBuf {
+    root.components().chain(entry.path.components()).collect()
+}
+
+/// Compares an entry with what exists. Only the root may be a symbolic link, because another could lead out of it.
+pub(super) fn compare(root: &Path, entry: &LocalEntry) -> Result<FileState, Error> {
+    let path = location(root, entry);
+    let existing = if path == root {
+        fs::metadata(&path)
+    } else {
+        fs::symlink_metadata(&path)
+    };
+    let existing = match existing {
+        Err(why) if why.kind() == io::ErrorKind::NotFound => None,
+        other => Some(other.map_err(|why| read_error(&path, &why))?),
+    };
+    match (&entry.content, existing) {
+        (LocalContent::Absent, None) => Ok(FileState::Same),
+        (_, None) => Ok(FileState::Missing),
+        (LocalContent::Directory, Some(it)) if it.is_dir() => Ok(FileState::Same),
+        (LocalContent::File(data), Some(it))
+            if it.is_file() && it.len() == data.len() as u64 && read(&path)? == *data =>
+        {
+            Ok(FileState::Same)
+        }
+        (LocalContent::File(_) | LocalContent::Absent, Some(it)) if it.is_file() => {
+            Ok(FileState::Differs)
+        }
+        (content, Some(it)) => {
+            let is = match content {
+                _ if it.is_symlink() => "a symbolic link",
+                LocalContent::Directory => "not a directory",
+                _ => "not a regular file",
+            };
+            Err(Error::new(
+                Kind::Refused,
+                format!("nothing was copied: {} is {is}", path.display()),
+            )
+            .hint("move it away, or copy to another place"))
+        }
+    }
+}
+
+pub(super) fn write(root: &Path, entry: &LocalEntry, state: FileState) -> Result<(), Error> {
+    let path = location(root, entry);
+    let written = match &entry.content {
+        _ if state == FileState::Same => Ok(()),
+        LocalContent::Directory if path == root => fs::create_dir_all(&path),
+        LocalContent::Directory => fs::create_dir(&path),
+        LocalContent::Absent => fs::remove_file(&path),
+        LocalContent::File(data) => write_file(&path, data, entry.is_private, state),
+    };
+    written.map_err(|why| file_argument::write_error(&path, why))
+}
+
+/// Writes a file atomically. A file that was missing is not replaced, because some file systems take two names for the same.
+fn write_file(path: &Path, data: &[u8], is_private: bool, state: FileState) -> io::Result<()> {
+    let path = if state == FileState::Differs {
+        fs::canonicalize(path)?
+    } else {
+        std::path::absolute(path)?
+    };
+    let directory = path.parent().unwrap_or(&path);
+    fs::create_dir_all(directory)?;
+    let mut builder = tempfile::Builder::new();
+    if !is_private {
+        #[cfg(unix)]
+        builder.permissions(fs::metadata(&path).map_or_else(
+            |_| std::os::unix::fs::PermissionsExt::from_mode(0o666),
+            |it| it.permissions(),
+        ));
+    }
+    let mut file = builder.tempfile_in(directory)?;
+    file.write_all(data)?;
+    if state == FileState::Missing {
+        file.persist_noclobber(&path)?;
+    } else {
+        file.persist(&path)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,188 @@
+//! Collects the credentials that the session flags ask for, and opens a session with them.
+
+use std::time::Duration;
+
+use secrecy::ExposeSecret as _;
+use secrecy::SecretString;
+
+use crate::cluster::Unreachable;
+use crate::cluster::server::access::Access;
+use crate::cluster::server::access::OpenSessionError;
+use crate::cluster::server::access::ServerSession;
+use crate::cluster::server::logins::Login;
+use crate::cluster::server::logins::LoginPolicy;
+use crate::engine::Context;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::intent::security_settings::AuthScheme;
+use crate::ensemble::observed::Pod;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::file_argument;
+use crate::verbs::znode::args::PasswordScheme;
+use crate::verbs::znode::args::SessionFlags;
+use crate::zookeeper::error::Code;
+use crate::zookeeper::error::SessionError;
+
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// The timeout of each request. A server can need many seconds for a huge child list.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
+
+#[derive(Default)]
+pub(super) struct SessionCredentials {
+    /// The superuser's passwords and the client certificate.
+    login: Login,
+    /// The user and its passwords, the current one first.
+    user: Option<(String, Vec<SecretString>)>,
+    scheme: Option<PasswordScheme>,
+    /// Whether a third-party server was seen to require SASL.
+    needs_sasl: bool,
+}
+
+impl SessionCredentials {
+    pub(super) async fn read(
+        context: &Context<'_>,
+        seen: &Observed,
+        flags: &SessionFlags,
+    ) -> Result<Self, Error> {
+        let (cluster, name) = (context.cluster, &seen.name);
+        let needs_sasl = seen.serving().any(|(_, it)| it.needs_sasl);
+        let mut credentials = Self {
+            scheme: flags.auth_scheme,
+            needs_sasl,
+            ..Self::default()
+        };
+        if flags.superuser {
+            credentials.login.superuser = passwords(context, flags, &name.identity()).await?;
+        }
+        if let Some(user) = &flags.login {
+            let has_tls = seen
+                .members
+                .values()
+                .filter_map(|it| it.pod.as_ref())
+                .all(|it| it.security.tls.is_on());
+            if has_tls && flags.auth_scheme.is_none() {
+                credentials.login.certificate = cluster
+                    .key_pair(&cluster.namespace, &name.client_certificate_secret(user))
+                    .await
+                    .ok();
+            }
+            match passwords(context, flags, &name.user_secret(user)).await {
+                Err(error)
+                    if error.kind == Kind::NotFound && credentials.login.certificate.is_some() => {}
+                passwords => credentials.user = Some((user.clone(), passwords?)),
+            }
+        }
+        Ok(credentials)
+    }
+
+    /// Returns the superuser's credentials if the user may read them.
+    pub(super) async fn superuser(context: &Context<'_>, name: &EnsembleName) -> Option<Self> {
+        let login = context
+            .cluster
+            .superuser_login(name, LoginPolicy::Required)
+            .await
+            .ok()?;
+        Some(Self {
+            login,
+            ..Self::default()
+        })
+    }
+
+    /// Opens a session that sees every acknowledged write. After an inner error, another server is worth trying.
+    pub(super) async fn open(
+        &self,
+        context: &Context<'_>,
+        pod: &Pod,
+    ) -> Result<Result<ServerSession, OpenSessionError>, Error> {
+        let cluster = context.cluster;
+        let uses_sasl = self.user.is_some()
+            && self
+                .scheme
+                .map_or(pod.security.has_sasl || self.needs_sasl, |it| {
+                    it == PasswordScheme::Sasl
+                });
+        let login = match pod.security.require_auth {
+            Some(AuthScheme::Sasl) if uses_sasl => self.login.clone(),
+            Some(AuthScheme::X509) if self.login.certificate.is_some() => self.login.clone(),
+            _ => cluster
+                .with_required_login(self.login.clone(), &cluster.namespace, &pod.security)
+                .await
+                .map_err(|fault| Error::from(fault).with_other_role("znode"))?,
+        };
+        let dial = cluster.dial(&cluster.namespace);
+        let opened = async {
+            let mut session = Access::new(&*dial, pod, cluster.patience.of(CONNECT_TIMEOUT))
+                .with_login(&login)
+                .session()
+                .await?;
+            if let Some((user, passwords)) = &self.user {
+                if let Some(password) = passwords.first().filter(|_| uses_sasl) {
+                    session.auth_sasl(user, password.expose_secret()).await?;
+                }
+                for password in passwords
+                    .iter()
+                    .filter(|_| self.scheme != Some(PasswordScheme::Sasl))
+                {
+                    session.auth_digest(user, password.expose_secret()).await?;
+                }
+            }
+            session.sync("/").await?;
+            session.keep_alive(REQUEST_TIMEOUT);
+            Ok(session)
+        };
+        match opened.await {
+            Err(OpenSessionError::Unreachable(Unreachable::Forbidden(denied))) => Err(Error::new(
+                Kind::Cluster,
+                format!("cannot reach pod {}", pod.name),
+            )
+            .lacking(&denied)
+            .caused_by(Unreachable::Forbidden(denied))),
+            Err(OpenSessionError::Session(
+                why @ SessionError::Server(Code::AuthFailed | Code::SessionClosedRequireSaslAuth),
+            )) => {
+                let hint = if uses_sasl {
+                    "check the user and the password; servers read their SASL users only when they start"
+                } else {
+                    "add --login USER --password-file FILE --auth-scheme sasl"
+                };
+                Err(Error::new(Kind::Refused, "cannot log in")
+                    .caused_by(why)
+                    .hint(hint))
+            }
+            opened => Ok(opened),
+        }
+    }
+}
+
+async fn passwords(
+    context: &Context<'_>,
+    flags: &SessionFlags,
+    secret: &str,
+) -> Result<Vec<SecretString>, Error> {
+    if let Some(path) = &flags.password_file {
+        let text = file_argument::read_text(path)?;
+        let password = text.trim_end_matches(['\r', '\n']);
+        if password.is_empty() {
+            return Err(Error::new(
+                Kind::Usage,
+                format!("{} has no password", file_argument::display_name(path)),
+            ));
+        }
+        return Ok(vec![password.into()]);
+    }
+    match context
+        .cluster
+        .passwords(&context.cluster.namespace, secret)
+        .await
+    {
+        Ok((current, previous)) => Ok([current].into_iter().chain(previous).collect()),
+        Err(fault) if fault.is_not_found() => Err(Error::new(
+            Kind::NotFound,
+            format!("cannot log in: Secret {secret} does not exist"),
+        )
+        .hint("for a login that kubectl zk does not manage, add --password-file FILE")),
+        Err(fault) => Err(fault.into()),
+    }
+}

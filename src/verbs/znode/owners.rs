@@ -1,0 +1,94 @@
+//! Finds the addresses and pods behind the sessions that own ephemeral znodes.
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+use std::net::IpAddr;
+
+use futures::StreamExt as _;
+use futures::future::join_all;
+
+use crate::cluster::observe::connected_clients::ClientConnection;
+use crate::engine::Context;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::verbs::znode::args::OwnerFilter;
+use crate::verbs::znode::client::ZnodeClient;
+use crate::view::znode::owner::OwnerView;
+use crate::view::znode::owner::Owners;
+
+/// The number of pod lookups at a time.
+const CONCURRENCY: usize = 8;
+
+/// Returns the connections of all servers that list them, and whether that is every running server.
+async fn connections(client: &ZnodeClient<'_>) -> (Vec<ClientConnection>, bool) {
+    let pods = client
+        .seen
+        .members
+        .values()
+        .filter_map(|it| it.pod.as_ref())
+        .filter(|it| it.running);
+    let lists = join_all(pods.map(|pod| client.context.cluster.client_connections(pod))).await;
+    let is_complete = lists.iter().all(Result::is_ok);
+    (lists.into_iter().flatten().flatten().collect(), is_complete)
+}
+
+pub(super) async fn look_up(client: &ZnodeClient<'_>, sessions: BTreeSet<u64>) -> Owners {
+    if sessions.is_empty() {
+        return Owners::new();
+    }
+    let (mut connections, _) = connections(client).await;
+    connections.retain(|it| sessions.contains(&it.session));
+    let addresses: BTreeSet<IpAddr> = connections
+        .iter()
+        .map(|it| it.address)
+        .filter(|it| !it.is_loopback())
+        .collect();
+    let lookups = addresses
+        .into_iter()
+        .map(async |it| (it, client.context.cluster.pod_with_address(it).await));
+    let pods: BTreeMap<IpAddr, Option<String>> = futures::stream::iter(lookups)
+        .buffer_unordered(CONCURRENCY)
+        .collect()
+        .await;
+    connections
+        .iter()
+        .map(|it| {
+            (
+                it.session,
+                OwnerView {
+                    address: it.address.to_string(),
+                    pod: pods.get(&it.address).cloned().flatten(),
+                },
+            )
+        })
+        .collect()
+}
+
+pub(super) async fn sessions_of(
+    client: &ZnodeClient<'_>,
+    owner: &OwnerFilter,
+) -> Result<BTreeSet<u64>, Error> {
+    let Context { ui, cluster } = client.context;
+    let (namespace, name) = match owner {
+        OwnerFilter::Session(session) => return Ok([*session].into()),
+        OwnerFilter::PodName { namespace, name } => {
+            (namespace.as_ref().unwrap_or(&cluster.namespace), name)
+        }
+    };
+    let Some(addresses) = cluster.addresses_of_pod(namespace, name).await? else {
+        return Err(Error::new(
+            Kind::NotFound,
+            format!("pod {name:?} not found in namespace {namespace:?}"),
+        )
+        .hint("--owner also takes NAMESPACE/NAME, and a session as 0x…"));
+    };
+    let (connections, is_complete) = connections(client).await;
+    if !is_complete {
+        ui.warning("not every server listed its connections, so znodes of that pod may be missing");
+    }
+    Ok(connections
+        .iter()
+        .filter(|it| addresses.contains(&it.address))
+        .map(|it| it.session)
+        .collect())
+}

@@ -1,0 +1,58 @@
+//! `znode get` and `znode stat`.
+
+use crate::engine::plan_output::print_view;
+use crate::ensemble::znode_path::ZnodePath;
+use crate::error::Error;
+use crate::ui::Format;
+use crate::ui::terminal::escape;
+use crate::verbs::znode::args::ReadArgs;
+use crate::verbs::znode::client::ZnodeClient;
+use crate::verbs::znode::owners;
+use crate::view::znode::detail::ZnodeView;
+use crate::view::znode::owner::describe_owner;
+
+pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &ReadArgs) -> Result<(), Error> {
+    if !args.output.is_human_readable() {
+        return stat(client, args).await;
+    }
+    let ui = client.context.ui;
+    let (data, stat) = client.data(&args.path).await?;
+    match data.as_deref() {
+        data if !ui.stdout_is_terminal() => ui.bytes(data.unwrap_or_default())?,
+        None => ui.status("the data is null"),
+        Some([]) => ui.status("the data is empty"),
+        Some(data) => {
+            ui.data(&(escape::binary(data.strip_suffix(b"\n").unwrap_or(data)) + "\n"))?;
+        }
+    }
+    if let Some(session) = stat.session().filter(|_| !ui.options.quiet) {
+        let owners = owners::look_up(client, [session].into()).await;
+        ui.status(&format!("ephemeral: {}", describe_owner(session, &owners)));
+    }
+    Ok(())
+}
+
+pub(super) async fn stat(client: &mut ZnodeClient<'_>, args: &ReadArgs) -> Result<(), Error> {
+    print(client, &args.path, &args.output).await
+}
+
+pub(super) async fn print(
+    client: &mut ZnodeClient<'_>,
+    path: &ZnodePath,
+    format: &Format,
+) -> Result<(), Error> {
+    let (data, stat) = client.data(path).await?;
+    let acl = client
+        .session()
+        .await?
+        .get_acl(path.as_str())
+        .await
+        .ok()
+        .map(|(acl, _)| acl);
+    let owners = owners::look_up(client, stat.session().into_iter().collect()).await;
+    print_view(
+        client.context,
+        format,
+        &ZnodeView::new(path, data, &stat, acl, &owners),
+    )
+}

@@ -1,0 +1,98 @@
+//! Orders the servers for a session, so that long listings spare the leader.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use futures::StreamExt as _;
+use futures::stream::FuturesUnordered;
+use tokio::time::Instant;
+
+use crate::cluster::server::access::Access;
+use crate::engine::Context;
+use crate::engine::ensemble_lookup::servers_with_pods;
+use crate::ensemble::Mode;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::observed::Pod;
+use crate::ensemble::observed::external_and_standalone::describe_standalone;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::zookeeper::four_letter::query::query_word;
+use crate::zookeeper::four_letter::srvr::Srvr;
+use crate::zookeeper::four_letter::word::Word;
+
+/// The time to wait for an observer once another suitable server has answered.
+const GRACE: Duration = Duration::from_millis(200);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Workload {
+    /// It costs a server less than finding the leader would.
+    OneRead,
+    ManyReads,
+    Writes,
+}
+
+/// Returns the servers to try, best first.
+pub(super) async fn candidates(
+    context: &Context<'_>,
+    seen: &Observed,
+    only: Option<ServerId>,
+    workload: Workload,
+) -> Result<Vec<(ServerId, Pod)>, Error> {
+    let ids = servers_with_pods(seen, only.as_slice())?;
+    let mut servers: Vec<(ServerId, Pod)> = ids
+        .into_iter()
+        .filter_map(|id| Some((id, seen.members.get(&id)?.pod.clone()?)))
+        .collect();
+    let modes = if workload == Workload::OneRead || servers.len() == 1 {
+        BTreeMap::new()
+    } else {
+        modes(context, &servers).await
+    };
+    let standalone: Vec<ServerId> = modes
+        .iter()
+        .filter_map(|(id, mode)| (*mode == Mode::Standalone).then_some(*id))
+        .collect();
+    if !standalone.is_empty() {
+        let text = describe_standalone(&standalone);
+        if workload == Workload::Writes {
+            return Err(
+                Error::new(Kind::Refused, format!("cannot change znodes: {text}"))
+                    .hint("to change the data of one server, select it with --id N"),
+            );
+        }
+        context.ui.warning(&text);
+    }
+    let preferred = [Mode::Observer, Mode::Follower, Mode::Leader];
+    let rank = |id: &ServerId| {
+        preferred
+            .iter()
+            .position(|it| Some(it) == modes.get(id))
+            .unwrap_or(preferred.len())
+    };
+    servers.sort_by_key(|(id, pod)| (pod.deleting, rank(id), !pod.ready));
+    Ok(servers)
+}
+
+async fn modes(context: &Context<'_>, servers: &[(ServerId, Pod)]) -> BTreeMap<ServerId, Mode> {
+    let (dial, deadline) = (
+        context.cluster.dial(&context.cluster.namespace),
+        context.cluster.deadline(),
+    );
+    let mut probes: FuturesUnordered<_> = servers
+        .iter()
+        .map(async |(id, pod)| {
+            let stream = Access::new(&*dial, pod, deadline).client().await.ok()?;
+            let response = query_word(stream, Word::Srvr, deadline).await.ok()?;
+            Some((*id, Srvr::parse(&String::from_utf8_lossy(&response)).mode?))
+        })
+        .collect();
+    let (mut modes, mut until) = (BTreeMap::new(), Instant::now() + deadline);
+    while let Ok(Some(answer)) = tokio::time::timeout_at(until, probes.next()).await {
+        if let Some((_, Mode::Follower | Mode::Observer)) = answer {
+            until = until.min(Instant::now() + GRACE);
+        }
+        modes.extend(answer);
+    }
+    modes
+}

@@ -1,0 +1,93 @@
+//! `znode watch`: prints the events of a persistent watch, and marks the gaps between sessions.
+
+use std::time::Duration;
+
+use jiff::Timestamp;
+use tokio::time::Instant;
+
+use crate::engine::client_session::describe_session_error;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::ui::Format;
+use crate::ui::format::serialize;
+use crate::verbs::znode::args::WatchArgs;
+use crate::verbs::znode::client::ZnodeClient;
+use crate::verbs::znode::errors::Action;
+use crate::view::znode::event::EventView;
+
+const RECONNECT_TIMEOUT: Duration = Duration::from_secs(5 * 60);
+const RECONNECT_INTERVAL: Duration = Duration::from_secs(1);
+
+pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &WatchArgs) -> Result<(), Error> {
+    if !matches!(args.output, Format::Table | Format::Json) {
+        return Err(args.output.unsupported_error("json").into());
+    }
+    let (ui, path) = (client.context.ui, &args.path);
+    let print = |event: EventView| -> Result<(), Error> {
+        Ok(ui.data(&match args.output {
+            Format::Json => serialize::json_line(&event)?,
+            _ => event.line(),
+        })?)
+    };
+    // A server accepts a watch on a protected znode, and then drops its events.
+    let stat = client
+        .request(Action::Watch, path, async |it, path| it.exists(path).await)
+        .await?;
+    subscribe(client, args).await?;
+    ui.status(&format!(
+        "watching {path}{}",
+        stat.map_or(", which does not exist yet", |_| "")
+    ));
+    loop {
+        let mut last_event = Timestamp::now();
+        let why = loop {
+            match client.next_event().await {
+                Ok(event) => {
+                    last_event = Timestamp::now();
+                    print(EventView::of_change(last_event, &event))?;
+                }
+                Err(why) => break describe_session_error(why),
+            }
+        };
+        print(EventView::new(Timestamp::now(), "disconnected", path))?;
+        ui.status(&format!(
+            "lost the session with pod {}: {why}",
+            client.pod.name
+        ));
+        resubscribe(client, args).await?;
+        let now = Timestamp::now();
+        print(EventView::new(now, "reconnected", path))?;
+        ui.warning(&format!(
+            "events between {last_event:.3} and {now:.3} may be missing"
+        ));
+    }
+}
+
+async fn subscribe(client: &mut ZnodeClient<'_>, args: &WatchArgs) -> Result<(), Error> {
+    client
+        .request(Action::Watch, &args.path, async |it, path| {
+            it.add_watch(path, args.recursive).await
+        })
+        .await
+}
+
+async fn resubscribe(client: &mut ZnodeClient<'_>, args: &WatchArgs) -> Result<(), Error> {
+    let deadline = Instant::now() + RECONNECT_TIMEOUT;
+    loop {
+        if let Ok(Some(seen)) =
+            Box::pin(client.context.cluster.observe_pods(&args.session.name)).await
+        {
+            client.seen = seen;
+        }
+        match subscribe(client, args).await {
+            Err(error)
+                if error.lacks.is_none()
+                    && error.kind != Kind::Refused
+                    && Instant::now() < deadline =>
+            {
+                tokio::time::sleep(RECONNECT_INTERVAL).await;
+            }
+            result => return result,
+        }
+    }
+}

@@ -1,0 +1,52 @@
+//! The output of `znode du`.
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::ui::Table;
+use crate::ui::TextOptions;
+use crate::ui::View;
+use crate::view::API_VERSION;
+use crate::view::subtree_usage::SubtreeUsage;
+
+/// A znode of a running ensemble and the sizes in its subtree.
+#[derive(Clone, Debug, JsonSchema, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[schemars(rename = "ZnodeUsage", deny_unknown_fields)]
+pub(crate) struct UsageView {
+    /// The version of this schema.
+    #[schemars(extend("const" = API_VERSION))]
+    api_version: &'static str,
+    /// The kind of this object.
+    #[schemars(extend("const" = "ZnodeUsage"))]
+    kind: &'static str,
+    #[serde(flatten)]
+    usage: SubtreeUsage,
+    /// The number of znodes that the session may not read. Their descendants are missing.
+    refused: u64,
+}
+
+impl UsageView {
+    pub(crate) fn new(usage: SubtreeUsage, refused: u64) -> Self {
+        Self {
+            api_version: API_VERSION,
+            kind: "ZnodeUsage",
+            usage,
+            refused,
+        }
+    }
+}
+
+impl View for UsageView {
+    fn table(&self, wide: bool) -> Table {
+        self.usage.table(wide)
+    }
+
+    fn names(&self) -> Vec<String> {
+        self.usage.names()
+    }
+
+    fn text(&self, look: TextOptions) -> String {
+        self.usage.text(TextOptions { wide: true, ..look })
+    }
+}

@@ -1,0 +1,47 @@
+//! Finds what an ACL leaves open to everyone, and whether any client can satisfy it.
+
+use crate::ensemble::znode_path::ZnodePath;
+use crate::zookeeper::acl_text;
+use crate::zookeeper::message::stat_and_acl::Acl;
+
+/// Whether every client has one of these permissions.
+pub(crate) fn allows_anyone(acl: &[Acl], perms: i32) -> bool {
+    acl.iter()
+        .any(|it| it.scheme == "world" && it.id == "anyone" && it.perms & perms != 0)
+}
+
+/// Returns the names of a znode's problems. `parent` is the parent's ACL, and `missing_schemes` are those that the servers are known to lack.
+pub(crate) fn problems(
+    path: &ZnodePath,
+    acl: &[Acl],
+    parent: &[Acl],
+    missing_schemes: &[&str],
+) -> Vec<&'static str> {
+    // ZooKeeper: `DataTree.isSpecialPath`.
+    let is_permanent = matches!(
+        path.as_str(),
+        "/" | "/zookeeper" | "/zookeeper/config" | "/zookeeper/quota"
+    );
+    let matches_nobody = |it: &Acl| {
+        it.perms == 0
+            || acl_text::has_invalid_hash(it)
+            || missing_schemes.contains(&it.scheme.as_str())
+    };
+    let checks = [
+        ("world-write", allows_anyone(acl, Acl::WRITE)),
+        ("world-admin", allows_anyone(acl, Acl::ADMIN)),
+        ("world-create", allows_anyone(acl, Acl::CREATE)),
+        (
+            "world-delete",
+            !is_permanent && allows_anyone(parent, Acl::DELETE),
+        ),
+        ("unsatisfiable", acl.iter().all(matches_nobody)),
+    ];
+    checks
+        .into_iter()
+        .filter_map(|(name, applies)| applies.then_some(name))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests;
