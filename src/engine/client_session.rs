@@ -17,12 +17,15 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::external_and_standalone::describe_standalone;
+use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::ui::Ui;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::four_letter::query::query_word;
 use crate::zookeeper::four_letter::srvr::Srvr;
 use crate::zookeeper::four_letter::word::Word;
+use crate::zookeeper::message::stat_and_acl::Stat;
 
 /// Opens a session. The error is a short description for the user.
 pub(crate) async fn open(server: Access<'_>) -> Result<ServerSession, String> {
@@ -129,5 +132,18 @@ pub(crate) fn credentials_error(fault: Fault) -> Error {
             "the plugin needs that Secret to connect; `kubectl zk status` shows how to restore it",
         ),
         _ => error.with_other_role("tls.status"),
+    }
+}
+
+/// A longer child list is near the size that Java clients cannot read.
+const HUGE_LIST: u64 = 20_000;
+
+/// Says so if the child list that is about to be requested is huge.
+pub(crate) fn announce_huge_list(ui: &Ui, path: &ZnodePath, stat: &Stat) {
+    if HUGE_LIST < stat.children() {
+        ui.status(&format!(
+            "listing the {} children of {path}, which the server sends in one reply",
+            stat.children()
+        ));
     }
 }

@@ -36,7 +36,6 @@ use crate::poll::cancellation::interruptible;
 use crate::rights::requirement::DISCOVER_UNMANAGED;
 use crate::rights::requirement::Need;
 use crate::rights::requirement::PORT_FORWARD;
-use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
@@ -72,7 +71,7 @@ const NEEDS: &[Need] = &[
     required(PORT_FORWARD, "get", WHY_CONNECT),
     required(PORT_FORWARD, "create", WHY_CONNECT),
     DISCOVER_UNMANAGED,
-    optional(
+    required(
         "secrets",
         "get",
         "the passwords and certificates for logging in",
@@ -121,10 +120,12 @@ pub(crate) struct ZnodeArgs {
 #[derive(Subcommand, Debug)]
 enum ZnodeCommand {
     /// List a znode's children, however many there are
+    #[command(alias = "list")]
     Ls(ListArgs),
     /// Draw a subtree
     Tree(TreeArgs),
     /// Print a znode's data: exact in a pipe, and escaped on a terminal
+    #[command(alias = "cat")]
     Get(ReadArgs),
     /// Show a znode's metadata, and the pod that owns an ephemeral znode
     Stat(ReadArgs),
@@ -134,7 +135,8 @@ enum ZnodeCommand {
     Set(SetArgs),
     /// Edit a znode's data, and write it back unless it has changed meanwhile
     Edit(PathArgs),
-    /// Delete a znode or a subtree, after showing what it holds
+    /// Delete a znode or a subtree, after showing what it holds and asking (unless --yes)
+    #[command(alias = "delete")]
     Rm(RemoveArgs),
     /// Copy between znodes and files, or from one subtree to another
     Cp(CopyArgs),

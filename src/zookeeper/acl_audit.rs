@@ -6,8 +6,12 @@ use crate::zookeeper::message::stat_and_acl::Acl;
 
 /// Whether every client has one of these permissions.
 pub(crate) fn allows_anyone(acl: &[Acl], perms: i32) -> bool {
-    acl.iter()
-        .any(|it| it.scheme == "world" && it.id == "anyone" && it.perms & perms != 0)
+    acl.iter().any(|it| {
+        matches!(
+            (it.scheme.as_str(), it.id.as_str()),
+            ("world", "anyone") | ("ip", "0.0.0.0/0")
+        ) && it.perms & perms != 0
+    })
 }
 
 /// Returns the names of a znode's problems. `parent` is the parent's ACL, and `missing_schemes` are those that the servers are known to lack.

@@ -162,11 +162,21 @@ fn ip_address(socket: &str) -> Option<IpAddr> {
         .ok()
 }
 
+/// A pod with `hostNetwork` shares its address, and that of a finished pod can be in use again.
 fn pod_addresses(pod: &Pod) -> impl Iterator<Item = IpAddr> {
     let all = pod.status.iter().flat_map(|it| {
         it.pod_ip
             .iter()
             .chain(it.pod_ips.iter().flatten().map(|it| &it.ip))
     });
-    all.filter_map(|it| it.parse().ok())
+    let is_running = pod
+        .status
+        .as_ref()
+        .is_some_and(|it| it.phase.as_deref() == Some("Running"));
+    let is_own = is_running
+        && pod
+            .spec
+            .as_ref()
+            .is_none_or(|it| it.host_network != Some(true));
+    all.filter(move |_| is_own).filter_map(|it| it.parse().ok())
 }

@@ -50,7 +50,7 @@ async fn read_acls(
         return Ok(Refusals::default());
     }
     let options = WalkOptions {
-        acl: true,
+        needs_acl: |_| true,
         ..WalkOptions::new(client.context.ui)
     };
     read_subtree(client, root, &options, &mut |znode| {
@@ -91,13 +91,21 @@ pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &GetAclArgs) -> Resu
 pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetAclArgs) -> Result<(), Error> {
     let (ui, root) = (client.context.ui, &args.path);
     guards::refuse_reserved(root)?;
-    let acl = guards::resolve_acl(client, &args.acl).await?;
+    let has_masked_hash = guards::parse_acl(&args.acl)?
+        .iter()
+        .any(|it| acl_text::masked_user(it).is_some());
+    let existing = if has_masked_hash {
+        client.acl(root).await?.0
+    } else {
+        Vec::new()
+    };
+    let acl = guards::resolve_acl(client, &args.acl, &existing).await?;
     let mut changes: Vec<(ZnodePath, i32)> = Vec::new();
     let refusals = read_acls(client, root, args.recursive, &mut |path, old, version| {
         if !path.is_reserved() && (old != acl || args.version.is_some()) {
-            if path == *root {
+            if changes.len() < guards::SHOWN_PATHS {
                 ui.status(&format!(
-                    "the old ACL of {root} is {}",
+                    "the old ACL of {path} is {}",
                     acl_text::format(&old)
                 ));
             }
@@ -114,7 +122,15 @@ pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetAclArgs) -> Resu
                 "no entry has the permission a, so only the superuser can change this ACL again",
             );
         }
-        if is_final || args.recursive {
+        let locks_out = [Acl::READ, Acl::ADMIN]
+            .iter()
+            .any(|it| !guards::is_granted(client, &acl, *it));
+        if locks_out && !is_final {
+            ui.warning(
+                "this session will lose the permission to read the znode or to change its ACL",
+            );
+        }
+        if is_final || locks_out || args.recursive {
             client
                 .confirm(&format!("Replace {number} at {:?}", root.as_str()))
                 .await?;
@@ -122,7 +138,7 @@ pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetAclArgs) -> Resu
         let result = interruptible(write_acls(client, root, &changes, &acl)).await;
         result.map_err(|error| {
             if args.recursive {
-                error.hint(format!("some ACLs may have changed; {CONTINUE_HINT}"))
+                error.hint(format!("some ACLs may have changed; {CONTINUE_HINT}, with a login that the old and the new ACL allow"))
             } else {
                 error
             }

@@ -19,7 +19,7 @@ use crate::ui::Format;
 #[derive(Args, Debug)]
 pub(super) struct SessionFlags {
     /// Name of the ensemble
-    #[arg(value_parser = value_parsers::any_ensemble)]
+    #[arg(value_parser = ensemble_name)]
     pub(super) name: EnsembleName,
     /// Log in as this user [default: anonymous]
     #[arg(long, value_name = "USER", value_parser = login_name, group = "identity", help_heading = "Session")]
@@ -234,7 +234,7 @@ pub(super) struct RemoveArgs {
     #[command(flatten)]
     pub(super) session: SessionFlags,
     /// Path of the znode
-    #[arg(id = "znode", value_name = "PATH", value_parser = znode_path)]
+    #[arg(id = "znode", value_name = "PATH", value_parser = exact_znode_path)]
     pub(super) path: ZnodePath,
     /// Delete all descendants too
     #[arg(short = 'r', short_alias = 'R', long)]
@@ -274,7 +274,8 @@ pub(super) struct CopyArgs {
 
 #[derive(Clone, Debug)]
 pub(super) enum CopyLocation {
-    Znode(ZnodePath),
+    /// A znode, and whether its path ended with a slash.
+    Znode(ZnodePath, bool),
     Local(PathBuf),
 }
 
@@ -413,7 +414,7 @@ pub(super) struct SetAclArgs {
     #[command(flatten)]
     pub(super) session: SessionFlags,
     /// Path of the znode
-    #[arg(id = "znode", value_name = "PATH", value_parser = znode_path)]
+    #[arg(id = "znode", value_name = "PATH", value_parser = exact_znode_path)]
     pub(super) path: ZnodePath,
     /// Entries such as world:anyone:r,digest:USER:x:cdrwa
     pub(super) acl: String,
@@ -447,17 +448,40 @@ pub(super) struct SetQuotaArgs {
 
 /// Accepts the trailing slash that completion leaves after a znode with children.
 fn znode_path(text: &str) -> Result<ZnodePath, String> {
-    let path = text
-        .strip_suffix('/')
-        .filter(|it| 1 < it.len())
-        .unwrap_or(text);
-    path.parse()
+    exact_znode_path(
+        text.strip_suffix('/')
+            .filter(|it| 1 < it.len())
+            .unwrap_or(text),
+    )
+}
+
+/// Rejects a trailing slash, so that `/app/$NAME` with an empty variable never stands for `/app`.
+fn exact_znode_path(text: &str) -> Result<ZnodePath, String> {
+    text.parse()
         .map_err(|why| format!("invalid znode path {text:?}: {why}"))
+}
+
+fn ensemble_name(text: &str) -> Result<EnsembleName, String> {
+    if text.starts_with('/') {
+        return Err(format!(
+            "the name of the ensemble must come before the path {text:?}"
+        ));
+    }
+    value_parsers::any_ensemble(text).map_err(|why| why.to_string())
 }
 
 fn copy_location(text: &str) -> Result<CopyLocation, String> {
     match text.strip_prefix("zk:") {
-        Some(path) => znode_path(path).map(CopyLocation::Znode),
+        Some(path) => znode_path(path).map(|it| CopyLocation::Znode(it, path.ends_with('/'))),
+        // A single letter is a drive on Windows.
+        None if text
+            .split_once(":/")
+            .is_some_and(|(prefix, _)| 1 < prefix.len() && !prefix.contains('/')) =>
+        {
+            Err(format!(
+                "a znode is zk:/PATH whatever the ensemble's name, and cp stays within one ensemble; for a local path, write ./{text}"
+            ))
+        }
         None if matches!(text, "" | "-") => {
             Err("cp needs a file name; get and set use the standard streams".to_owned())
         }

@@ -174,6 +174,33 @@ impl<'a> ZnodeClient<'a> {
         Ok(())
     }
 
+    /// Returns the ACL entries that give `perms` to the user who logged in.
+    pub(super) async fn own_acl(&mut self, perms: i32) -> Result<Vec<Acl>, Error> {
+        if self.is_anonymous() {
+            return Err(Error::new(
+                Kind::Usage,
+                "the auth scheme stands for the session's login, and this session is anonymous",
+            )
+            .hint("use --login USER, or --superuser"));
+        }
+        self.session().await?;
+        let identities = match &self.credentials {
+            // The auth scheme would include the plugin's own login, which anonymous sessions have too.
+            Some(credentials) if self.pod.security.require_auth.is_some() => {
+                credentials.identities(self.flags, &self.pod)
+            }
+            _ => vec![("auth", String::new())],
+        };
+        Ok(identities
+            .into_iter()
+            .map(|(scheme, id)| Acl {
+                perms,
+                scheme: scheme.to_owned(),
+                id,
+            })
+            .collect())
+    }
+
     /// Asks before a change. `action` is the beginning of the question.
     pub(super) async fn confirm(&mut self, action: &str) -> Result<(), Error> {
         let Context { ui, cluster } = self.context;

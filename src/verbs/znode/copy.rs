@@ -1,5 +1,6 @@
 //! `znode cp`: reads the whole source, compares it with the destination, and writes what differs.
 
+use std::collections::HashMap;
 use std::collections::HashSet;
 use std::path::Path;
 use std::sync::Arc;
@@ -47,11 +48,11 @@ struct Changes {
 pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &CopyArgs) -> Result<(), Error> {
     validate(args)?;
     let acl: Option<Arc<[Acl]>> = match &args.acl {
-        Some(text) => Some(guards::resolve_acl(client, text).await?.into()),
+        Some(text) => Some(guards::resolve_acl(client, text, &[]).await?.into()),
         None => None,
     };
     let mut znodes = match &args.copy_from {
-        CopyLocation::Znode(path) => read_znodes(client, path, args.recursive).await?,
+        CopyLocation::Znode(path, _) => read_znodes(client, path, args.recursive).await?,
         CopyLocation::Local(root) => {
             directory_format::to_znodes(local_files::read_all(client.context.ui, root)?).map_err(
                 |(path, why)| {
@@ -71,10 +72,17 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &CopyArgs) -> Result
     }
     let total = count(znodes.len(), "znode");
     let (destination, changes) = match &args.copy_to {
-        CopyLocation::Znode(path) => (
-            format!("zk:{path}"),
-            upload(client, args, path, znodes, acl.as_deref()).await?,
-        ),
+        CopyLocation::Znode(path, has_slash) => {
+            let path = if *has_slash && !args.recursive {
+                child_named_after(&args.copy_from, path)?
+            } else {
+                path.clone()
+            };
+            (
+                format!("zk:{path}"),
+                upload(client, args, &path, znodes, acl.as_deref()).await?,
+            )
+        }
         CopyLocation::Local(path) => {
             client.close().await;
             (
@@ -91,6 +99,21 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &CopyArgs) -> Result
     ))
 }
 
+fn child_named_after(source: &CopyLocation, parent: &ZnodePath) -> Result<ZnodePath, Error> {
+    let name = match source {
+        CopyLocation::Znode(path, _) => path.name(),
+        CopyLocation::Local(path) => path
+            .file_name()
+            .and_then(|it| it.to_str())
+            .unwrap_or_default(),
+    };
+    parent.child(name).map_err(|why| {
+        Error::new(Kind::Usage, "the source's name cannot name a znode")
+            .caused_by(why)
+            .hint("add a name to the destination")
+    })
+}
+
 fn validate(args: &CopyArgs) -> Result<(), Error> {
     let usage = |text: &str, hint: &str| Err(Error::new(Kind::Usage, text).hint(hint));
     match (&args.copy_from, &args.copy_to) {
@@ -101,7 +124,7 @@ fn validate(args: &CopyArgs) -> Result<(), Error> {
         (CopyLocation::Local(path), _) if path.is_dir() && !args.recursive => {
             usage(&format!("{} is a directory", path.display()), "add -r")
         }
-        (CopyLocation::Znode(from), CopyLocation::Znode(to))
+        (CopyLocation::Znode(from, _), CopyLocation::Znode(to, _))
             if args.recursive && (to.is_within(from) || from.is_within(to)) =>
         {
             usage(
@@ -109,7 +132,7 @@ fn validate(args: &CopyArgs) -> Result<(), Error> {
                 "copy to a directory first, and from there to the destination",
             )
         }
-        (_, CopyLocation::Znode(to)) => guards::refuse_reserved(to),
+        (_, CopyLocation::Znode(to, _)) => guards::refuse_reserved(to),
         _ => Ok(()),
     }
 }
@@ -122,12 +145,12 @@ async fn read_znodes(
 ) -> Result<Vec<DesiredZnode>, Error> {
     let ui = client.context.ui;
     let options = WalkOptions {
-        acl: true,
+        needs_acl: |_| true,
         needs_data: &|_, _| true,
         ..WalkOptions::recursive_if(ui, recursive)
     };
     let (mut znodes, mut ephemerals) = (Vec::<DesiredZnode>::new(), 0_u64);
-    let mut have_sequence: HashSet<String> = HashSet::new();
+    let mut sequence_numbers: HashMap<String, i32> = HashMap::new();
     let refusals = read_subtree(client, root, &options, &mut |znode| {
         let (stat, path) = (
             znode.stat.unwrap_or_default(),
@@ -148,8 +171,11 @@ async fn read_znodes(
         if 0 < znode.depth && stat.session().is_some() {
             ephemerals += 1;
         } else if root.is_reserved() || !znode.path.is_reserved() {
-            if is_sequential(path) {
-                have_sequence.extend(parent(path).map(str::to_owned));
+            if let Some((parent, number)) = parent(path).zip(sequence_number(path)) {
+                sequence_numbers
+                    .entry(parent.to_owned())
+                    .and_modify(|it| *it = number.min(*it))
+                    .or_insert(number);
             }
             znodes.push(DesiredZnode {
                 path: path.to_owned(),
@@ -164,10 +190,11 @@ async fn read_znodes(
     .await?;
     refusals.fail(client, "nothing was copied").await?;
     // A counter matters only where the next sequential child must sort after the copied ones.
-    for znode in znodes
-        .iter_mut()
-        .filter(|it| !have_sequence.contains(&it.path))
-    {
+    for znode in znodes.iter_mut().filter(|it| {
+        sequence_numbers
+            .get(&it.path)
+            .is_none_or(|lowest| it.children <= *lowest)
+    }) {
         znode.children = 0;
     }
     if 0 < ephemerals {
@@ -179,10 +206,12 @@ async fn read_znodes(
     Ok(znodes)
 }
 
-fn is_sequential(path: &str) -> bool {
-    path.as_bytes()
-        .last_chunk::<10>()
-        .is_some_and(|it| it.iter().all(u8::is_ascii_digit))
+fn sequence_number(path: &str) -> Option<i32> {
+    path.get(path.len().checked_sub(10)?..)?
+        .parse::<u32>()
+        .ok()?
+        .try_into()
+        .ok()
 }
 
 fn has_hidden_hash(znode: &DesiredZnode) -> bool {
@@ -237,21 +266,10 @@ async fn upload(
             _ => None,
         })
         .collect();
-    if let Some(znode) = created.iter().find(|it| has_hidden_hash(it)) {
-        let text = format!(
-            "nothing was copied: the server hid a password hash in the ACL for znode {:?}, so the copy would lock that user out",
-            znode.path
-        );
-        return Err(
-            Error::new(Kind::Refused, text).hint("read the source with --superuser, or add --acl")
-        );
-    }
+    require_usable_acls(client, &created)?;
     let changes = Changes {
         created: created.len(),
-        overwritten: ops
-            .iter()
-            .filter(|it| matches!(it, Op::SetData(..)))
-            .count(),
+        overwritten: announce(context.ui, &ops),
     };
     if args.preview.is_dry_run() {
         return Ok(changes);
@@ -305,7 +323,7 @@ async fn download(
 ) -> Result<Changes, Error> {
     let entries = if let Some(znode) = znodes.pop_if(|_| !args.recursive) {
         let name = match &args.copy_from {
-            CopyLocation::Znode(path)
+            CopyLocation::Znode(path, _)
                 if root.is_dir() && directory_format::is_safe_file_name(path.name()) =>
             {
                 path.name()
@@ -327,8 +345,23 @@ async fn download(
         .iter()
         .map(|it| local_files::compare(root, it))
         .collect::<Result<_, _>>()?;
-    let [created, overwritten] = [FileState::Missing, FileState::Differs]
-        .map(|state| states.iter().filter(|it| **it == state).count());
+    let differing = || {
+        entries
+            .iter()
+            .zip(&states)
+            .filter_map(|(entry, state)| (*state == FileState::Differs).then_some(entry))
+    };
+    let paths: HashSet<&Path> = entries.iter().map(|it| it.path.as_path()).collect();
+    differing().try_for_each(|it| local_files::refuse_orphans(root, it, &paths))?;
+    let overwritten = announce_overwrites(
+        ui,
+        differing().map(|it| local_files::location(root, it).display().to_string()),
+    );
+    let created = entries
+        .iter()
+        .zip(&states)
+        .filter(|(entry, state)| **state == FileState::Missing && entry.is_znode())
+        .count();
     if args.preview.is_dry_run() {
         return Ok(Changes {
             created,
@@ -360,4 +393,56 @@ async fn download(
     interruptible(work)
         .await
         .map_err(|error: Error| error.hint(CONTINUE_HINT))
+}
+
+/// Names the writes other than creations, and returns the number of overwritten znodes.
+fn announce(ui: &Ui, ops: &[Op<'_>]) -> usize {
+    let skipped: u64 = ops
+        .iter()
+        .filter(|it| matches!(it, Op::AdvanceCounter(..)))
+        .map(|it| u64::from(it.times()))
+        .sum();
+    if 0 < skipped {
+        ui.status(&format!(
+            "to keep the order of sequential znodes, a child is created and deleted {}",
+            count(skipped, "time")
+        ));
+    }
+    announce_overwrites(
+        ui,
+        ops.iter()
+            .filter(|it| matches!(it, Op::SetData(..)))
+            .map(|it| ZnodePath::from_server(it.path()).to_string()),
+    )
+}
+
+fn announce_overwrites(ui: &Ui, paths: impl Iterator<Item = String>) -> usize {
+    let mut total: usize = 0;
+    for path in paths {
+        if total < guards::SHOWN_PATHS {
+            ui.status(&format!("to overwrite: {path}"));
+        }
+        total += 1;
+    }
+    total
+}
+
+fn require_usable_acls(client: &ZnodeClient<'_>, created: &[&DesiredZnode]) -> Result<(), Error> {
+    if let Some(znode) = created.iter().find(|it| has_hidden_hash(it)) {
+        let text = format!(
+            "nothing was copied: the server hid a password hash in the ACL for znode {:?}, so the copy would lock that user out",
+            znode.path
+        );
+        return Err(
+            Error::new(Kind::Refused, text).hint("read the source with --superuser, or add --acl")
+        );
+    }
+    let parents: HashSet<&str> = created.iter().filter_map(|it| parent(&it.path)).collect();
+    for znode in created
+        .iter()
+        .filter(|it| parents.contains(it.path.as_str()))
+    {
+        guards::require_children_allowed(client, &znode.acl)?;
+    }
+    Ok(())
 }

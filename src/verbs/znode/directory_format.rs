@@ -50,6 +50,25 @@ pub(super) enum LocalContent {
     Absent,
 }
 
+impl LocalEntry {
+    /// Whether the entry stands for a znode, and not for a part of one.
+    pub(super) fn is_znode(&self) -> bool {
+        !self.is_metadata() && !self.path.ends_with(DATA_FILE)
+    }
+
+    pub(super) fn is_metadata(&self) -> bool {
+        self.path.ends_with(METADATA_FILE)
+    }
+}
+
+/// Returns the names of the files that a metadata file describes.
+pub(super) fn described_files(json: &[u8]) -> impl Iterator<Item = String> + use<> {
+    serde_json::from_slice::<BTreeMap<String, Metadata>>(json)
+        .unwrap_or_default()
+        .into_keys()
+        .filter(|it| it != OWN_KEY)
+}
+
 /// What a file cannot express. A metadata file maps file names to this.
 #[derive(Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -147,12 +166,7 @@ pub(super) fn to_files(znodes: Vec<DesiredZnode>) -> Result<Vec<LocalEntry>, ser
         });
     }
     // An interrupted download must not leave data without its ACL.
-    entries.sort_by_key(|it| {
-        (
-            it.content != LocalContent::Directory,
-            !it.path.ends_with(METADATA_FILE),
-        )
-    });
+    entries.sort_by_key(|it| (it.content != LocalContent::Directory, !it.is_metadata()));
     Ok(entries)
 }
 

@@ -3,6 +3,7 @@
 use std::io;
 use std::io::Write as _;
 use std::path::Path;
+use std::path::PathBuf;
 
 use tempfile::TempPath;
 use tokio::process::Command;
@@ -50,6 +51,16 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &PathArgs) -> Result
         client.context.ui.status("Edit cancelled, no changes made.");
         return Ok(());
     }
+    if edited.is_empty() {
+        return Err(Error::new(
+            Kind::Refused,
+            "the saved file is empty, so nothing was written",
+        )
+        .hint(format!(
+            "to store empty data: {} ''",
+            client.command("set", path)
+        )));
+    }
     let written = async {
         editor_result?;
         // A znode that was deleted and created again can have the same version.
@@ -62,7 +73,7 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &PathArgs) -> Result
     };
     match written.await {
         Ok(stat) => client.report(&format!("znode {path} updated to version {}", stat.version)),
-        Err(error) => Err(match file.keep() {
+        Err(error) => Err(match keep(file, edited.len()) {
             Ok(kept) => error.hint(format!(
                 "your changes are kept in a file; to store them regardless: {} -f {}",
                 client.command("set", path),
@@ -121,6 +132,16 @@ fn without_added_newline<'a>(original: &[u8], edited: &'a [u8]) -> &'a [u8] {
         .strip_suffix(b"\n")
         .filter(|_| !original.ends_with(b"\n"))
         .unwrap_or(edited)
+}
+
+/// Keeps the file, without a newline that the editor added.
+fn keep(file: TempPath, size: usize) -> io::Result<PathBuf> {
+    let path = file.keep()?;
+    std::fs::OpenOptions::new()
+        .write(true)
+        .open(&path)?
+        .set_len(size as u64)?;
+    Ok(path)
 }
 
 #[cfg(test)]

@@ -138,8 +138,11 @@ pub(super) fn with_access_hints(
     let users: Vec<&str> = acl
         .unwrap_or_default()
         .iter()
-        .filter(|it| matches!(it.scheme.as_str(), "digest" | "sasl"))
-        .filter_map(|it| it.id.split(':').next())
+        .filter_map(|it| match it.scheme.as_str() {
+            "digest" | "sasl" => it.id.split(':').next(),
+            "x509" => it.id.strip_prefix("CN=").filter(|it| !it.contains(',')),
+            _ => None,
+        })
         .collect();
     let advice = match users.iter().find(|it| Some(**it) != flags.login.as_deref() && **it != "super") {
 _ if flags.superuser => "the server does not accept the superuser's password, which it reads only when it starts".to_owned(),

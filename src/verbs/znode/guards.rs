@@ -11,11 +11,16 @@ use crate::error::Kind;
 use crate::flags::security::existing_user_name;
 use crate::manifest::identity_secret;
 use crate::verbs::znode::client::ZnodeClient;
+use crate::zookeeper::acl_audit::allows_anyone;
+use crate::zookeeper::acl_edit::names_user;
 use crate::zookeeper::acl_text;
 use crate::zookeeper::message::stat_and_acl::Acl;
 
 /// Room for the header of a request, and for the `Stat` with which clients read the data back.
 const OVERHEAD: usize = 128;
+
+/// The number of znodes that are named before a prompt.
+pub(super) const SHOWN_PATHS: usize = 20;
 
 pub(super) fn refuse_reserved(path: &ZnodePath) -> Result<(), Error> {
     if path.is_reserved() {
@@ -49,17 +54,36 @@ None => client.context.ui.warning("the data exceeds the default jute.maxbuffer; 
     Ok(())
 }
 
-/// Parses an ACL argument, and replaces each `x` with the hashes of that user's passwords.
-pub(super) async fn resolve_acl(client: &ZnodeClient<'_>, text: &str) -> Result<Vec<Acl>, Error> {
+/// Parses an ACL argument. It replaces each `x` with that user's hashes in `existing`, or else with those of its Secret.
+pub(super) async fn resolve_acl(
+    client: &mut ZnodeClient<'_>,
+    text: &str,
+    existing: &[Acl],
+) -> Result<Vec<Acl>, Error> {
     let cluster = client.context.cluster;
     let mut acl: Vec<Acl> = Vec::new();
-    for entry in acl_text::parse(text)
-        .map_err(|why| Error::new(Kind::Usage, "invalid ACL").caused_by(why))?
-    {
+    for entry in parse_acl(text)? {
+        if entry.scheme == "auth" {
+            acl.extend(client.own_acl(entry.perms).await?);
+            continue;
+        }
         let Some(user) = acl_text::masked_user(&entry) else {
             acl.push(entry);
             continue;
         };
+        let known = existing
+            .iter()
+            .filter(|it| it.scheme == "digest" && names_user(it, user) && it.id != entry.id);
+        let known: Vec<Acl> = known
+            .map(|it| Acl {
+                perms: entry.perms,
+                ..it.clone()
+            })
+            .collect();
+        if !known.is_empty() {
+            acl.extend(known);
+            continue;
+        }
         let unknown = || {
             Error::new(
                 Kind::NotFound,
@@ -101,4 +125,31 @@ pub(super) fn warn_of_open_acl(client: &ZnodeClient<'_>) {
             .ui
             .warning("ACLs are not inherited: without --acl, a new znode is open to everyone");
     }
+}
+
+pub(super) fn parse_acl(text: &str) -> Result<Vec<Acl>, Error> {
+    acl_text::parse(text).map_err(|why| Error::new(Kind::Usage, "invalid ACL").caused_by(why))
+}
+
+/// Whether an ACL gives a permission to everyone or to the user who logged in. The superuser has all.
+pub(super) fn is_granted(client: &ZnodeClient<'_>, acl: &[Acl], permission: i32) -> bool {
+    let names_login = |user: &String| {
+        acl.iter()
+            .any(|it| it.perms & permission != 0 && (it.scheme == "auth" || names_user(it, user)))
+    };
+    client.flags.superuser
+        || allows_anyone(acl, permission)
+        || client.flags.login.as_ref().is_some_and(names_login)
+}
+
+/// Refuses the ACL of a new parent if the session could not create its children.
+pub(super) fn require_children_allowed(client: &ZnodeClient<'_>, acl: &[Acl]) -> Result<(), Error> {
+    if is_granted(client, acl, Acl::CREATE) || acl.iter().any(|it| it.scheme == "ip") {
+        return Ok(());
+    }
+    let text = format!(
+        "nothing was created: the ACL {} would not let this session create children",
+        acl_text::format(acl)
+    );
+    Err(Error::new(Kind::Refused, text).hint("use --superuser, or another --acl"))
 }

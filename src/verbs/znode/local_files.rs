@@ -1,5 +1,6 @@
 //! Reads and writes the local files of `znode` commands.
 
+use std::collections::HashSet;
 use std::fmt::Display;
 use std::fs;
 use std::io;
@@ -16,6 +17,7 @@ use crate::error::Kind;
 use crate::flags::file_argument;
 use crate::ui::Progress;
 use crate::ui::Ui;
+use crate::verbs::znode::directory_format;
 use crate::verbs::znode::directory_format::LocalContent;
 use crate::verbs::znode::directory_format::LocalEntry;
 
@@ -75,7 +77,7 @@ pub(super) enum FileState {
     Differs,
 }
 
-fn location(root: &Path, entry: &LocalEntry) -> PathBuf {
+pub(super) fn location(root: &Path, entry: &LocalEntry) -> PathBuf {
     root.components().chain(entry.path.components()).collect()
 }
 
@@ -118,12 +120,45 @@ pub(super) fn compare(root: &Path, entry: &LocalEntry) -> Result<FileState, Erro
     }
 }
 
+/// Refuses to replace a metadata file that has the ACL or the name of a file which is not among `copied`. A later upload
+/// would open that file to everyone.
+pub(super) fn refuse_orphans(
+    root: &Path,
+    entry: &LocalEntry,
+    copied: &HashSet<&Path>,
+) -> Result<(), Error> {
+    if !entry.is_metadata() {
+        return Ok(());
+    }
+    let described = directory_format::described_files(&read(&location(root, entry))?)
+        .map(|name| entry.path.with_file_name(name));
+    let Some(orphan) = described
+        .filter(|it| !copied.contains(it.as_path()))
+        .map(|it| root.join(it))
+        .find(|it| it.exists())
+    else {
+        return Ok(());
+    };
+    let text = format!(
+        "nothing was copied: {} is no longer in the source, and would lose its ACL or its name",
+        orphan.display()
+    );
+    Err(Error::new(Kind::Refused, text).hint("delete it, or copy to a new directory"))
+}
+
 pub(super) fn write(root: &Path, entry: &LocalEntry, state: FileState) -> Result<(), Error> {
     let path = location(root, entry);
     let written = match &entry.content {
         _ if state == FileState::Same => Ok(()),
-        LocalContent::Directory if path == root => fs::create_dir_all(&path),
-        LocalContent::Directory => fs::create_dir(&path),
+        LocalContent::Directory => {
+            let mut builder = fs::DirBuilder::new();
+            #[cfg(unix)]
+            std::os::unix::fs::DirBuilderExt::mode(
+                &mut builder,
+                if entry.is_private { 0o700 } else { 0o777 },
+            );
+            builder.recursive(path == root).create(&path)
+        }
         LocalContent::Absent => fs::remove_file(&path),
         LocalContent::File(data) => write_file(&path, data, entry.is_private, state),
     };

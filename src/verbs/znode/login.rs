@@ -16,11 +16,14 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::security::SUPERUSER;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file_argument;
+use crate::manifest::identity_secret;
 use crate::verbs::znode::args::PasswordScheme;
 use crate::verbs::znode::args::SessionFlags;
+use crate::zookeeper::acl_edit::x509_id;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 
@@ -88,6 +91,36 @@ impl SessionCredentials {
             login,
             ..Self::default()
         })
+    }
+
+    /// Returns the schemes and ids that these credentials match at a managed server.
+    pub(super) fn identities(
+        &self,
+        flags: &SessionFlags,
+        pod: &Pod,
+    ) -> Vec<(&'static str, String)> {
+        let user = flags.login.as_deref().unwrap_or(SUPERUSER);
+        let passwords = self
+            .user
+            .as_ref()
+            .map_or(&self.login.superuser, |(_, passwords)| passwords);
+        let digests = passwords.iter().map(|it| {
+            (
+                "digest",
+                identity_secret::digest_id(user, it.expose_secret()),
+            )
+        });
+        let sasl =
+            (self.user.is_some() && pod.security.has_sasl).then(|| ("sasl", user.to_owned()));
+        digests
+            .chain(sasl)
+            .chain(
+                self.login
+                    .certificate
+                    .as_ref()
+                    .map(|_| ("x509", x509_id(user))),
+            )
+            .collect()
     }
 
     /// Opens a session that sees every acknowledged write. After an inner error, another server is worth trying.

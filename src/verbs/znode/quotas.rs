@@ -175,8 +175,26 @@ pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetQuotaArgs) -> Re
     }
     write(client, &directory(path), &stored, limits).await?;
     client.report(&format!("quota of {path} set"))?;
+    let usage = related(client, path)
+        .await?
+        .pop()
+        .and_then(|it| it.usage)
+        .unwrap_or_default()
+        .0;
+    if args
+        .count
+        .is_some_and(|it| Some(it.get().into()) < usage.count)
+        || args.bytes.is_some_and(|it| Some(it) < usage.bytes)
+    {
+        client
+            .context
+            .ui
+            .warning("the subtree already exceeds this quota");
+    }
     if client.is_anonymous() {
-        client.context.ui.warning("any client can change this quota, because it was not created with --superuser or --login");
+        client.context.ui.warning(
+            "any client can change this quota, because it was not set with --superuser or --login",
+        );
     }
     check_enforcement(client).await.map(drop)
 }
@@ -191,14 +209,7 @@ async fn write(
     let acl = if client.is_anonymous() {
         open.clone()
     } else {
-        vec![
-            Acl::world(Acl::READ),
-            Acl {
-                perms: Acl::ALL,
-                scheme: "auth".to_owned(),
-                id: String::new(),
-            },
-        ]
+        [vec![Acl::world(Acl::READ)], client.own_acl(Acl::ALL).await?].concat()
     };
     client
         .ensure_path(&directory.parent().unwrap_or_default(), &open)
@@ -234,7 +245,19 @@ async fn write(
     if stored.usage.is_none() {
         batch.add(&create(&usage_path, &usage));
     }
-    commit(client, directory, &batch).await
+    commit(client, directory, &batch).await?;
+    // zkCli and anonymous sessions leave these znodes open.
+    for path in [directory.as_str(), &limits_path, &usage_path].map(ZnodePath::from_server) {
+        let (old, stat) = client.acl(&path).await?;
+        if old == open && acl != open {
+            client
+                .request(Action::SetAcl, &path, async |it, path| {
+                    it.set_acl(path, &acl, stat.aversion).await
+                })
+                .await?;
+        }
+    }
+    Ok(())
 }
 
 async fn commit(

@@ -1,5 +1,6 @@
 //! `znode rm`: lists a subtree, asks, and deletes it from the leaves up.
 
+use std::collections::HashMap;
 use std::io;
 use std::io::BufReader;
 use std::io::BufWriter;
@@ -26,11 +27,13 @@ use crate::verbs::znode::owners;
 use crate::verbs::znode::subtree_reader::WalkOptions;
 use crate::verbs::znode::subtree_reader::read_subtree;
 use crate::view::znode::owner::describe_owner;
+use crate::zookeeper::acl_audit::allows_anyone;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::Request;
 use crate::zookeeper::message::multi::Batch;
 use crate::zookeeper::message::reply;
+use crate::zookeeper::message::stat_and_acl::Acl;
 
 /// The limits of one transaction, during which a server applies no other write.
 const BATCH_ZNODES: u32 = 1_000;
@@ -42,7 +45,8 @@ const REQUEST_OVERHEAD: usize = 17;
 /// The number of times that the subtree is listed while clients keep adding to it.
 const MAX_PASSES: usize = 5;
 
-const SHOWN_EPHEMERALS: usize = 20;
+/// A version that no znode has. A server checks the ACL before the version, so a deletion with it tests the permission.
+const IMPOSSIBLE_VERSION: i32 = -2;
 
 /// The znodes to delete.
 struct Inventory {
@@ -52,6 +56,8 @@ struct Inventory {
     bytes: u64,
     ephemerals: u64,
     first_ephemerals: Vec<(ZnodePath, u64)>,
+    /// One child for each ACL of a parent that does not let everyone delete.
+    protected: HashMap<Vec<Acl>, ZnodePath>,
 }
 
 pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &RemoveArgs) -> Result<(), Error> {
@@ -144,33 +150,40 @@ async fn take_inventory(
         bytes: 0,
         ephemerals: 0,
         first_ephemerals: Vec::new(),
+        protected: HashMap::new(),
     };
     let mut list = BufWriter::new(&mut found.paths);
     let mut append =
         |path: ZnodePath| serde_json::to_writer(&mut list, path.as_str()).map_err(spool_error);
     let mut ancestors: Vec<ZnodePath> = Vec::new();
-    let refusals = read_subtree(
-        client,
-        &args.path,
-        &WalkOptions::recursive_if(ui, args.recursive),
-        &mut |znode| {
-            let stat = znode.stat.unwrap_or_default();
-            found.znodes += 1;
-            found.bytes += stat.size();
-            if let Some(session) = stat.session() {
-                found.ephemerals += 1;
-                if found.first_ephemerals.len() < SHOWN_EPHEMERALS {
-                    found.first_ephemerals.push((znode.path.clone(), session));
-                }
+    let mut previous_acl: Option<Vec<Acl>> = None;
+    let options = WalkOptions {
+        needs_acl: |stat| 0 < stat.children(),
+        ..WalkOptions::recursive_if(ui, args.recursive)
+    };
+    let refusals = read_subtree(client, &args.path, &options, &mut |znode| {
+        let stat = znode.stat.unwrap_or_default();
+        let is_first_child = ancestors.len() == znode.depth;
+        if let Some(acl) = std::mem::replace(&mut previous_acl, znode.acl)
+            .filter(|it| is_first_child && !allows_anyone(it, Acl::DELETE))
+        {
+            found.protected.insert(acl, znode.path.clone());
+        }
+        found.znodes += 1;
+        found.bytes += stat.size();
+        if let Some(session) = stat.session() {
+            found.ephemerals += 1;
+            if found.first_ephemerals.len() < guards::SHOWN_PATHS {
+                found.first_ephemerals.push((znode.path.clone(), session));
             }
-            ancestors
-                .drain(znode.depth..)
-                .rev()
-                .try_for_each(&mut append)?;
-            ancestors.push(znode.path);
-            Ok(())
-        },
-    )
+        }
+        ancestors
+            .drain(znode.depth..)
+            .rev()
+            .try_for_each(&mut append)?;
+        ancestors.push(znode.path);
+        Ok(())
+    })
     .await?;
     refusals.fail(client, consequence).await?;
     ancestors.into_iter().rev().try_for_each(append)?;
@@ -198,7 +211,7 @@ async fn take_inventory(
             describe_owner(*session, &owners)
         ));
     }
-    if (SHOWN_EPHEMERALS as u64) < found.ephemerals {
+    if (guards::SHOWN_PATHS as u64) < found.ephemerals {
         ui.warning(&format!(
             "{} znodes are ephemeral; to list them all: {}",
             found.ephemerals,
@@ -241,11 +254,28 @@ impl Deletion<'_> {
             Err(SessionError::Server(Code::NotEmpty)) if *recursive => {}
             Err(why) => return Err(client.error(Action::Delete, path, why).await),
         }
+        let confirmed = inventory.znodes;
         for _ in 0..MAX_PASSES {
+            for child in inventory.protected.values() {
+                client
+                    .request(Action::Delete, child, async |it, path| {
+                        match it.delete(path, IMPOSSIBLE_VERSION).await {
+                            Err(SessionError::Server(Code::BadVersion | Code::NoNode)) => Ok(()),
+                            result => result,
+                        }
+                    })
+                    .await?;
+            }
             if self.delete_all(client, inventory).await? || !exists(client, path).await? {
                 return Ok(());
             }
             inventory = take_inventory(client, self.args, "not all znodes were deleted").await?;
+            if !client.context.ui.options.yes
+                && (0 < inventory.ephemerals
+                    || confirmed + confirmed / 10 < self.deleted + inventory.znodes)
+            {
+                return Err(Error::new(Kind::Refused, format!("the subtree at {:?} has grown since you confirmed, so its new znodes were not deleted", path.as_str())).hint(client.command("tree", path)));
+            }
         }
         Err(Error::new(
             Kind::Cluster,
@@ -306,17 +336,27 @@ impl Deletion<'_> {
             .map(|path| Request::Delete { path, version: -1 });
         let mut batch = Batch::default();
         requests.clone().for_each(|it| batch.add(&it));
-        let results = client
-            .request(
-                Action::Delete,
-                &self.args.path,
-                async |session, _| match session.multi(&batch).await? {
-                    None => Ok(vec![Ok(()); paths.len()]),
-                    // One znode that has vanished fails the whole transaction.
-                    Some(_) => session.call_all(requests, reply::nothing).await,
-                },
-            )
-            .await?;
+        let root = &self.args.path;
+        let results = match client
+            .request(Action::Delete, root, async |it, _| it.multi(&batch).await)
+            .await?
+        {
+            None => vec![Ok(()); paths.len()],
+            // One znode that has vanished or has a new child fails the whole transaction.
+            Some((_, Code::NoNode | Code::NotEmpty)) => {
+                client
+                    .request(Action::Delete, root, async |it, _| {
+                        it.call_all(requests, reply::nothing).await
+                    })
+                    .await?
+            }
+            Some((index, code)) => {
+                let path = paths
+                    .get(index)
+                    .map_or_else(|| root.clone(), ZnodePath::from_server);
+                return Err(client.error(Action::Delete, &path, code.into()).await);
+            }
+        };
         self.deleted += results.iter().flatten().count() as u64;
         for (path, result) in paths.iter().zip(&results) {
             if let Err(code) = *result

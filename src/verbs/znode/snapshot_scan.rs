@@ -9,9 +9,11 @@ use crate::backup::capture::BackupCapture;
 use crate::backup::input_source::BackupSource;
 use crate::backup::reader;
 use crate::cluster::server::access::ServerSession;
+use crate::ensemble::formatting::count;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::ui::Progress;
 use crate::verbs::znode::args::TreeSource;
 use crate::verbs::znode::client::ZnodeClient;
 use crate::verbs::znode::subtree_reader::Refusals;
@@ -108,6 +110,7 @@ pub(super) fn scan(
 ) -> Result<Refusals, Error> {
     let mut open_acls: HashSet<i64> = [-1].into();
     let (mut refusals, mut skipped) = (Refusals::default(), None::<ZnodePath>);
+    let (mut progress, mut visited) = (Progress::transient(client.context.ui), 0_u64);
     reader::scan(client.context.ui, snapshot, |part| match part {
         Part::Acl(id, acl) if allows_anyone(&acl, Acl::READ) => drop(open_acls.insert(id)),
         Part::Node(znode)
@@ -121,6 +124,8 @@ pub(super) fn scan(
                 refusals.add(skipped.insert(ZnodePath::from_server(&znode.path)));
             }
             visit(znode, is_readable);
+            visited += 1;
+            progress.count("read", || count(visited, "znode"));
         }
         _ => {}
     })?;

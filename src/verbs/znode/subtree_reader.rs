@@ -1,5 +1,6 @@
 //! Walks a subtree for a command: shows progress, announces huge child lists, and counts refusals.
 
+use crate::engine::client_session::announce_huge_list;
 use crate::ensemble::formatting::count;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
@@ -16,16 +17,13 @@ use crate::zookeeper::walk::Selection;
 use crate::zookeeper::walk::Walk;
 use crate::zookeeper::walk::WalkedZnode;
 
-/// A longer child list is near the size that Java clients cannot read.
-const HUGE_LIST: u64 = 20_000;
-
 /// What to read of a subtree.
 pub(super) struct WalkOptions<'a> {
     pub(super) ui: &'a Ui,
     pub(super) max_depth: usize,
     /// Whether the names suffice for the znodes at `max_depth`.
     pub(super) names_suffice: bool,
-    pub(super) acl: bool,
+    pub(super) needs_acl: fn(&Stat) -> bool,
     pub(super) needs_data: &'a dyn Fn(&ZnodePath, &Stat) -> bool,
 }
 
@@ -36,7 +34,7 @@ impl<'a> WalkOptions<'a> {
             ui,
             max_depth: usize::MAX,
             names_suffice: false,
-            acl: false,
+            needs_acl: |_| false,
             needs_data: &|_, _| false,
         }
     }
@@ -56,17 +54,13 @@ impl Selection for WalkOptions<'_> {
 
     fn reads(&self, znode: &WalkedZnode, stat: &Stat) -> Reads {
         let children = znode.depth < self.max_depth;
-        if children && HUGE_LIST < stat.children() {
-            self.ui.status(&format!(
-                "listing the {} children of {}, which the server sends in one reply",
-                stat.children(),
-                znode.path
-            ));
+        if children {
+            announce_huge_list(self.ui, &znode.path, stat);
         }
         Reads {
             children,
             data: (self.needs_data)(&znode.path, stat),
-            acl: self.acl,
+            acl: (self.needs_acl)(stat),
         }
     }
 }

@@ -18,6 +18,9 @@ use crate::view::znode::event::EventView;
 const RECONNECT_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 const RECONNECT_INTERVAL: Duration = Duration::from_secs(1);
 
+/// The time after which printing a line counts as blocked.
+const BLOCKED: Duration = Duration::from_secs(2);
+
 pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &WatchArgs) -> Result<(), Error> {
     if !matches!(args.output, Format::Table | Format::Json) {
         return Err(args.output.unsupported_error("json").into());
@@ -40,11 +43,17 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &WatchArgs) -> Resul
     ));
     loop {
         let mut last_event = Timestamp::now();
+        // Events that waited for a blocked reader are older than their timestamps.
+        let mut blocked_since: Option<Timestamp> = None;
         let why = loop {
             match client.next_event().await {
                 Ok(event) => {
                     last_event = Timestamp::now();
+                    let began = Instant::now();
                     print(EventView::of_change(last_event, &event))?;
+                    if BLOCKED < began.elapsed() {
+                        blocked_since.get_or_insert(last_event);
+                    }
                 }
                 Err(why) => break describe_session_error(why),
             }
@@ -54,6 +63,10 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &WatchArgs) -> Resul
             "lost the session with pod {}: {why}",
             client.pod.name
         ));
+        if let Some(time) = blocked_since {
+            ui.hint("the output was blocked, which ends the session; write it to a file instead of a pager");
+            last_event = time;
+        }
         resubscribe(client, args).await?;
         let now = Timestamp::now();
         print(EventView::new(now, "reconnected", path))?;

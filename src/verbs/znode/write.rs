@@ -28,12 +28,13 @@ pub(super) async fn create(client: &mut ZnodeClient<'_>, args: &CreateArgs) -> R
     let path = ZnodePath::from_server(name);
     guards::refuse_reserved(&path)?;
     let acl = match &args.acl {
-        Some(text) => guards::resolve_acl(client, text).await?,
+        Some(text) => guards::resolve_acl(client, text, &[]).await?,
         None => vec![Acl::world(Acl::ALL)],
     };
     let data = read_data(&args.data)?;
     guards::require_fit(client, name, data.as_ref().map_or(0, Vec::len)).await?;
     if args.parents {
+        guards::require_children_allowed(client, &acl)?;
         client
             .ensure_path(&path.parent().unwrap_or_default(), &acl)
             .await?;
@@ -70,6 +71,14 @@ pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetArgs) -> Result<
     if data.is_none() && !args.null {
         return Err(Error::new(Kind::Usage, "the data is missing")
             .hint("give DATA, -f FILE, - for standard input, or --null"));
+    }
+    if data.as_ref().is_some_and(Vec::is_empty)
+        && args.data.data.as_ref().is_some_and(|it| it == "-")
+    {
+        client
+            .context
+            .ui
+            .warning("standard input was empty, so the new data is empty");
     }
     let stat = store(
         client,

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::collections::HashSet;
 
 use crate::cluster::server::access::ServerSession;
+use crate::engine::client_session::announce_huge_list;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::ui::Progress;
 use crate::ui::Ui;
@@ -29,6 +30,7 @@ pub(crate) struct ExistingZnodes {
 
 /// Limits a walk to the desired znodes. For most, it suffices that their parent lists them.
 struct Desired<'a> {
+    ui: &'a Ui,
     by_path: HashMap<&'a str, (usize, &'a DesiredZnode)>,
     parents: HashSet<&'a str>,
     with_data: bool,
@@ -48,8 +50,11 @@ impl Selection for Desired<'_> {
         })
     }
 
-    fn reads(&self, znode: &WalkedZnode, _: &Stat) -> Reads {
+    fn reads(&self, znode: &WalkedZnode, stat: &Stat) -> Reads {
         let path = znode.path.prefix();
+        if self.parents.contains(path) {
+            announce_huge_list(self.ui, &znode.path, stat);
+        }
         Reads {
             children: self.parents.contains(path),
             data: self
@@ -70,6 +75,7 @@ pub(crate) async fn scan(
 ) -> Result<ExistingZnodes, SessionError> {
     session.sync("/").await?;
     let desired = Desired {
+        ui,
         by_path: wanted
             .iter()
             .enumerate()

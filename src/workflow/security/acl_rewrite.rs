@@ -27,6 +27,9 @@ pub(super) const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// The attempts at an ACL that another client changes at the same time.
 const ATTEMPTS: usize = 5;
 
+/// The limit on the walks of a subtree, which end once one changes nothing.
+const PASSES: usize = 3;
+
 /// Opens a session that sees every acknowledged write, and verifies that it is the superuser's.
 /// Others see no password hashes in ACLs, so an edit would silently match nothing.
 pub(crate) async fn superuser_session(
@@ -68,29 +71,37 @@ pub(crate) async fn rewrite(
     let mut session = superuser_session(context, seen).await?;
     let mut progress = Progress::new(context.ui);
     let (mut visited, mut changed) = (0_u64, 0_u64);
-    let mut walk = Walk::new(
-        [ZnodePath::from_server(root)],
-        &Reads {
-            children: true,
-            data: false,
-            acl: true,
-        },
-    );
-    while let Some(znode) = walk
-        .next(&mut session)
-        .await
-        .map_err(|why| znode_error(root, why))?
-    {
-        let path = znode.path.as_str();
-        if znode.acl.is_none_or(|acl| edit.apply(&acl).is_some()) {
-            match edit_acl(context, &mut session, path, edit).await {
-                Ok(is_changed) => changed += u64::from(is_changed),
-                Err(SessionError::Server(Code::NoNode)) => {}
-                Err(why) => return Err(znode_error(path, why)),
+    // The walk lists children before their parent changes, so it can miss those that the user creates meanwhile.
+    for _ in 0..PASSES {
+        let before = changed;
+        visited = 0;
+        let mut walk = Walk::new(
+            [ZnodePath::from_server(root)],
+            &Reads {
+                children: true,
+                data: false,
+                acl: true,
+            },
+        );
+        while let Some(znode) = walk
+            .next(&mut session)
+            .await
+            .map_err(|why| znode_error(root, why))?
+        {
+            let path = znode.path.as_str();
+            if znode.acl.is_none_or(|acl| edit.apply(&acl).is_some()) {
+                match edit_acl(context, &mut session, path, edit).await {
+                    Ok(is_changed) => changed += u64::from(is_changed),
+                    Err(SessionError::Server(Code::NoNode)) => {}
+                    Err(why) => return Err(znode_error(path, why)),
+                }
             }
+            visited += 1;
+            progress.count("checked", || count(visited, "ACL"));
         }
-        visited += 1;
-        progress.count("checked", || count(visited, "ACL"));
+        if changed == before {
+            break;
+        }
     }
     drop(session.close().await);
     context

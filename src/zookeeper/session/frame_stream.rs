@@ -31,17 +31,19 @@ pub(super) struct FrameStream<S> {
     incoming: BytesMut,
     outgoing: BytesMut,
     needs_flush: bool,
+    pub(super) max_size: i32,
     pub(super) last_sent: Instant,
     pub(super) ping_interval: Option<Duration>,
 }
 
 impl<S: AsyncRead + AsyncWrite + Unpin> FrameStream<S> {
-    pub(super) fn new(stream: S) -> Self {
+    pub(super) fn new(stream: S, max_size: i32) -> Self {
         Self {
             stream,
             incoming: BytesMut::new(),
             outgoing: BytesMut::new(),
             needs_flush: false,
+            max_size,
             last_sent: Instant::now(),
             ping_interval: None,
         }
@@ -54,7 +56,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> FrameStream<S> {
         self.last_sent = Instant::now();
     }
 
-    /// Returns the body of the next frame, of any size. Memory grows with the bytes that arrive, and not
+    /// Returns the body of the next frame. Memory grows with the bytes that arrive, and not
     /// with the length prefix. It is safe to cancel.
     pub(super) async fn next(
         &mut self,
@@ -97,7 +99,10 @@ impl<S: AsyncRead + AsyncWrite + Unpin> FrameStream<S> {
             return Ok(None);
         };
         let length = i32::from_be_bytes(*prefix);
-        let length = usize::try_from(length).map_err(|_| BadReply::Length(length))?;
+        let length = usize::try_from(length)
+            .ok()
+            .filter(|_| length <= self.max_size)
+            .ok_or(BadReply::Length(length))?;
         if body.len() < length {
             return Ok(None);
         }

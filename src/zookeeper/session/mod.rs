@@ -40,7 +40,7 @@ use crate::zookeeper::message::stat_and_acl::Credentials;
 use crate::zookeeper::message::watch_event::WatchEvent;
 use crate::zookeeper::session::frame_stream::FrameStream;
 
-/// The size limit of a connection's first replies. A peer that exceeds it is not a ZooKeeper server.
+/// The reply size limit. `jute.maxbuffer` is 1 MiB by default, so only a huge child list exceeds it.
 const MAX_REPLY_SIZE: i32 = 64 << 20;
 
 /// The limit on unanswered requests. A follower throttles all its clients at a few hundred
@@ -98,7 +98,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
             return Err(SessionError::SessionExpired);
         }
         Ok(Self {
-            stream: FrameStream::new(stream),
+            stream: FrameStream::new(stream, MAX_REPLY_SIZE),
             events: None,
             connected,
             deadline: options.deadline,
@@ -269,9 +269,11 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
 }
 
 impl<S> Session<S> {
-    /// Sets the timeout of each request, and pings the server while a reply or an event is awaited.
+    /// Prepares for long requests: sets their timeout, lifts the size limit, and pings the server while
+    /// a reply or an event is awaited.
     pub(crate) fn keep_alive(&mut self, deadline: Duration) {
         self.deadline = deadline;
+        self.stream.max_size = i32::MAX;
         self.stream.ping_interval = Some(self.timeout() / 4);
     }
 
