@@ -115,11 +115,13 @@ pub(crate) fn format_with_hash(entry: &Acl) -> String {
     format!("{}:{}:{letters}", entry.scheme, entry.id)
 }
 
+/// Formats an ACL for a message, on one line. A client can put a newline into a user name.
 pub(crate) fn format(acl: &[Acl]) -> String {
     acl.iter()
         .map(format_entry)
         .collect::<Vec<String>>()
         .join(",")
+        .replace('\n', "^J")
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::poll::cancellation::interruptible;
 use crate::ui::Progress;
+use crate::ui::terminal::escape;
 use crate::verbs::znode::args::GetAclArgs;
 use crate::verbs::znode::args::SetAclArgs;
 use crate::verbs::znode::args::SubtreeArgs;
@@ -105,7 +106,8 @@ pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetAclArgs) -> Resu
         if !path.is_reserved() && (old != acl || args.version.is_some()) {
             if changes.len() < guards::SHOWN_PATHS {
                 ui.status(&format!(
-                    "the old ACL of {path} is {}",
+                    "the old ACL of {} is {}",
+                    escape::name(path.as_str()),
                     acl_text::format(&old)
                 ));
             }

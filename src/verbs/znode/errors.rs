@@ -8,6 +8,7 @@ use crate::ensemble::shell::quote;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::ui::terminal::escape;
 use crate::verbs::znode::args::SessionFlags;
 use crate::zookeeper::acl_text;
 use crate::zookeeper::error::Code;
@@ -146,7 +147,7 @@ pub(super) fn with_access_hints(
         .collect();
     let advice = match users.iter().find(|it| Some(**it) != flags.login.as_deref() && **it != "super") {
 _ if flags.superuser => "the server does not accept the superuser's password, which it reads only when it starts".to_owned(),
-Some(user) => format!("use --login {}, or --superuser", quote(user)),
+Some(user) => format!("use --login {}, or --superuser", quote(&escape::name(user))),
 None if acl.is_none() && flags.login.is_none() => "use --login USER, or --superuser".to_owned(),
 None if flags.password_file.is_some() => "check the password and --auth-scheme, or use --superuser".to_owned(),
 None => "use --superuser".to_owned(),

@@ -18,6 +18,7 @@ use crate::flags::file_argument;
 use crate::poll::cancellation::interruptible;
 use crate::ui::Progress;
 use crate::ui::format::units;
+use crate::ui::terminal::escape;
 use crate::verbs::znode::args::RemoveArgs;
 use crate::verbs::znode::client::ZnodeClient;
 use crate::verbs::znode::errors::Action;
@@ -34,6 +35,7 @@ use crate::zookeeper::message::Request;
 use crate::zookeeper::message::multi::Batch;
 use crate::zookeeper::message::reply;
 use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::message::stat_and_acl::Stat;
 
 /// The limits of one transaction, during which a server applies no other write.
 const BATCH_ZNODES: u32 = 1_000;
@@ -71,7 +73,7 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &RemoveArgs) -> Resu
             )),
         );
     }
-    if args.ignore_not_found && !exists(client, path).await? {
+    if args.ignore_not_found && current_stat(client, path).await?.is_none() {
         return Ok(());
     }
     let stat = client.stat(path).await?;
@@ -101,7 +103,10 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &RemoveArgs) -> Resu
                 path.as_str()
             ))
             .await?;
-        if client.stat(path).await?.czxid != stat.czxid {
+        if current_stat(client, path)
+            .await?
+            .is_some_and(|it| it.czxid != stat.czxid)
+        {
             return Err(Error::new(
                 Kind::Refused,
                 format!(
@@ -130,11 +135,13 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &RemoveArgs) -> Resu
     ))
 }
 
-async fn exists(client: &mut ZnodeClient<'_>, path: &ZnodePath) -> Result<bool, Error> {
-    Ok(client
+async fn current_stat(
+    client: &mut ZnodeClient<'_>,
+    path: &ZnodePath,
+) -> Result<Option<Stat>, Error> {
+    client
         .request(Action::Read, path, async |it, path| it.exists(path).await)
-        .await?
-        .is_some())
+        .await
 }
 
 /// Walks the subtree and describes it. `consequence` begins the error if a part is not readable.
@@ -207,7 +214,8 @@ async fn take_inventory(
     .await;
     for (path, session) in &found.first_ephemerals {
         ui.warning(&format!(
-            "{path} is an ephemeral znode of a live client: {}",
+            "{} is an ephemeral znode of a live client: {}",
+            escape::name(path.as_str()),
             describe_owner(*session, &owners)
         ));
     }
@@ -266,7 +274,9 @@ impl Deletion<'_> {
                     })
                     .await?;
             }
-            if self.delete_all(client, inventory).await? || !exists(client, path).await? {
+            if self.delete_all(client, inventory).await?
+                || current_stat(client, path).await?.is_none()
+            {
                 return Ok(());
             }
             inventory = take_inventory(client, self.args, "not all znodes were deleted").await?;
