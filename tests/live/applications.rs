@@ -4,6 +4,7 @@
 pub(crate) mod application;
 mod journal;
 mod secure_kafka;
+mod solr_config_set;
 
 use std::collections::BTreeSet;
 use std::time::Instant;

@@ -44,7 +44,7 @@ fn kubectls() -> Vec<PathBuf> {
 }
 
 /// Returns kubectl's completions after `kubectl zk`. The last word may be empty.
-fn offered(kubectl: &Path, dir: &Path, line: &str) -> String {
+pub(crate) fn offered(kubectl: &Path, dir: &Path, line: &str) -> String {
     let mut command = testbed::admin(&kubectl.display().to_string());
     command
         .env("PATH", format!("{}:{}", dir.display(), testbed::path()))
@@ -58,7 +58,7 @@ fn offered(kubectl: &Path, dir: &Path, line: &str) -> String {
 const SITUATIONS: &[(&str, &str)] = &[
     (
         "",
-        "create status check exec logs report backup scale restart update diff replace repair restore clone adopt tls user delete connection-string rbac version completion options :4",
+        "create status check exec znode logs report backup scale restart update diff replace repair restore clone adopt tls user delete connection-string rbac version completion options :4",
     ),
     ("s", "status scale :4"),
     ("sta", "status :4"),
@@ -82,6 +82,8 @@ const SITUATIONS: &[(&str, &str)] = &[
     ("diff -n NS z", "zk :4"),
     ("replace -n NS z", "zk :4"),
     ("connection-string -n NS z", "zk :4"),
+    ("znode acl ", "get set audit :4"),
+    ("znode get -n NS z", "zk :4"),
     ("tls ", "status rotate client :4"),
     ("tls rotate -n NS z", "zk :4"),
     ("user ", "create list passwd delete :4"),

@@ -77,3 +77,4 @@ mod update;
 mod update_failures;
 mod update_interrupted;
 mod without_kubernetes;
+mod znode;

@@ -173,6 +173,15 @@ fn of_the_verbs_that_look() {
     tried("exec").lacks("create pods/portforward", &["exec", "zk", "ruok"]);
     tried("exec").works(&[&["exec", "zk", "ruok"]]);
     of_one_ensemble(&namespace);
+    let as_superuser = ["znode", "ls", "zk", "--superuser"];
+    tried("znode").lacks("list pods", &as_superuser);
+    tried("znode").works(&[&as_superuser, &["znode", "du", "zk", "--source=snapshot"]]);
+    let anonymous = namespace.user_for("anonymous", &["znode.anonymous"]);
+    anonymous.zk(&["znode", "create", "zk", "/open"]).ok();
+    anonymous
+        .zk(&as_superuser)
+        .exits_with(1)
+        .stderr_contains("kubectl zk rbac znode --for");
     let plain = ["connection-string", "zk"];
     let servers = [&plain[..], &["--servers", "--verify"]].concat();
     let chroot = [&plain[..], &["--chroot", "/app", "--create-chroot"]].concat();

@@ -18,7 +18,13 @@ const WORDS: &str = "ruok srvr stat mntr conf cons envi isro dirs dump hash wchs
 #[track_caller]
 fn holds(namespace: &Namespace, schema: &str, line: &str) -> Value {
     let words: Vec<&str> = line.split(' ').chain(["-o", "json"]).collect();
-    let view: Value = serde_json::from_str(&namespace.zk(&words).ok()).unwrap();
+    assert_valid(schema, &namespace.zk(&words).ok())
+}
+
+/// Parses JSON, which must match this schema.
+#[track_caller]
+pub(crate) fn assert_valid(schema: &str, json: &str) -> Value {
+    let view: Value = serde_json::from_str(json).unwrap();
     let file = format!("docs/schemas/{schema}.schema.json");
     let file = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).unwrap();
     let validator = jsonschema::draft202012::new(&serde_json::from_str(&file).unwrap()).unwrap();
@@ -26,7 +32,7 @@ fn holds(namespace: &Namespace, schema: &str, line: &str) -> Value {
         .iter_errors(&view)
         .map(|fault| format!("{}: {fault}", fault.instance_path()))
         .collect();
-    assert!(faults.is_empty(), "{line}: {faults:#?}\n{view:#}");
+    assert!(faults.is_empty(), "{schema}: {faults:#?}\n{view:#}");
     view
 }
 

@@ -29,6 +29,14 @@ fn no_verb_tells_the_password() {
     zk(&["status", "zk", "-o", "yaml"]);
     zk(&["exec", "zk", "conf", "envi", "mntr"]);
     zk(&["user", "create", "zk", "app", "--path", "/app"]);
+    zk(&[
+        "znode",
+        "create",
+        "zk",
+        "/own",
+        "--acl=digest:super:x:cdrwa",
+    ]);
+    zk(&["znode", "acl", "get", "zk", "/", "-R", "--superuser"]);
     zk(&["user", "passwd", "zk", "app"]);
     zk(&["user", "delete", "zk", "app", "--yes"]);
     let report = Path::new(env!("CARGO_TARGET_TMPDIR")).join("secrets.tgz");

@@ -23,7 +23,7 @@ use crate::transcripts::page::join;
 use crate::transcripts::release::on_release;
 
 /// The verbs' pages, which run in this order on one ensemble.
-const LIFE: [&str; 14] = [
+const LIFE: [&str; 15] = [
     "docs/commands/create.md",
     "docs/commands/check.md",
     "docs/commands/status.md",
@@ -36,6 +36,7 @@ const LIFE: [&str; 14] = [
     "docs/commands/diff.md",
     "docs/commands/replace.md",
     "docs/commands/repair.md",
+    "docs/commands/znode.md",
     "docs/commands/rbac.md",
     "docs/commands/delete.md",
 ];

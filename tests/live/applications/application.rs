@@ -26,7 +26,7 @@ const TAIL: usize = 30;
 /// An application, by its name for `--for` and for `testbed/apps/app`.
 pub(crate) struct Kind {
     pub(crate) name: &'static str,
-    /// The offset of its four ports among this run's twenty.
+    /// The offset of its four ports among this run's 24.
     ports: u32,
 }
 
@@ -50,6 +50,10 @@ pub(crate) const SECURE_KAFKA: Kind = Kind {
 pub(crate) const ADOPTED_KAFKA: Kind = Kind {
     name: "kafka",
     ports: 16,
+};
+pub(crate) const CONFIGURED_SOLR: Kind = Kind {
+    name: "solr",
+    ports: 20,
 };
 
 impl Kind {
@@ -146,6 +150,12 @@ impl Application {
         (read.code == Some(0)).then_some(read.stdout)
     }
 
+    /// The first server's port on the loopback address of the cluster's network.
+    pub(crate) fn port(&self) -> u32 {
+        // Another run may use the same cluster, and so the same loopback address.
+        11_000 + std::process::id() % 200 * 24 + self.kind.ports
+    }
+
     fn serve(&mut self) {
         let start = |id: &str| {
             let mut server = self.command("serve", LIFETIME);
@@ -165,11 +175,9 @@ impl Application {
     }
 
     fn command(&self, verb: &str, seconds: &str) -> Command {
-        // Another run may use the same cluster, and so the same loopback address.
-        let port = 11_000 + std::process::id() % 240 * 20 + self.kind.ports;
         let mut command = killed_after(seconds, &testbed::on_host("in", Path::new(APP)));
         command.args([verb, self.kind.name]).arg(self.folder.path());
-        command.arg(port.to_string());
+        command.arg(self.port().to_string());
         command
     }
 

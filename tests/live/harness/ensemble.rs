@@ -213,6 +213,8 @@ impl Ensemble<'_> {
             "--servers",
             &format!("{server}:2181"),
         ]);
+        // A server on a busy machine can need many seconds for a batch of small znodes.
+        writer.args(["--session-timeout", "40"]);
         writer.args([count.to_string(), size.to_string()]);
         run(writer, None).ok();
     }

@@ -71,6 +71,7 @@ const LONGEST: &[&str] = &[
     "connection_limit::no_answer_is_no_word_against_the_quorum",
     "rbac::of_the_verbs_that_change_it",
     "security::logins::digest_sasl_and_the_superuser",
+    "znode::agrees_with_the_java_client",
     "manual_ensemble::the_example_is_read_and_left_alone",
     "scale_observers::observers_come_vote_and_go",
     "lost_disk::a_disk_wiped_under_a_pod_while_the_one_with_the_data_is_away",

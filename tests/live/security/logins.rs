@@ -36,6 +36,24 @@ fn users(zk: &Ensemble<'_>) -> Vec<String> {
         .collect()
 }
 
+/// `znode get` is refused without a login, and succeeds with each flag that its hint names.
+#[track_caller]
+fn assert_znode_hint_works(zk: &Ensemble<'_>, path: &str, acl: &str) {
+    let get = format!("znode get zk {path}");
+    let refused = plugin(zk, &get)
+        .exits_with(1)
+        .stderr_contains("NoAuth")
+        .stderr_contains(acl);
+    let hint = refused
+        .stderr
+        .lines()
+        .find_map(|it| it.strip_prefix("hint: use "));
+    let (login, superuser) = hint.unwrap().split_once(", or ").unwrap();
+    for flag in [login, superuser] {
+        assert_eq!(plugin(zk, &format!("{get} {flag}")).ok(), "value");
+    }
+}
+
 fn digest_user(zk: &Ensemble<'_>) {
     let container = fixture::container(zk, 1);
     let login = || Client::new(zk).digest("solr", &fixture::password(zk, "solr"));
@@ -45,6 +63,7 @@ fn digest_user(zk: &Ensemble<'_>) {
     assert_eq!(fixture::secret(zk, "zk-user-solr", "username"), "solr");
     let old = login();
     old.create("/solr/data", "value");
+    assert_znode_hint_works(zk, "/solr/data", "digest:solr:x:cdrwa");
     assert_eq!(Client::new(zk).get("/solr"), NO_AUTH);
     assert_eq!(
         Client::new(zk).digest("solr", "wrong").get("/solr"),
@@ -57,6 +76,7 @@ fn digest_user(zk: &Ensemble<'_>) {
     assert_eq!(old.get("/solr/data"), "value");
     assert_eq!(new.get("/solr/data"), "value");
     old.create("/solr/late", "written with the old password");
+    plugin(zk, "znode get zk /solr/late --login solr").ok();
 
     run_hint(&changed.hinted()[0]);
     assert_eq!(users(zk), ["solr zk-user-solr digest set"]);
@@ -86,6 +106,7 @@ fn sasl_users(zk: &Ensemble<'_>) {
     restarts("update zk --sasl");
     let (old, guest) = (sasl_login(zk, "kafka"), sasl_login(zk, "guest"));
     old.create("/kafka", "value");
+    assert_znode_hint_works(zk, "/kafka", "sasl:kafka:cdrwa");
     assert_eq!(guest.get("/kafka"), NO_AUTH);
 
     restarts("user delete zk guest");
@@ -106,6 +127,7 @@ fn require_sasl(zk: &Ensemble<'_>) {
         .stderr_contains("1 client would be cut off");
     anonymous.close(zk);
     zk.roll(update).ok();
+    assert_znode_hint_works(zk, "/kafka", "sasl:kafka:cdrwa");
     assert_eq!(kafka.get("/kafka"), "value");
     assert_eq!(Client::new(zk).get("/"), LOGIN_REQUIRED);
     assert_eq!(

@@ -56,6 +56,7 @@ fn every_verb(mode: &str, scheme: &str, first_version: &str) {
     test.run(&format!("create zk {} --replicas=1 --tls={mode} --require-auth={scheme} --image=zookeeper:{first_version}", SMALL.join(" ")));
     test.issue_credentials();
     test.inspect();
+    test.read_and_change_znodes();
     test.restart_and_update();
     test.scale_up_and_replace();
     test.repair_addresses();
@@ -193,6 +194,31 @@ impl Scenario<'_> {
         let report = self.file("report.tgz");
         self.run(&format!("report zk -o {report}"));
         self.leaks.add_archive(&report, "zk-quorum-tls");
+    }
+
+    fn read_and_change_znodes(&self) {
+        assert_eq!(self.run("znode ls zk /").stdout, "app\nzookeeper\n");
+        let line = "znode get zk /app/data -v9";
+        self.leaks.add_run(
+            line,
+            &plugin(self.zk, line)
+                .exits_with(1)
+                .stderr_contains("NoAuth"),
+        );
+        assert_eq!(
+            self.run("znode get zk /app/data --login app").stdout,
+            "value"
+        );
+        self.run_with_role(
+            &["znode"],
+            &[
+                "znode create zk /app/new text --login app --acl auth::cdrwa",
+                "znode acl audit zk --superuser",
+                "znode du zk --source snapshot --superuser",
+            ],
+        );
+        assert_eq!(self.client().get("/app/new"), "text");
+        self.run("znode rm zk /app/new --superuser");
     }
 
     fn restart_and_update(&self) {
