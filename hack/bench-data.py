@@ -4,6 +4,7 @@
 fill HOST PORT PATH NODES BYTES  creates so many znodes of random bytes, a thousand to a folder
 raw HOST PORT                    reads all data as a new observer does, and keeps none
 walk HOST PORT                   reads data and ACL of every znode, with 64 requests in flight
+serial HOST PORT FOLDER NODES    lists so many znodes of a folder of `fill`, one at a time; prints the microseconds for one
 write HOST PORT SECONDS          writes one znode again and again; prints the 99th percentile in ms
 txnlog FILE CHILDREN             writes a transaction log that creates /list with so many children of 100 bytes
 logs                             reads `logs -o json`; prints lines, those out of order, and the longest delay in s
@@ -84,6 +85,14 @@ def walk(host, port):
             at += 4 + len(name)
 
 
+def serial(host: str, port: str, folder: str, nodes: str) -> None:
+    session, began = Session(host, port), time.monotonic()
+    for number in range(int(nodes)):
+        session.send(CHILDREN, sized(f"{folder}/{number}".encode()) + bytes(1))
+        session.answer()
+    print(round((time.monotonic() - began) * 1e6 / int(nodes)))
+
+
 def write(host, port, seconds):
     session, times, end = Session(host, port), [], time.monotonic() + float(seconds)
     while (began := time.monotonic()) < end:
@@ -116,4 +125,4 @@ def logs():
 
 
 if __name__ == "__main__":
-    {it.__name__: it for it in (fill, raw, walk, write, txnlog, logs)}[sys.argv[1]](*sys.argv[2:])
+    {it.__name__: it for it in (fill, raw, walk, serial, write, txnlog, logs)}[sys.argv[1]](*sys.argv[2:])
