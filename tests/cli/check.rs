@@ -247,13 +247,13 @@ async fn what_it_tells_to_type_mends_it() {
 async fn znodes_that_anyone_may_change() {
     let world = World::with_zk().await;
     let nodes = ["/app", "/app/a"].map(str::to_owned);
-    world.servers.tree(|tree| tree.nodes.extend(nodes));
+    world.servers.tree(|tree| tree.add(nodes));
     let said = world.zk("check zk").await;
     let wanted = "  info      anyone who can reach a server may change or delete /app\n";
     assert!(said.succeeded().stdout.contains(wanted), "{said}");
     // An unreadable znode hides only itself.
     world.servers.tree(|tree| {
-        tree.nodes.insert("/a".to_owned());
+        tree.add(["/a"]);
         tree.hidden = Some("/a");
     });
     let said = world.zk("check zk").await;
@@ -262,12 +262,12 @@ async fn znodes_that_anyone_may_change() {
     assert!(said.stdout.contains(unknown), "{said}");
     // More znodes than the scan's limit.
     let many = (0..300).map(|number| format!("/app/{number}"));
-    world.servers.tree(|tree| tree.nodes.extend(many));
+    world.servers.tree(|tree| tree.add(many));
     let said = world.zk("check zk").await;
     let unknown = "forbids reading it; only 200 znodes could be looked at";
     assert!(said.stdout.contains(unknown), "{said}");
     let many = (0..1100).map(|number| format!("/{number}"));
-    world.servers.tree(|tree| tree.nodes.extend(many));
+    world.servers.tree(|tree| tree.add(many));
     let said = world.zk("check zk").await;
     assert!(
         said.stdout

@@ -3,6 +3,7 @@
 pub(crate) mod credential_plugins;
 mod rolling;
 mod subcommands;
+mod znodes;
 
 use std::ffi::OsString;
 
@@ -40,6 +41,7 @@ async fn verbs() {
     status	Show the health of ensembles
     check	Check an ensemble
     exec	Send four-letter words to the servers
+    znode	Read and change znodes
     logs	Print the logs of all servers
     report	Collect diagnostics for troubleshooting
     backup	Back up all data of an ensemble to one file

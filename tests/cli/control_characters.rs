@@ -41,7 +41,7 @@ fn is_evil(c: char) -> bool {
 }
 
 #[track_caller]
-fn harmless(line: &str, outcome: &Outcome) {
+pub(crate) fn harmless(line: &str, outcome: &Outcome) {
     for text in [&outcome.stdout, &outcome.stderr] {
         assert!(!text.contains(is_evil), "{line}: {text:?}");
     }

@@ -31,7 +31,7 @@ async fn refused(cases: &[(&str, &str)]) {
 }
 
 /// Splits a command line. Text in single quotes is one argument, with `\n` as a newline.
-fn split(line: &str) -> Vec<String> {
+pub(crate) fn split(line: &str) -> Vec<String> {
     let mut words = Vec::new();
     for (number, part) in line.split('\'').enumerate() {
         if number % 2 == 1 {

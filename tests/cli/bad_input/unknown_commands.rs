@@ -9,7 +9,8 @@ async fn words() {
         ("exec zk RUOK", r#"error: unknown four-letter word "RUOK" (did you mean ruok?); the words are ruok, srvr, stat, mntr, conf, cons, envi, isro, dirs, dump, hash, wchs, wchc, wchp, srst, crst"#),
         ("exec zk stmk", r#"error: unknown four-letter word "stmk" (did you mean stat?); the words are ruok, srvr, stat, mntr, conf, cons, envi, isro, dirs, dump, hash, wchs, wchc, wchp, srst, crst"#),
         ("exec zk ''", r#"error: unknown four-letter word ""; the words are ruok, srvr, stat, mntr, conf, cons, envi, isro, dirs, dump, hash, wchs, wchc, wchp, srst, crst"#),
-        ("exec zk srvr rm", r#"error: unknown four-letter word "rm"; the words are ruok, srvr, stat, mntr, conf, cons, envi, isro, dirs, dump, hash, wchs, wchc, wchp, srst, crst"#),
+        ("exec zk srvr rm", r#"error: unknown four-letter word "rm"; the words are ruok, srvr, stat, mntr, conf, cons, envi, isro, dirs, dump, hash, wchs, wchc, wchp, srst, crst
+hint: for znodes: kubectl zk znode rm NAME PATH"#),
         ("exec zk srst", "error: srst resets statistics: choose the servers\nhint: --id N, or --all"),
         ("exec zk ruok crst", "error: crst resets statistics: choose the servers\nhint: --id N, or --all"),
     ])

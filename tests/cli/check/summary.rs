@@ -52,10 +52,7 @@ async fn figures_are_not_in_json() {
 async fn a_child_list_is_measured_in_bytes() {
     let world = World::with_zk().await;
     let children = (0..900).map(|number| format!("/app/log/{number:01000}"));
-    let nodes = ["/app", "/app/log"].map(str::to_owned);
-    world
-        .servers
-        .tree(|tree| tree.nodes.extend(children.chain(nodes)));
+    world.servers.tree(|tree| tree.add(children));
     let said = world.zk("check zk").await;
     let warning =
         "warning   the names of the 900 children of znode /app/log take 903600 bytes, 86 %";

@@ -37,7 +37,11 @@ async fn every_node_is_made_once() {
     the znode /a/b exists already
     ");
     assert_eq!(world.api.changes(), "");
-    assert_eq!(world.servers.tree(|tree| tree.nodes.len()), 2);
+    assert!(
+        world
+            .servers
+            .tree(|tree| tree.nodes.keys().eq(["/", "/a", "/a/b"]))
+    );
 }
 
 /// An existing znode needs no create permission.
@@ -45,11 +49,11 @@ async fn every_node_is_made_once() {
 async fn a_node_that_exists_where_none_may_be_made() {
     let world = World::with_zk().await;
     world.servers.tree(|tree| {
-        tree.nodes.extend(["/a".to_owned(), "/a/b".to_owned()]);
+        tree.add(["/a/b"]);
         tree.closed = true;
     });
     world.zk(LINE).await.succeeded();
-    world.servers.tree(|tree| tree.nodes.remove("/a/b"));
+    world.servers.tree(|tree| tree.remove("/a/b"));
     insta::assert_snapshot!(world.zk(LINE).await.failed(), @r"
     exit 1
     --- stdout
@@ -96,9 +100,7 @@ async fn by_whoever_serves() {
 async fn among_zookeepers_own_nodes_with_a_warning() {
     let world = World::with_zk().await;
     // The fake treats a new child of /zookeeper as the barrier znode and deletes it at once.
-    world
-        .servers
-        .tree(|tree| tree.nodes.insert("/zookeeper/a".to_owned()));
+    world.servers.tree(|tree| tree.add(["/zookeeper/a"]));
     let said = world.zk(&LINE.replace("/a/", "/zookeeper/a/")).await;
     let warning = "Warning: /zookeeper is reserved";
     assert!(said.succeeded().stderr.starts_with(warning), "{said}");

@@ -131,7 +131,11 @@ async fn what_does_not_fit() {
     --- stderr
     error: HBase takes hosts without ports, and cannot recognise an IPv6 address among them: [2001:db8::7]:2181
     ");
-    assert!(world.servers.tree(|tree| tree.nodes.is_empty()));
+    assert!(
+        world
+            .servers
+            .tree(|tree| tree.nodes["/"].children.is_empty())
+    );
 }
 
 /// Druid connects through Curator; Pinot, Pulsar and Patroni do not.

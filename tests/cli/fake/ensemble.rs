@@ -27,13 +27,17 @@ use crate::fake::leader_sync;
 use crate::fake::members::Members;
 use crate::fake::notifier::Notifier;
 use crate::fake::objects::Key;
+use crate::fake::operations;
+use crate::fake::operations::Client;
+use crate::fake::request::Request;
 use crate::fake::server::Server;
 use crate::fake::server::Writes;
 use crate::fake::server::id;
 use crate::fake::server_responses;
 use crate::fake::session;
 use crate::fake::tls::TlsState;
-use crate::fake::tree;
+use crate::fake::traffic::Outbox;
+use crate::fake::traffic::Traffic;
 use crate::fake::tree::Tree;
 
 /// How a server reacts to connections.
@@ -66,6 +70,7 @@ struct Inner {
     /// Addresses outside the cluster at which a server answers.
     outside: BTreeSet<String>,
     tree: Tree,
+    traffic: Traffic,
     tls: TlsState,
     /// The member list, if reconfiguration is simulated.
     members: Option<Members>,
@@ -187,7 +192,15 @@ impl FakeServers {
 
     /// Gives access to the shared znode tree.
     pub(crate) fn tree<T>(&self, change: impl FnOnce(&mut Tree) -> T) -> T {
-        change(&mut self.0.lock().unwrap().tree)
+        let inner = &mut *self.0.lock().unwrap();
+        let result = change(&mut inner.tree);
+        inner.traffic.deliver(&mut inner.tree);
+        result
+    }
+
+    /// Gives access to the sessions' requests and faults.
+    pub(crate) fn traffic<T>(&self, change: impl FnOnce(&mut Traffic) -> T) -> T {
+        change(&mut self.0.lock().unwrap().traffic)
     }
 
     /// The queries so far, each as `POD WORD`.
@@ -301,15 +314,18 @@ impl FakeServers {
         if server.behaviour != Behaviour::Serves {
             return;
         }
-        let heard = |request: &str| {
+        let mut client = Client::default();
+        let heard = |request: &Request, outbox: &Outbox| {
             let inner = &mut *self.0.lock().unwrap();
             inner.note(format!("{pod} {request}"));
-            match (request.strip_prefix("reconfig "), &mut inner.members) {
-                (Some(change), Some(members)) => tree::reconfigured(members, change),
-                _ => Some(tree::answer(&mut inner.tree, request)),
+            match (request.kind, &mut inner.members) {
+                ("reconfig", Some(members)) => operations::reconfigured(members, &request.path),
+                _ => inner
+                    .traffic
+                    .answer(&mut inner.tree, &mut client, request, outbox),
             }
         };
-        session::serve(first, stream, heard).await;
+        session::serve(first, stream, &self, heard).await;
     }
 }
 

@@ -17,15 +17,18 @@ pub(crate) mod members;
 pub(crate) mod merge_patch;
 pub(crate) mod notifier;
 pub(crate) mod objects;
+pub(crate) mod operations;
 pub(crate) mod permissions;
 pub(crate) mod pod_delays;
 pub(crate) mod preconditions;
+pub(crate) mod request;
 pub(crate) mod schema;
 pub(crate) mod server;
 pub(crate) mod server_responses;
 pub(crate) mod session;
 pub(crate) mod tls;
 pub(crate) mod trace;
+pub(crate) mod traffic;
 pub(crate) mod tree;
 
 use std::fmt;

@@ -42,6 +42,8 @@ pub(crate) struct Server {
     pub(crate) unlisted: &'static [&'static str],
     /// Whether the AdminServer answers.
     pub(crate) admin: bool,
+    /// Its system properties, if the AdminServer shows them.
+    pub(crate) properties: Option<&'static [(&'static str, &'static str)]>,
     /// Its client and AdminServer ports, if it listens only on these and on 2888.
     pub(crate) ports: Option<[u16; 2]>,
     /// Whether it has no member list, if it leads.
@@ -73,6 +75,7 @@ impl Server {
             zxid: "0x100000004",
             unlisted: &[],
             admin: true,
+            properties: None,
             ports: None,
             is_standalone: false,
             sends: SnapshotSupport::Stream,

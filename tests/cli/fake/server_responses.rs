@@ -72,6 +72,14 @@ pub(crate) fn admin(server: &Server, request: &str) -> Vec<u8> {
     {
         return snapshot;
     }
+    if let ("system_properties", Some(properties)) = (command, server.properties) {
+        let mut body = serde_json::json!({"command": command, "error": null, "java.version": "17"});
+        for &(key, value) in properties {
+            body[key] = value.into();
+        }
+        let length = body.to_string().len();
+        return format!("HTTP/1.1 200 OK\r\nContent-Length: {length}\r\n\r\n{body}").into();
+    }
     let file = match command {
         "server_stats" | "ruok" | "monitor" | "leader" => format!("admin-{command}"),
         _ => "admin-nosuchcommand".to_owned(),

@@ -1,160 +1,155 @@
-//! The znode tree that all fake servers share, and the session operations on it.
+//! The znode tree that all fake servers share. Tests change it directly, as another client would.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
-use crate::fake::members::Members;
-use crate::fake::session::CREATE;
-use crate::fake::session::DELETE;
-use crate::fake::session::SET_DATA;
-use crate::fake::session::reply;
-use crate::fake::session::text;
+use kubectl_zk::zookeeper::message::stat_and_acl::Acl;
 
-const NO_NODE: i32 = -101;
-const NO_AUTH: i32 = -102;
-const NODE_EXISTS: i32 = -110;
+/// The types of watch events.
+const CREATED: i32 = 1;
+const DELETED: i32 = 2;
+const DATA_CHANGED: i32 = 3;
+pub(crate) const CHILDREN_CHANGED: i32 = 4;
+
+/// The letters of the permissions, from the lowest bit.
+const PERMISSIONS: &str = "rwcda";
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Znode {
+    pub(crate) data: Option<Vec<u8>>,
+    pub(crate) acl: Vec<Acl>,
+    pub(crate) children: BTreeSet<String>,
+    /// The number of children ever created, which is the next sequence number.
+    pub(crate) counter: i32,
+    pub(crate) version: i32,
+    pub(crate) acl_version: i32,
+    /// The session of an ephemeral znode.
+    pub(crate) owner: i64,
+    pub(crate) mtime: i64,
+}
 
 /// The znodes, and the restrictions on them.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(crate) struct Tree {
-    pub(crate) nodes: BTreeSet<String>,
-    /// The data of znodes that a `multi` created.
-    pub(crate) data: BTreeMap<String, String>,
-    /// The ACLs other than `world:anyone`, as `SCHEME:ID…` with all permissions. They are not enforced.
-    pub(crate) acls: BTreeMap<String, String>,
-    /// A znode that may not be read.
+    pub(crate) nodes: BTreeMap<String, Znode>,
+    /// The type and path of each change that watches have not received yet.
+    pub(crate) events: Vec<(i32, String)>,
+    /// The superuser's password. Without one, any password is accepted.
+    pub(crate) password: Option<String>,
+    /// A znode that nobody may read, whatever its ACL.
     pub(crate) hidden: Option<&'static str>,
-    /// An ephemeral znode.
-    pub(crate) ephemeral: Option<&'static str>,
-    /// Creating znodes is forbidden.
+    /// Nobody may create znodes.
     pub(crate) closed: bool,
     /// Created znodes vanish at once.
     pub(crate) leaks: bool,
 }
 
-/// Executes a request, and returns the part of the response after the xid.
-pub(crate) fn answer(tree: &mut Tree, request: &str) -> Vec<u8> {
-    let (kind, path) = request.split_once(' ').unwrap_or((request, ""));
-    let there = tree.nodes.contains(path);
-    let parent = path.rsplit_once('/').map_or("", |(parent, _)| parent);
-    match kind {
-        _ if tree.hidden == Some(path) => reply(NO_AUTH, &[]),
-        "create" if there => reply(NODE_EXISTS, &[]),
-        "create" if tree.closed => reply(NO_AUTH, &[]),
-        // The barrier znode is not stored.
-        "create" if parent == "/zookeeper" => reply(0, &text(&format!("{path}0000000001"))),
-        "create" if !parent.is_empty() && !tree.nodes.contains(parent) => reply(NO_NODE, &[]),
-        "create" => {
-            if !tree.leaks {
-                tree.nodes.insert(path.to_owned());
-            }
-            reply(0, &text(path))
+impl Default for Tree {
+    fn default() -> Self {
+        Self {
+            nodes: [("/".to_owned(), open_znode())].into(),
+            events: Vec::new(),
+            password: None,
+            hidden: None,
+            closed: false,
+            leaks: false,
         }
-        "multi" => multi(tree, path),
-        "children" if there || path == "/" => {
-            let names = children(tree, path);
-            let count = i32::try_from(names.len()).unwrap().to_be_bytes();
-            let names: Vec<Vec<u8>> = names.into_iter().map(text).collect();
-            reply(0, &[&count[..], &names.concat(), &[0; 68]].concat())
-        }
-        "descendants" => {
-            let below = tree
-                .nodes
-                .iter()
-                .filter(|it| it.starts_with(&format!("{path}/")));
-            reply(0, &i32::try_from(below.count()).unwrap().to_be_bytes())
-        }
-        "acl" if there => reply(0, &acl_and_stat(tree, path)),
-        "setacl" => {
-            let (path, acl) = path.split_once(' ').unwrap();
-            tree.acls.insert(path.to_owned(), acl.to_owned());
-            reply(0, &[0; 68])
-        }
-        "get" if there => {
-            let data = tree.data.get(path).map_or("", String::as_str);
-            let owner = i64::from(tree.ephemeral == Some(path)).to_be_bytes();
-            reply(0, &[&text(data)[..], &[0; 44], &owner, &[0; 16]].concat())
-        }
-        "exists" if there || path == "/" => {
-            let count = i32::try_from(children(tree, path).len()).unwrap();
-            reply(0, &[&[0; 56], &count.to_be_bytes()[..], &[0; 8]].concat())
-        }
-        "get" | "acl" | "children" | "exists" => reply(NO_NODE, &[]),
-        "whoami" => reply(0, &[vec![0, 0, 0, 1], text("super"), text("")].concat()),
-        "sync" => reply(0, &text(path)),
-        _ => reply(0, &[]),
     }
 }
 
-fn acl_and_stat(tree: &Tree, path: &str) -> Vec<u8> {
-    let acl = tree.acls.get(path).map_or("world:anyone", String::as_str);
-    let entry = |(scheme, id)| [vec![0, 0, 0, 31], text(scheme), text(id)].concat();
-    let entries: Vec<Vec<u8>> = acl
-        .split(' ')
-        .filter_map(|it| it.split_once(':'))
-        .map(entry)
-        .collect();
-    let [count, below] = [entries.len(), children(tree, path).len()]
-        .map(|it| i32::try_from(it).unwrap().to_be_bytes());
-    [&count[..], &entries.concat(), &[0; 56], &below, &[0; 8]].concat()
-}
-
-fn children<'a>(tree: &'a Tree, path: &str) -> Vec<&'a str> {
-    let below = format!("{}/", path.trim_end_matches('/'));
-    let names = tree.nodes.iter().filter_map(|it| it.strip_prefix(&below));
-    names.filter(|it| !it.contains('/')).collect()
-}
-
-/// Executes the operations, one per line, atomically.
-fn multi(tree: &mut Tree, all: &str) -> Vec<u8> {
-    let header = |kind: i32, error: i32| {
-        let end = [u8::from(kind == 0)];
-        [&kind.to_be_bytes()[..], &end, &error.to_be_bytes()].concat()
-    };
-    let mut next = tree.clone();
-    let done: Result<Vec<Vec<u8>>, i32> = all
-        .lines()
-        .map(|line| {
-            let (kind, rest) = line.split_once(' ').unwrap();
-            let (path, data) = rest.split_once('=').unwrap_or((rest, ""));
-            match kind {
-                "create" => {
-                    let answer = answer(&mut next, &format!("create {path}"));
-                    match i32::from_be_bytes(answer[8..12].try_into().unwrap()) {
-                        0 => next.data.insert(path.to_owned(), data.to_owned()),
-                        error => return Err(error),
-                    };
-                    Ok([header(CREATE, 0), text(path)].concat())
-                }
-                "set" => {
-                    next.data.insert(path.to_owned(), data.to_owned());
-                    Ok([header(SET_DATA, 0), vec![0; 68]].concat())
-                }
-                _ => {
-                    next.nodes.remove(path);
-                    Ok(header(DELETE, 0))
-                }
-            }
-        })
-        .collect();
-    let answers = match done {
-        Ok(answers) => {
-            *tree = next;
-            answers.concat()
+impl Tree {
+    /// Returns a znode. If it or its ancestors are missing, creates them open and with empty data.
+    pub(crate) fn znode(&mut self, path: &str) -> &mut Znode {
+        if !self.nodes.contains_key(path) {
+            let (parent, name) = split(path);
+            return self.add_child(parent, name);
         }
-        Err(error) => [header(-1, error), error.to_be_bytes().to_vec()].concat(),
-    };
-    reply(0, &[answers, header(0, -1)].concat())
+        self.nodes.get_mut(path).unwrap()
+    }
+
+    /// Adds a child with any name, even one that ZooKeeper would refuse.
+    pub(crate) fn add_child(&mut self, parent: &str, name: &str) -> &mut Znode {
+        let path = format!("{}/{name}", parent.trim_end_matches('/'));
+        let above = self.znode(parent);
+        above.children.insert(name.to_owned());
+        above.counter += 1;
+        self.events.extend([
+            (CREATED, path.clone()),
+            (CHILDREN_CHANGED, parent.to_owned()),
+        ]);
+        self.nodes.entry(path).or_insert_with(open_znode)
+    }
+
+    pub(crate) fn add(&mut self, paths: impl IntoIterator<Item = impl AsRef<str>>) {
+        for path in paths {
+            self.znode(path.as_ref());
+        }
+    }
+
+    pub(crate) fn set(&mut self, path: &str, data: Option<&[u8]>) {
+        let znode = self.znode(path);
+        znode.data = data.map(<[u8]>::to_vec);
+        znode.version += 1;
+        self.events.push((DATA_CHANGED, path.to_owned()));
+    }
+
+    /// Deletes a znode and its descendants.
+    pub(crate) fn remove(&mut self, path: &str) {
+        for name in self.nodes[path].children.clone() {
+            self.remove(&format!("{path}/{name}"));
+        }
+        let (parent, name) = split(path);
+        self.nodes.remove(path);
+        self.znode(parent).children.remove(name);
+        self.events.extend([
+            (DELETED, path.to_owned()),
+            (CHILDREN_CHANGED, parent.to_owned()),
+        ]);
+    }
+
+    /// Sets an ACL such as `world:anyone:r,sasl:app:rwcda`.
+    pub(crate) fn protect(&mut self, path: &str, acl: &str) {
+        let entry = |text: &str| {
+            let (scheme, rest) = text.split_once(':').unwrap();
+            let (id, letters) = rest.rsplit_once(':').unwrap();
+            let bits = letters.chars().map(|it| 1 << PERMISSIONS.find(it).unwrap());
+            Acl {
+                perms: bits.sum(),
+                scheme: scheme.to_owned(),
+                id: id.to_owned(),
+            }
+        };
+        self.znode(path).acl = acl.split(',').map(entry).collect();
+    }
+
+    /// Returns an ACL in the format of `protect`.
+    pub(crate) fn acl(&self, path: &str) -> String {
+        let entry = |it: &Acl| {
+            let granted = PERMISSIONS
+                .char_indices()
+                .filter(|(bit, _)| it.perms >> bit & 1 == 1);
+            let letters: String = granted.map(|(_, letter)| letter).collect();
+            format!("{}:{}:{letters}", it.scheme, it.id)
+        };
+        self.nodes[path]
+            .acl
+            .iter()
+            .map(entry)
+            .collect::<Vec<_>>()
+            .join(",")
+    }
 }
 
-/// Executes a reconfiguration. Returns `None` if the response is to be lost.
-pub(crate) fn reconfigured(members: &mut Members, change: &str) -> Option<Vec<u8>> {
-    let done = members.reconfigure(change);
-    if std::mem::take(&mut members.drops_answer) {
-        return None;
+fn open_znode() -> Znode {
+    Znode {
+        data: Some(Vec::new()),
+        acl: vec![Acl::world(Acl::ALL)],
+        ..Znode::default()
     }
-    Some(match done {
-        Ok(list) => reply(0, &[text(&list), vec![0; 68]].concat()),
-        Err(error) => reply(error, &[]),
-    })
+}
+
+/// Returns a znode's parent and name.
+pub(crate) fn split(path: &str) -> (&str, &str) {
+    let (parent, name) = path.rsplit_once('/').unwrap();
+    (if parent.is_empty() { "/" } else { parent }, name)
 }

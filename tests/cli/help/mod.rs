@@ -40,6 +40,7 @@ fn of_the_plugin() {
       logs                Print the logs of all servers
       connection-string   Print the connection string for clients
       exec                Send four-letter words to the servers
+      znode               Read and change znodes
       report              Collect diagnostics for troubleshooting
       backup              Back up all data of an ensemble to one file
       diff                Compare an ensemble's objects with its desired state

@@ -67,6 +67,10 @@ const CHECK: [Case; 3] = [
     after("", stuck, "check zk"),
 ];
 const EXEC: [Case; 2] = [on("", "exec zk ruok"), on("", "exec other ruok")];
+const ZNODE: [Case; 2] = [
+    on("", "znode ls zk / --superuser"),
+    on("", "znode ls other / --superuser"),
+];
 const LOGS: [Case; 2] = [on("", "logs zk"), on("", "logs other")];
 const REPORT: [Case; 1] = [on("", "report zk -o /dev/null")];
 const BACKUP: [Case; 2] = [on("", "backup zk -o -"), on("", "backup other -o -")];
@@ -156,6 +160,7 @@ pub(super) fn cases(verb: &str) -> &'static [Case] {
         "status" => &STATUS,
         "check" => &CHECK,
         "exec" => &EXEC,
+        "znode" => &ZNODE,
         "logs" => &LOGS,
         "report" => &REPORT,
         "backup" => &BACKUP,

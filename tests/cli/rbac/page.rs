@@ -35,6 +35,7 @@ const NOTES: &str = "
 - `adopt` is not in the Role for all verbs, because it needs `pods/exec` and `list` on `secrets`. Grant `kubectl zk rbac adopt` for the migration, and revoke it afterwards. `--ensemble` cannot restrict that Role, because `adopt` changes the objects of two ensembles. An adoption checks all needed rights before it changes anything.
 - No other verb needs to list Secrets, because a user who may list them can read all of them. An ensemble's Secrets are read by name. Without TLS and users, the only one is `NAME-identity`.
 - With TLS or SASL, add `tls` to a Role for verbs that change the ensemble, and `tls.status` to one for verbs that read it: `kubectl zk rbac status check tls.status`. Both can read the private keys.
+- `znode` needs `get` on `secrets` only to log in. `kubectl zk rbac znode.anonymous` prints a Role without it, which can still change every znode whose ACL is open.
 - The same Roles read [ensembles that other tools made](existing-ensembles.md): `kubectl zk rbac status check logs exec report connection-string`.
 - `restore` in place and `repair --quorum` need the rights of `create`, `restore`, `update` and `delete` together.
 - `create --discard-data` deletes, so it also needs the rights of `delete`.

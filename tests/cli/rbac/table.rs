@@ -92,6 +92,7 @@ hold! {
     of_status: "status",
     of_check: "check",
     of_exec: "exec",
+    of_znode: "znode",
     of_logs: "logs",
     of_report: "report",
     of_backup: "backup",

@@ -137,8 +137,7 @@ async fn subtree() {
     );
     let world = World::with_zk().await;
     world.servers.tree(|tree| {
-        tree.nodes.insert("/app".to_owned());
-        tree.data.insert("/app".to_owned(), "changed".to_owned());
+        tree.set("/app", Some(b"changed"));
     });
     insta::assert_snapshot!(predict_and_run(&world, &command, "--yes").await, @"
     create 1 znode

@@ -43,8 +43,7 @@ fn data(world: &World) -> [Value; 4] {
 async fn nothing_is_touched_without_the_name_and_every_right() {
     let world = World::with_zk().await;
     world.servers.tree(|tree| {
-        tree.nodes
-            .extend(["/app", "/app/a", "/app/a/b", "/secret"].map(str::to_owned));
+        tree.add(["/app/a/b", "/secret"]);
         tree.hidden = Some("/secret");
     });
     insta::assert_snapshot!(world.zk(&line("--yes").0).await.failed().stderr, @r"

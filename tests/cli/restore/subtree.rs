@@ -22,7 +22,7 @@ async fn what_is_missing_is_created_and_what_is_there_stays() {
     let outcome = world.zk(&line).await;
     insta::assert_snapshot!(outcome.succeeded().stderr, @"ensemble/zk: znodes created: 2, overwritten: 0, left as they are: 0");
     assert_eq!(written(&world), ["create /app=hello\ncreate /app/a=you"]);
-    let change = |tree: &mut Tree| drop(tree.data.insert("/app/a".to_owned(), "new".to_owned()));
+    let change = |tree: &mut Tree| tree.set("/app/a", Some(b"new"));
     world.servers.tree(change);
     let again = world.zk(&line).await;
     insta::assert_snapshot!(again.succeeded().stderr, @"ensemble/zk: znodes created: 0, overwritten: 0, left as they are: 2");
@@ -40,18 +40,17 @@ async fn newer_data_is_overwritten_only_if_told_and_after_asking() {
     let world = World::with_zk().await;
     world.servers.tree(|tree| {
         for node in ["/app", "/app/a"] {
-            tree.nodes.insert(node.to_owned());
-            tree.data.insert(node.to_owned(), "changed".to_owned());
+            tree.set(node, Some(b"changed"));
         }
     });
     let line = format!("restore zk --from {from} --path /app");
     let overwrite = format!("{line} --overwrite");
     let asked = world.zk_answering("n\n", &overwrite).await;
     insta::assert_snapshot!(asked.failed().stderr, @r"Overwrite the data of 2 znodes of ensemble zk in namespace default, context test, with older data? ACLs stay. (y/N): error: nothing was restored");
-    world.servers.tree(|tree| tree.ephemeral = Some("/app/a"));
+    world.servers.tree(|tree| tree.znode("/app/a").owner = 1);
     let refused = world.zk(&format!("{overwrite} --yes")).await;
     assert!(refused.failed().stderr.contains("/app/a is now ephemeral"));
-    world.servers.tree(|tree| tree.ephemeral = None);
+    world.servers.tree(|tree| tree.znode("/app/a").owner = 0);
     world.zk(&format!("{line} --to /old")).await.succeeded();
     let done = world.zk(&format!("{overwrite} --yes")).await;
     insta::assert_snapshot!(done.succeeded().stderr, @"ensemble/zk: znodes created: 0, overwritten: 2, left as they are: 0");
@@ -65,9 +64,7 @@ async fn newer_data_is_overwritten_only_if_told_and_after_asking() {
 async fn empty_data_is_overwritten_with_null() {
     let from = backup("subtree-null.tgz").await;
     let world = World::with_zk().await;
-    world
-        .servers
-        .tree(|tree| tree.nodes.extend(["/b".to_owned()]));
+    world.servers.tree(|tree| tree.add(["/b"]));
     let line = format!("restore zk --from {from} --path /b --overwrite --yes");
     world.zk(&line).await.succeeded();
     assert_eq!(written(&world), ["set /b="]);

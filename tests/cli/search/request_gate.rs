@@ -5,6 +5,7 @@ use std::task::Poll;
 use std::task::Waker;
 
 use crate::fake::api_request::ApiRequest;
+use crate::fake::request::Request;
 
 /// A request that waits at the gate.
 #[derive(Clone, Debug)]
@@ -12,7 +13,7 @@ pub(crate) enum Waiting {
     /// To the API server.
     Api(Box<ApiRequest>),
     /// To a server, in a session: the pod and the request.
-    Session(String, String),
+    Session(String, Box<Request>),
     /// To the helper pod: its uid, and the bytes.
     Upload(String, Vec<u8>),
 }

@@ -15,6 +15,7 @@ use tokio::io::AsyncRead;
 use tokio::io::AsyncWrite;
 use tokio::io::ReadBuf;
 
+use crate::fake::request::Request;
 use crate::fake::session;
 use crate::search::helper_connection::Transfer;
 use crate::search::model_sync::HELPER;
@@ -122,22 +123,23 @@ impl Wire {
     /// Handles a session request, unless it must wait. Requests without effect are not scheduling
     /// points.
     fn request(&mut self, context: &Context<'_>, body: &[u8]) -> Poll<()> {
-        let (request, head) = session::read(body);
+        let request = Request::read(body);
+        let head = request.xid.to_be_bytes().to_vec();
         let mut world = self.world.lock();
-        if request == "auth" || request == "close" || request.starts_with("delete") {
+        if ["auth", "close", "delete"].contains(&request.kind) {
             self.told
                 .extend(session::framed(&[head, session::reply(0, &[])].concat()));
-            self.closed = request == "close";
+            self.closed = request.kind == "close";
             return Poll::Ready(());
         }
-        let waiting = || Waiting::Session(self.pod.clone(), request.clone());
+        let waiting = || Waiting::Session(self.pod.clone(), Box::new(request.clone()));
         let Poll::Ready(pass) = world.gates[self.actor].enter(context, waiting) else {
             return Poll::Pending;
         };
         let answer = match pass {
             Pass::Go => world.session(self.actor, &self.pod, &request),
             Pass::Lost => {
-                world.lost(self.actor, &request);
+                world.lost(self.actor, &request.to_string());
                 None
             }
         };

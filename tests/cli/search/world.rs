@@ -17,8 +17,9 @@ use serde_json::Value;
 use crate::fake::api_request::ApiRequest;
 use crate::fake::objects::Key;
 use crate::fake::objects::Store;
+use crate::fake::operations::Client;
+use crate::fake::request::Request;
 use crate::fake::session;
-use crate::fake::tree;
 use crate::fake::tree::Tree;
 use crate::search::ensemble_model::EnsembleModel;
 use crate::search::events::Event;
@@ -258,10 +259,15 @@ impl World {
     }
 
     /// Executes a session request. Returns `None` if the connection breaks.
-    pub(crate) fn session(&mut self, actor: usize, pod: &str, request: &str) -> Option<Vec<u8>> {
+    pub(crate) fn session(
+        &mut self,
+        actor: usize,
+        pod: &str,
+        request: &Request,
+    ) -> Option<Vec<u8>> {
         self.disks.write();
         let serves = self.disks.process(pod).is_some_and(|server| server.synced);
-        let change = request.strip_prefix("reconfig ");
+        let change = (request.kind == "reconfig").then_some(request.path.as_str());
         let answer = match change {
             _ if !serves => None,
             Some(change) => self.disks.reconfigure(pod, change).map(|done| match done {
@@ -271,11 +277,11 @@ impl World {
                 }
                 Err(error) => (error, session::reply(error, &[])),
             }),
-            None => Some((0, tree::answer(&mut self.tree, request))),
+            None => Some((0, Client::superuser().answer(&mut self.tree, request))),
         };
         let code = answer.as_ref().map_or(-4, |(code, _)| *code);
         let text = format!("session {pod} {request}");
-        let changes = change.is_some() || request.starts_with("create");
+        let changes = change.is_some() || request.kind == "create";
         let all = [all_of_kind("servers")].into();
         self.note(
             actor,

@@ -7,6 +7,7 @@ use base64::prelude::*;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::trace;
+use crate::fake::traffic::SessionFault;
 use crate::security::created;
 use crate::security::findings;
 use crate::security::restarts;
@@ -128,8 +129,7 @@ async fn a_client_with_a_certificate_keeps_its_znodes_with_sasl() {
             ("/app/b", "sasl:app"),
             ("/app/c", "x509:CN=app2"),
         ] {
-            tree.nodes.insert(path.to_owned());
-            tree.acls.insert(path.to_owned(), acl.to_owned());
+            tree.protect(path, &format!("{acl}:rwcda"));
         }
     });
     let updated = world.zk("update zk --sasl").await;
@@ -144,9 +144,9 @@ async fn a_client_with_a_certificate_keeps_its_znodes_with_sasl() {
         let outcome = world.zk("user create zk app --path /app").await;
         assert!(outcome.succeeded().stderr.contains(changed), "{outcome}");
     }
-    let mut acls = world.servers.tree(|tree| tree.acls.clone());
-    assert_eq!(acls.remove("/app/c").unwrap(), "x509:CN=app2");
-    for acl in acls.values() {
+    let acl_of = |path| world.servers.tree(|tree| tree.acl(path));
+    assert_eq!(acl_of("/app/c"), "x509:CN=app2:rwcda");
+    for acl in ["/app", "/app/a", "/app/b"].map(acl_of) {
         for entry in ["x509:CN=app", "sasl:app", "digest:app:"] {
             assert!(acl.contains(entry), "{acl}");
         }
@@ -175,4 +175,19 @@ async fn each_command_ends_with_its_result_or_the_next_step() {
     user app has no old password, so nothing was changed
     Warning: a client certificate of user app stays valid: it matches no existing ACL, but can open a session until the client CA is replaced and the old one is dropped
     ");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_znode_that_is_created_during_a_revocation_is_revoked_too() {
+    let world = created("").await;
+    world.zk("user create zk app --path /app").await.succeeded();
+    let acl_of = |path| world.servers.tree(|tree| tree.acl(path));
+    let granted = acl_of("/app");
+    let create = SessionFault::Meanwhile(|tree| tree.protect("/app/late", &tree.acl("/app")));
+    world
+        .servers
+        .traffic(|it| it.faults.push(("setacl /app", 1, create)));
+    world.zk("user delete zk app --yes").await.succeeded();
+    assert_ne!(acl_of("/app"), granted);
+    assert_eq!(acl_of("/app/late"), acl_of("/app"));
 }

@@ -174,3 +174,20 @@ async fn a_large_reply_may_take_longer_while_it_arrives() {
         [Ok(())]
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn only_a_session_for_long_work_waits_for_a_huge_reply() {
+    for is_kept_alive in [false, true] {
+        let (mut session, mut server) = connected(1 << 16).await;
+        if is_kept_alive {
+            session.keep_alive(Duration::from_secs(1));
+        }
+        server.write_i32(MAX_REPLY_SIZE + 1).await.unwrap();
+        let error = session.sync("/").await.unwrap_err();
+        assert_eq!(
+            matches!(error, SessionError::DeadlinePassed { .. }),
+            is_kept_alive,
+            "{error}"
+        );
+    }
+}
