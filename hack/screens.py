@@ -14,7 +14,7 @@ CODE = re.compile("\x1b\\[([0-9;]*)m")
 def style(codes, before):
     """The colour and weight after some SGR codes."""
     color, bold = before
-    for code in (int(code or 0) for code in codes.split(";")):
+    for code in (int(code or 0) for code in re.sub("38;5;([0-7])\\b", "3\\1", codes).split(";")):
         if code == 0:
             color, bold = FOREGROUND, False
         elif code == 1:

@@ -13,6 +13,7 @@ pub(crate) mod invocation;
 pub(crate) mod last_transient_fault;
 pub(crate) mod lease;
 pub mod manifest_output;
+pub(crate) mod member_lookup;
 pub(crate) mod observation_for_reports;
 pub(crate) mod output_path_checks;
 pub(crate) mod plan_output;

@@ -23,7 +23,7 @@ use crate::ensemble::formatting::hex;
 pub(crate) const DAY_SECONDS: i64 = 86_400;
 
 /// The time before its expiry from which a certificate is due for renewal.
-const RENEWAL_SECONDS: i64 = 30 * DAY_SECONDS;
+pub(crate) const RENEWAL_SECONDS: i64 = 30 * DAY_SECONDS;
 
 /// The keys of a Secret of type `kubernetes.io/tls`.
 pub(crate) const CHAIN_KEY: &str = "tls.crt";

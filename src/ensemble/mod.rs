@@ -14,6 +14,7 @@ pub mod diff;
 pub mod formatting;
 pub mod intent;
 pub(crate) mod java_properties;
+pub(crate) mod load_sample;
 pub(crate) mod max_buffer_errors;
 pub mod membership;
 pub(crate) mod object_ref;

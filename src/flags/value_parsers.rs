@@ -39,6 +39,24 @@ pub(crate) fn any_ensemble(text: &str) -> Result<EnsembleName, InvalidName> {
     }
 }
 
+/// Like `any_ensemble`, and also accepts `pod/NAME` and `statefulset/NAME`. The dispatcher replaces those with the name of
+/// their ensemble.
+pub(crate) fn ensemble_or_member(text: &str) -> Result<EnsembleName, InvalidName> {
+    match text
+        .split_once('/')
+        .filter(|(_, name)| labels::is_object_name(name))
+    {
+        Some(("pod" | "pods" | "po", name)) => {
+            Ok(EnsembleName::third_party(&format!("pod/{name}")))
+        }
+        Some((
+            "statefulset" | "statefulsets" | "sts" | "statefulset.apps" | "statefulsets.apps",
+            name,
+        )) => Ok(EnsembleName::third_party(&format!("statefulset/{name}"))),
+        _ => any_ensemble(text),
+    }
+}
+
 /// Parses a namespace. As in kubectl, an empty value means unspecified.
 pub(crate) fn namespace(text: &str) -> Result<String, &'static str> {
     let is_one = text.is_empty() || labels::is_namespace(text);

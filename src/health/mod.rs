@@ -4,6 +4,7 @@
 //! rule in `checks`. Search for its id to find the rule, its section in `docs/findings.md` and its
 //! test.
 
+pub(crate) mod alerts;
 pub mod checks;
 pub mod finding;
 mod max_buffer;

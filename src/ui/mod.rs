@@ -5,6 +5,7 @@
 //! `terminal::progress`. All of them sanitise text with `terminal::escape`.
 
 pub mod format;
+pub(crate) mod live_table;
 pub mod terminal;
 
 pub(crate) use format::Format;

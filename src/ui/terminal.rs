@@ -237,6 +237,10 @@ impl Ui {
         self.stderr_is_terminal() && !self.environment.dumb
     }
 
+    pub(crate) fn is_dumb_terminal(&self) -> bool {
+        self.environment.dumb
+    }
+
     /// Replaces the progress block.
     pub(crate) fn redraw(&self, lines: &[String]) {
         self.screen().draw(lines);

@@ -60,7 +60,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub struct CheckArgs {
     /// Name of the ensemble [default: the only one in the namespace]
-    #[arg(value_parser = value_parsers::any_ensemble)]
+    #[arg(value_parser = value_parsers::ensemble_or_member)]
     pub name: Option<EnsembleName>,
     /// Run the preflight checks of `create` without creating anything; accepts the flags of
     /// `create` that describe an ensemble

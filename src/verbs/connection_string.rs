@@ -96,7 +96,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub struct ConnectionStringArgs {
     /// Name of the ensemble
-    #[arg(value_parser = value_parsers::any_ensemble)]
+    #[arg(value_parser = value_parsers::ensemble_or_member)]
     pub name: EnsembleName,
     /// List every server by its own address: the members of the committed configuration
     #[arg(long, conflicts_with = "external")]

@@ -70,7 +70,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub struct DiffArgs {
     /// Name of the ensemble
-    #[arg(value_parser = value_parsers::ensemble)]
+    #[arg(value_parser = value_parsers::ensemble_or_member)]
     pub name: EnsembleName,
     #[command(flatten)]
     change: UpdateFlags,

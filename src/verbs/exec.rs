@@ -61,7 +61,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub struct ExecArgs {
     /// Name of the ensemble
-    #[arg(value_parser = value_parsers::any_ensemble)]
+    #[arg(value_parser = value_parsers::ensemble_or_member)]
     pub name: EnsembleName,
     /// Four-letter words to send
     #[arg(required = true, value_name = "WORD")]

@@ -73,7 +73,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub struct LogsArgs {
     /// Name of the ensemble
-    #[arg(value_parser = value_parsers::any_ensemble)]
+    #[arg(value_parser = value_parsers::ensemble_or_member)]
     pub name: EnsembleName,
     /// Only the server with this id (can be repeated)
     #[arg(long = "id", value_name = "N", value_delimiter = ',')]

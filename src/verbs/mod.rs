@@ -11,6 +11,7 @@ pub mod delete;
 pub mod diff;
 pub mod exec;
 pub mod logs;
+pub(crate) mod monitoring;
 pub mod rbac;
 pub mod repair;
 pub mod replace;
@@ -20,6 +21,7 @@ pub mod restore;
 pub mod scale;
 pub mod status;
 pub(crate) mod tls;
+pub(crate) mod top;
 pub mod update;
 pub(crate) mod user;
 pub mod version;
@@ -29,6 +31,8 @@ use clap::Subcommand;
 use futures::future::LocalBoxFuture;
 
 use crate::engine::invocation::Invocation;
+use crate::engine::member_lookup;
+use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::dry_run::DryRun;
@@ -44,6 +48,8 @@ pub(crate) enum Command {
     Exec(exec::ExecArgs),
     Znode(Box<znode::ZnodeArgs>),
     Logs(Box<logs::LogsArgs>),
+    Top(top::TopArgs),
+    Monitoring(monitoring::MonitoringArgs),
     Report(report::ReportArgs),
     Backup(Box<backup::BackupArgs>),
     Scale(Box<scale::ScaleArgs>),
@@ -81,6 +87,8 @@ pub const ALL: &[&VerbSpec] = &[
     &exec::VERB,
     &znode::VERB,
     &logs::VERB,
+    &top::VERB,
+    &monitoring::VERB,
     &report::VERB,
     &backup::VERB,
     &scale::VERB,
@@ -114,6 +122,8 @@ impl Command {
             Self::Exec(_) => &exec::VERB,
             Self::Znode(args) => znode::spec(args),
             Self::Logs(_) => &logs::VERB,
+            Self::Top(_) => &top::VERB,
+            Self::Monitoring(_) => &monitoring::VERB,
             Self::Report(_) => &report::VERB,
             Self::Backup(args) => backup::spec(args),
             Self::Scale(_) => &scale::VERB,
@@ -148,7 +158,33 @@ impl Command {
         Box::pin(self.dispatch(invocation))
     }
 
-    async fn dispatch(self, invocation: &Invocation<'_>) -> Result<Exit, Error> {
+    /// Returns the name argument of the verbs that accept `pod/NAME` and `statefulset/NAME`.
+    fn name_or_member(&mut self) -> Option<&mut EnsembleName> {
+        match self {
+            Self::Status(args) => args.name.as_mut(),
+            Self::Check(args) => args.name.as_mut(),
+            Self::Exec(args) => Some(&mut args.name),
+            Self::Logs(args) => Some(&mut args.name),
+            Self::Top(args) => Some(&mut args.name),
+            Self::Monitoring(args) => Some(&mut args.name),
+            Self::Report(args) => Some(&mut args.name),
+            Self::Diff(args) => Some(&mut args.name),
+            Self::ConnectionString(args) => Some(&mut args.name),
+            _ => None,
+        }
+    }
+
+    async fn dispatch(mut self, invocation: &Invocation<'_>) -> Result<Exit, Error> {
+        if let Some(name) = self.name_or_member()
+            && let Some((kind, member)) = name.as_str().split_once('/')
+        {
+            *name = Box::pin(member_lookup::ensemble_of(
+                &invocation.context().await?,
+                kind,
+                member,
+            ))
+            .await?;
+        }
         let ui = invocation.ui;
         let context = invocation.context();
         match self {
@@ -160,6 +196,8 @@ impl Command {
             Self::Exec(args) => Box::pin(exec::run(&context.await?, args)).await,
             Self::Znode(args) => Box::pin(znode::run(&context.await?, *args)).await,
             Self::Logs(args) => Box::pin(logs::run(&context.await?, *args)).await,
+            Self::Top(args) => Box::pin(top::run(&context.await?, args)).await,
+            Self::Monitoring(args) => Box::pin(monitoring::run(&context.await?, args)).await,
             Self::Report(args) => Box::pin(report::run(&context.await?, args)).await,
             Self::Scale(args) => Box::pin(scale::run(&context.await?, *args)).await,
             Self::Restart(args) => Box::pin(restart::run(&context.await?, *args)).await,

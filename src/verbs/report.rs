@@ -94,7 +94,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub struct ReportArgs {
     /// Name of the ensemble
-    #[arg(value_parser = value_parsers::any_ensemble)]
+    #[arg(value_parser = value_parsers::ensemble_or_member)]
     pub name: EnsembleName,
     /// Output file (a gzipped tar archive), directory, or - for standard output
     /// [default: NAME-report-TIME.tgz]

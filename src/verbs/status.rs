@@ -80,7 +80,7 @@ const WATCH_INTERVAL: Duration = Duration::from_secs(2);
 #[derive(Args, Debug)]
 pub struct StatusArgs {
     /// Name of the ensemble [default: all in the namespace]
-    #[arg(value_parser = value_parsers::any_ensemble)]
+    #[arg(value_parser = value_parsers::ensemble_or_member)]
     pub name: Option<EnsembleName>,
     /// List ensembles in all namespaces
     #[arg(short = 'A', long, conflicts_with = "name")]

@@ -18,6 +18,7 @@ use crate::view::status::EnsembleStatus;
 use crate::view::status_list::EnsembleList;
 use crate::view::steps::StepsView;
 use crate::view::tls_status::TlsStatus;
+use crate::view::top::TopView;
 use crate::view::users::UserList;
 use crate::view::version::VersionView;
 use crate::view::znode::acls::AclList;
@@ -44,6 +45,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("status-list", schema::<EnsembleList>()),
         ("steps", schema::<StepsView>()),
         ("tls-status", schema::<TlsStatus>()),
+        ("top", schema::<TopView>()),
         ("user-list", schema::<UserList>()),
         ("version", schema::<VersionView>()),
         ("znode", schema::<ZnodeView>()),

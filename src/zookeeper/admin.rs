@@ -90,7 +90,7 @@ where
     if name.is_empty() || !name.bytes().all(known) {
         return Err(AdminError::Name(name.to_owned()));
     }
-    let getting = get(&mut stream, name);
+    let getting = get(&mut stream, name, "close");
     let response = tokio::time::timeout(deadline, getting)
         .await
         .map_err(|_| AdminError::TimedOut(deadline))??;
@@ -99,12 +99,23 @@ where
     Ok((parse_result(response)?, date))
 }
 
-async fn get<S>(stream: &mut S, name: &str) -> Result<Response, AdminError>
+/// Like `command`, but keeps the connection open for the next one.
+pub(crate) async fn command_keep_alive(
+    stream: &mut (impl AsyncRead + AsyncWrite + Unpin),
+    name: &'static str,
+    deadline: Duration,
+) -> Result<Value, AdminError> {
+    let response = tokio::time::timeout(deadline, get(stream, name, "keep-alive")).await;
+    parse_result(response.map_err(|_| AdminError::TimedOut(deadline))??)
+}
+
+async fn get<S>(stream: &mut S, name: &str, connection: &str) -> Result<Response, AdminError>
 where
     S: AsyncRead + AsyncWrite + Unpin,
 {
-    let request =
-        format!("GET /commands/{name} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+    let request = format!(
+        "GET /commands/{name} HTTP/1.1\r\nHost: localhost\r\nConnection: {connection}\r\n\r\n"
+    );
     stream.write_all(request.as_bytes()).await?;
     stream.flush().await?;
     read(stream, Vec::new()).await

@@ -45,7 +45,8 @@ pub(crate) fn head(bytes: &[u8]) -> Result<Option<(&str, &[u8])>, NotHttp> {
 }
 
 fn read(bytes: &[u8], ended: bool) -> Result<Option<Response>, NotHttp> {
-    let Some((head, rest)) = head(bytes)? else {
+    // On a reused connection, the end of the previous chunked response can arrive late.
+    let Some((head, rest)) = head(bytes.trim_ascii_start())? else {
         return Ok(None);
     };
     let body = match framing(head)? {

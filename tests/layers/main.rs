@@ -67,6 +67,7 @@ const ONE_PLACE: &[(&str, &str)] = &[
     ("stdout()", "src/ui/"),
     ("stderr()", "src/ui/"),
     ("comfy_table", "src/ui/format/table.rs"),
+    ("ratatui::", "src/ui/live_table.rs"),
     ("kube::", "src/cluster/"),
     ("object_store::", "src/cluster/bucket/"),
     ("kube_client::", "src/cluster/"),

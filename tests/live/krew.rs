@@ -33,6 +33,7 @@ fn packed_twice_it_is_the_same_and_krews_own_rules_are_kept() {
         "LICENSE",
         "THIRD-PARTY-LICENSES",
         "completions/kubectl-zk.bash",
+        "k9s/kubectl-zk.yaml",
         "man/kubectl-zk.1",
     ] {
         assert!(

@@ -87,8 +87,9 @@ impl Cluster {
 
     /// Returns `NAMESPACE/NAME` of the running pod with this address, among those that may be listed.
     pub(crate) async fn pod_with_address(&self, address: IpAddr) -> Option<String> {
-        let params =
-            ListParams::default().fields(&format!("status.podIP={address},status.phase=Running"));
+        let params = ListParams::default()
+            .fields(&format!("status.podIP={address},status.phase=Running"))
+            .match_any();
         for api in [self.api::<Pod>(), Api::all(self.client.clone())] {
             let pods = api.list(&params).await.ok()?;
             // A node's address does not identify one of its pods.
@@ -148,12 +149,12 @@ async fn from_admin_server(server: Access<'_>) -> Option<Vec<ClientConnection>> 
     Some(all)
 }
 
-fn session_id(text: &str) -> Option<u64> {
+pub(super) fn session_id(text: &str) -> Option<u64> {
     u64::from_str_radix(text.strip_prefix("0x")?, 16).ok()
 }
 
 /// Parses the address in Java's `HOST:PORT`, where IPv6 may have brackets and a scope.
-fn ip_address(socket: &str) -> Option<IpAddr> {
+pub(super) fn ip_address(socket: &str) -> Option<IpAddr> {
     let (host, _) = socket.rsplit('/').next()?.rsplit_once(':')?;
     host.trim_matches(['[', ']'])
         .split('%')

@@ -22,15 +22,15 @@ use crate::zookeeper::admin::command;
 use crate::zookeeper::admin::command_with_date;
 
 /// The connection lists. The TLS port has its own list and its own limit.
-const CONNECTIONS: [&str; 2] = ["connections", "secure_connections"];
+pub(crate) const CONNECTIONS: [&str; 2] = ["connections", "secure_connections"];
 
 /// The commands that list paths by session, each with its response field (ZooKeeper: `Commands`).
-const WATCHES: [&str; 2] = ["watches", "session_id_to_watched_paths"];
-const EPHEMERALS: [&str; 2] = ["dump", "session_id_to_ephemeral_paths"];
+pub(crate) const WATCHES: [&str; 2] = ["watches", "session_id_to_watched_paths"];
+pub(crate) const EPHEMERALS: [&str; 2] = ["dump", "session_id_to_ephemeral_paths"];
 
 /// Paths are not listed at or above this count, because the server copies them under a lock that
 /// blocks writes.
-const MAX_LISTED_PATHS: u64 = 50_000;
+pub(crate) const MAX_LISTED_PATHS: u64 = 50_000;
 
 /// The date in a slower response is too stale to measure clock skew.
 const MAX_CLOCK_LATENCY: Duration = Duration::from_secs(3);

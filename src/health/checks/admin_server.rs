@@ -26,7 +26,7 @@ pub(super) fn reports(seen: &Observed) -> impl Iterator<Item = (ServerId, &Admin
         .map(|(id, report)| (*id, report))
 }
 
-pub(super) const CROWDED_ADDRESS: Rule = Rule {
+pub(crate) const CROWDED_ADDRESS: Rule = Rule {
     id: "crowded-address",
     severity: Severity::Warning,
     fine: "no client's address is near its limit of connections",

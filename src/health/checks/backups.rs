@@ -10,9 +10,9 @@ use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
 /// The time allowed for a backup, in seconds.
-const MAX_BACKUP_SECONDS: i64 = 60 * 60;
+pub(crate) const MAX_BACKUP_SECONDS: i64 = 60 * 60;
 
-pub(super) const LATE_BACKUP: Rule = Rule {
+pub(crate) const LATE_BACKUP: Rule = Rule {
     id: "late-backup",
     severity: Severity::Warning,
     fine: "no scheduled backup is late",

@@ -18,7 +18,7 @@ use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
-pub(super) const TWO_LEADERS: Rule = Rule {
+pub(crate) const TWO_LEADERS: Rule = Rule {
     id: "two-leaders",
     severity: Severity::Critical,
     fine: "no more than one server leads",

@@ -3,20 +3,20 @@
 
 pub(crate) mod admin_server;
 mod adoption;
-mod backups;
+pub(super) mod backups;
 mod disruption_budget;
 pub(crate) mod drift;
 mod identity;
-mod load;
+pub(super) mod load;
 mod manual_ensemble;
-mod membership;
+pub(super) mod membership;
 pub(crate) mod passed_rule_values;
 mod peer_discovery;
 mod pending_changes;
 pub(crate) mod required_objects;
 mod retained_disks;
 mod rollout_and_placement;
-mod saturation;
+pub(super) mod saturation;
 mod scaling_and_stale_addresses;
 pub(crate) mod security;
 pub(crate) mod servers;
@@ -25,7 +25,7 @@ pub(crate) mod stalled_leader;
 #[cfg(test)]
 mod tests;
 mod third_party;
-mod volumes;
+pub(super) mod volumes;
 pub(super) mod znodes;
 mod zones_network_and_probes;
 

@@ -14,7 +14,7 @@ use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
 /// The percentage of a limit at which usage is reported.
-pub(super) const WARN_PERCENT: u128 = 80;
+pub(crate) const WARN_PERCENT: u128 = 80;
 
 pub(super) const FILLING_DISK: Rule = Rule {
     id: "filling-disk",
@@ -59,7 +59,7 @@ fn allocated(seen: &Observed, id: ServerId) -> Option<u64> {
         .map(|it| it.files)
 }
 
-pub(super) const OPEN_FILES: Rule = Rule {
+pub(crate) const OPEN_FILES: Rule = Rule {
     id: "open-files",
     severity: Severity::Warning,
     fine: "no server is near its limit of open files",
@@ -86,7 +86,7 @@ fn open_files(seen: &Observed) -> Vec<Case> {
     monitored(seen).filter_map(case).collect()
 }
 
-pub(super) const WAITING_REQUESTS: Rule = Rule {
+pub(crate) const WAITING_REQUESTS: Rule = Rule {
     id: "waiting-requests",
     severity: Severity::Warning,
     fine: "no server has many requests waiting",
@@ -96,7 +96,7 @@ pub(super) const WAITING_REQUESTS: Rule = Rule {
 
 /// The number of outstanding requests to report. Clients are throttled at `globalOutstandingLimit`,
 /// by default 1,000 across all servers.
-pub(super) const MAX_OUTSTANDING: u64 = 500;
+pub(crate) const MAX_OUTSTANDING: u64 = 500;
 
 /// Reports servers that cannot keep up with their clients.
 fn waiting_requests(seen: &Observed) -> Vec<Case> {
@@ -113,7 +113,7 @@ fn waiting_requests(seen: &Observed) -> Vec<Case> {
         .collect()
 }
 
-pub(super) const SLOW_WRITES: Rule = Rule {
+pub(crate) const SLOW_WRITES: Rule = Rule {
     id: "slow-writes",
     severity: Severity::Warning,
     fine: "recent writes were fast",
@@ -123,7 +123,7 @@ pub(super) const SLOW_WRITES: Rule = Rule {
 
 /// The write latency to report, in milliseconds. Clients with short timeouts are then close to
 /// losing their sessions.
-pub(super) const SLOW_WRITE_MS: u64 = 1_000;
+pub(crate) const SLOW_WRITE_MS: u64 = 1_000;
 
 /// Reports servers with a high p99 latency of recent writes.
 fn slow_writes(seen: &Observed) -> Vec<Case> {
@@ -145,7 +145,7 @@ fn slow_writes(seen: &Observed) -> Vec<Case> {
     monitored(seen).filter_map(case).collect()
 }
 
-pub(super) const RECENT_ELECTION: Rule = Rule {
+pub(crate) const RECENT_ELECTION: Rule = Rule {
     id: "recent-election",
     severity: Severity::Info,
     fine: "no server that kept running lost its leader in the last hour",

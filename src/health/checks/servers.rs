@@ -193,7 +193,7 @@ fn mixed_versions(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what)]
 }
 
-pub(super) const DIGEST_MISMATCH: Rule = Rule {
+pub(crate) const DIGEST_MISMATCH: Rule = Rule {
     id: "digest-mismatch",
     severity: Severity::Info,
     fine: "no server's data differs from the leader's",
@@ -246,7 +246,7 @@ fn standalone(seen: &Observed) -> Vec<Case> {
         .collect()
 }
 
-pub(super) const RESTARTED: Rule = Rule {
+pub(crate) const RESTARTED: Rule = Rule {
     id: "restarted",
     severity: Severity::Info,
     fine: "no server was restarted by Kubernetes",

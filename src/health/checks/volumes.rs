@@ -161,7 +161,7 @@ fn unmarked_disk(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what).about(ids).with_fix(fix)]
 }
 
-pub(super) const FILLING_VOLUME: Rule = Rule {
+pub(crate) const FILLING_VOLUME: Rule = Rule {
     id: "filling-volume",
     severity: Severity::Warning,
     fine: "every file system has room",

@@ -18,7 +18,7 @@ use crate::health::rule::Source;
 /// The maximum number of paths in a message.
 const MAX_LISTED_PATHS: usize = 3;
 
-pub(super) const LARGE_ZNODE: Rule = Rule {
+pub(crate) const LARGE_ZNODE: Rule = Rule {
     id: "large-znode",
     severity: Severity::Warning,
     fine: "no znode near the root is too large for its clients",

@@ -19,7 +19,7 @@ use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
-pub(super) const FILLING_HEAP: Rule = Rule {
+pub(crate) const FILLING_HEAP: Rule = Rule {
     id: "filling-heap",
     severity: Severity::Warning,
     fine: "the data takes less than a third of the heap",
@@ -27,8 +27,11 @@ pub(super) const FILLING_HEAP: Rule = Rule {
     check: filling_heap,
 };
 
+/// The heap that a server needs, as a multiple of the data's size.
+pub(crate) const HEAP_PER_DATA: i128 = 3;
+
 /// The approximate heap overhead of a znode beyond its path and data, in bytes.
-const ZNODE_OVERHEAD: u64 = 250;
+pub(crate) const ZNODE_OVERHEAD: u64 = 250;
 
 /// The estimated size of the data in memory, and the size of the heap, in mebibytes.
 pub(super) fn data_and_heap(seen: &Observed) -> Option<(u64, i128)> {
@@ -45,7 +48,7 @@ pub(super) fn data_and_heap(seen: &Observed) -> Option<(u64, i128)> {
 /// Snapshots are as large as the data.
 fn filling_heap(seen: &Observed) -> Vec<Case> {
     match data_and_heap(seen) {
-        Some((data, heap)) if heap <= 3 * i128::from(data) => {
+        Some((data, heap)) if heap <= HEAP_PER_DATA * i128::from(data) => {
             let what = format!(
                 "the data takes about {data}Mi of a heap of {heap}Mi: when the heap is full, all servers stop"
             );
@@ -55,7 +58,7 @@ fn filling_heap(seen: &Observed) -> Vec<Case> {
     }
 }
 
-pub(super) const SLOW_DISK: Rule = Rule {
+pub(crate) const SLOW_DISK: Rule = Rule {
     id: "slow-disk",
     severity: Severity::Warning,
     fine: "the disks synced recent writes fast",
@@ -65,7 +68,7 @@ pub(super) const SLOW_DISK: Rule = Rule {
 
 /// The fsync latency to report, in milliseconds. Every write waits for an fsync on a majority of
 /// the disks.
-pub(super) const SLOW_FSYNC_MS: u64 = 100;
+pub(crate) const SLOW_FSYNC_MS: u64 = 100;
 
 fn slow_disk(seen: &Observed) -> Vec<Case> {
     let case = |(member, monitor): (&Member, &Monitor)| {

@@ -224,7 +224,7 @@ fn served_cases(
     problems.into_iter().map(case).collect()
 }
 
-const EXPIRING_CERTIFICATE: Rule = Rule {
+pub(crate) const EXPIRING_CERTIFICATE: Rule = Rule {
     id: "expiring-certificate",
     severity: Severity::Warning,
     fine: "no certificate expires within 30 days",

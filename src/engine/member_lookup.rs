@@ -1,0 +1,59 @@
+//! Finds the ensemble that a pod or a StatefulSet belongs to.
+
+use crate::cluster::observe::lists::Scope;
+use crate::cluster::server::probe_options::ProbeOptions;
+use crate::engine::Context;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Member;
+use crate::ensemble::ObjectRef;
+use crate::ensemble::Observed;
+use crate::ensemble::observed::Pod;
+use crate::error::Error;
+use crate::error::Kind;
+
+/// Returns the ensemble for `pod/NAME` or `statefulset/NAME`.
+pub(crate) async fn ensemble_of(
+    context: &Context<'_>,
+    kind: &str,
+    name: &str,
+) -> Result<EnsembleName, Error> {
+    let cluster = context.cluster;
+    let is_named = |member: &Member| match (kind, &member.pod) {
+        ("pod", pod) => pod.as_ref().is_some_and(|it| it.name == name),
+        (_, pod) => {
+            member.workload.as_ref().is_some_and(|it| it.name == name)
+                || pod.as_ref().and_then(Pod::owner_ref)
+                    == Some(ObjectRef::new("statefulset", name))
+        }
+    };
+    let owner = |all: Vec<Observed>| {
+        // A third-party ensemble has the name of its StatefulSet, also when that has no pods.
+        all.into_iter()
+            .find(|it| {
+                it.members.values().any(is_named)
+                    || kind != "pod" && it.is_third_party() && it.name.as_str() == name
+            })
+            .map(|it| it.name)
+    };
+    let scope = Scope {
+        namespace: Some(cluster.namespace.clone()),
+        ..Scope::default()
+    };
+    if let Some(ensemble) =
+        owner(Box::pin(cluster.observe_all(&scope, ProbeOptions::nobody())).await?)
+    {
+        return Ok(ensemble);
+    }
+    let third_party =
+        Box::pin(cluster.observe_all_third_party(&scope, ProbeOptions::nobody())).await?;
+    owner(third_party).ok_or_else(|| {
+        Error::new(
+            Kind::NotFound,
+            format!(
+                "no ensemble in namespace {:?} has a {kind} named {name:?}",
+                cluster.namespace
+            ),
+        )
+        .hint(context.in_namespace("kubectl zk status"))
+    })
+}

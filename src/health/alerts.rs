@@ -1,0 +1,345 @@
+//! The table of Prometheus alerts. Each has the threshold and the documentation of the finding that it matches.
+//!
+//! A server's gauges exist only while it serves, although its port still answers. So `quorum_size` shows that a server
+//! serves, and `leader_uptime` that it leads. Every series has its pod's UID, so a rolling restart starts new series
+//! instead of resetting counters.
+
+use crate::ensemble::certificate::RENEWAL_SECONDS;
+use crate::health::checks::admin_server::CROWDED_ADDRESS;
+use crate::health::checks::backups::LATE_BACKUP;
+use crate::health::checks::backups::MAX_BACKUP_SECONDS;
+use crate::health::checks::load::FILLING_HEAP;
+use crate::health::checks::load::HEAP_PER_DATA;
+use crate::health::checks::load::SLOW_DISK;
+use crate::health::checks::load::SLOW_FSYNC_MS;
+use crate::health::checks::load::ZNODE_OVERHEAD;
+use crate::health::checks::membership::TWO_LEADERS;
+use crate::health::checks::saturation::MAX_OUTSTANDING;
+use crate::health::checks::saturation::OPEN_FILES;
+use crate::health::checks::saturation::RECENT_ELECTION;
+use crate::health::checks::saturation::SLOW_WRITE_MS;
+use crate::health::checks::saturation::SLOW_WRITES;
+use crate::health::checks::saturation::WAITING_REQUESTS;
+use crate::health::checks::saturation::WARN_PERCENT;
+use crate::health::checks::security::EXPIRING_CERTIFICATE;
+use crate::health::checks::servers::DIGEST_MISMATCH;
+use crate::health::checks::servers::RESTARTED;
+use crate::health::checks::servers::SERVER_DOWN;
+use crate::health::checks::stalled_leader::LEADER_STALLED;
+use crate::health::checks::volumes::FILLING_VOLUME;
+use crate::health::checks::znodes::LARGE_ZNODE;
+use crate::health::finding::Severity;
+use crate::health::rule::Rule;
+
+/// The number of voters that are in sync with the leader, including the leader. Only the leader has this series.
+pub(crate) const VOTERS_IN_SYNC: &str =
+    "(synced_followers@OWN - synced_non_voting_followers@OWN + 1)";
+
+/// Selects the ensemble's claims in the kubelet's metrics.
+const CLAIMS: &str =
+    r#"{namespace="@NAMESPACE",persistentvolumeclaim=~"data-@NAME-server-[0-9]+-0"}"#;
+
+/// Selects the backup CronJob in the metrics of kube-state-metrics.
+const BACKUP_JOB: &str = r#"{namespace="@NAMESPACE",cronjob="@NAME-backup"}"#;
+
+const CRITICAL_PERCENT: u128 = 95;
+
+pub(crate) struct Alert {
+    pub(crate) name: &'static str,
+    pub(crate) finding: &'static Rule,
+    pub(crate) severity: Severity,
+    /// The time for which the condition must hold.
+    pub(crate) minutes: i64,
+    /// A query with the placeholders of `AlertTarget::expand`.
+    pub(crate) condition: fn() -> String,
+    pub(crate) summary: &'static str,
+    /// The arguments of the `kubectl zk` command to type.
+    pub(crate) command: &'static str,
+}
+
+/// The ensemble that queries are about.
+pub(crate) struct AlertTarget<'a> {
+    pub(crate) namespace: &'a str,
+    pub(crate) name: &'a str,
+    pub(crate) max_buffer: u32,
+    /// The earliest expiry of the certificates that the plugin issued, in Unix seconds.
+    pub(crate) certificate_expiry: Option<i64>,
+}
+
+impl AlertTarget<'_> {
+    /// Replaces the placeholders. `@OWN` selects the ensemble's series. `@HEAP`, `@MEDIAN` and `@P99` select some of them.
+    pub(crate) fn expand(&self, text: &str) -> String {
+        let selectors = [
+            ("@OWN", ""),
+            ("@HEAP", r#",area="heap""#),
+            ("@MEDIAN", r#",quantile="0.5""#),
+            ("@P99", r#",quantile="0.99""#),
+        ];
+        let text = selectors
+            .iter()
+            .fold(text.to_owned(), |text, (placeholder, more)| {
+                text.replace(
+                    placeholder,
+                    &format!(r#"{{namespace="@NAMESPACE",ensemble="@NAME"{more}}}"#),
+                )
+            });
+        text.replace("@NAMESPACE", self.namespace)
+            .replace("@NAME", self.name)
+            .replace("@MAX_BUFFER", &self.max_buffer.to_string())
+            .replace("@EXPIRY", &self.certificate_expiry.unwrap_or(0).to_string())
+    }
+
+    /// Returns the alerts that apply.
+    pub(crate) fn alerts(&self) -> impl Iterator<Item = &'static Alert> {
+        ALERTS.iter().filter(|it| {
+            self.certificate_expiry.is_some() || it.finding.id != EXPIRING_CERTIFICATE.id
+        })
+    }
+}
+
+/// Returns the query for the used percentage of each volume.
+pub(crate) fn volume_usage() -> String {
+    format!(
+        "max by (persistentvolumeclaim) (100 - 100 * kubelet_volume_stats_available_bytes{CLAIMS} / kubelet_volume_stats_capacity_bytes{CLAIMS})"
+    )
+}
+
+/// Labels a condition of the leader with its pod's UID alone. A rolling restart replaces that pod, and so restarts the alert's timer.
+fn of_leader(condition: &str) -> String {
+    format!("max by (pod_uid) ({condition})")
+}
+
+const ALERTS: &[Alert] = &[
+    Alert {
+        name: "ZooKeeperNoQuorum",
+        finding: &SERVER_DOWN,
+        severity: Severity::Critical,
+        minutes: 1,
+        condition: || "count(up@OWN) unless count(quorum_size@OWN)".to_owned(),
+        summary: "No server serves: the quorum is lost, or no server can be scraped",
+        command: "status @NAME",
+    },
+    Alert {
+        name: "ZooKeeperNotScraped",
+        finding: &SERVER_DOWN,
+        severity: Severity::Critical,
+        minutes: 5,
+        condition: || "absent(up@OWN)".to_owned(),
+        summary: "Prometheus has no target: no pod runs, or the scrape configuration is not in use",
+        command: "status @NAME",
+    },
+    Alert {
+        name: "ZooKeeperTwoLeaders",
+        finding: &TWO_LEADERS,
+        severity: Severity::Critical,
+        minutes: 2,
+        condition: || "count(leader_uptime@OWN) > 1".to_owned(),
+        summary: "More than one server claims to be the leader",
+        command: "status @NAME",
+    },
+    Alert {
+        name: "ZooKeeperWritesStalled",
+        finding: &LEADER_STALLED,
+        severity: Severity::Critical,
+        minutes: 1,
+        condition: || {
+            "increase(proposal_count@OWN[2m]) > 0 and increase(commit_count@OWN[2m]) == 0 and leader_uptime@OWN".to_owned()
+        },
+        summary: "The leader, server {{ $labels.server }}, proposes writes but commits none",
+        command: "status @NAME",
+    },
+    Alert {
+        name: "ZooKeeperNoFailureToSpare",
+        finding: &SERVER_DOWN,
+        severity: Severity::Critical,
+        minutes: 10,
+        condition: || {
+            of_leader(&format!(
+                "{VOTERS_IN_SYNC} < quorum_size@OWN <= floor(quorum_size@OWN / 2) + 1"
+            ))
+        },
+        summary: "Only {{ $value }} voters are in sync, so the next failure loses the quorum",
+        command: "status @NAME",
+    },
+    // A server without a running pod is no target, so only the leader shows that it is missing.
+    Alert {
+        name: "ZooKeeperServerDown",
+        finding: &SERVER_DOWN,
+        severity: Severity::Warning,
+        minutes: 5,
+        condition: || {
+            format!(
+                "(max by (server) (up@OWN) unless max by (server) (quorum_size@OWN) and on () quorum_size@OWN) or on () {}",
+                of_leader(&format!("{VOTERS_IN_SYNC} < quorum_size@OWN"))
+            )
+        },
+        summary: "{{ if $labels.server }}Server {{ $labels.server }} does not serve{{ else }}A voter has no running pod, or is not in sync{{ end }}",
+        command: "status @NAME",
+    },
+    // Pods that are replaced again and again keep restarting the timers of the two alerts above.
+    Alert {
+        name: "ZooKeeperDegraded",
+        finding: &SERVER_DOWN,
+        severity: Severity::Warning,
+        minutes: 30,
+        condition: || format!("max({VOTERS_IN_SYNC} < quorum_size@OWN)"),
+        summary: "At least one voter has been missing for 30 minutes",
+        command: "status @NAME",
+    },
+    Alert {
+        name: "ZooKeeperFrequentElections",
+        finding: &RECENT_ELECTION,
+        severity: Severity::Warning,
+        minutes: 0,
+        condition: || "max(increase(election_time_count@OWN[15m])) >= 5".to_owned(),
+        summary: "A server took part in five or more elections within 15 minutes",
+        command: "logs @NAME --since 1h --grep ELECTION",
+    },
+    Alert {
+        name: "ZooKeeperRestarting",
+        finding: &RESTARTED,
+        severity: Severity::Warning,
+        minutes: 0,
+        condition: || "changes(process_start_time_seconds@OWN[30m]) >= 3".to_owned(),
+        summary: "The container of server {{ $labels.server }} restarted {{ $value }} times within 30 minutes",
+        command: "status @NAME",
+    },
+    // A server counts harmless mismatches while it catches up.
+    Alert {
+        name: "ZooKeeperDigestMismatch",
+        finding: &DIGEST_MISMATCH,
+        severity: Severity::Warning,
+        minutes: 0,
+        condition: || {
+            "increase(digest_mismatches_count@OWN[15m]) > 0 and uptime@OWN > 20 * 60 * 1000"
+                .to_owned()
+        },
+        summary: "The data of server {{ $labels.server }} may differ from the leader's",
+        command: "check @NAME",
+    },
+    Alert {
+        name: "ZooKeeperVolumeFilling",
+        finding: &FILLING_VOLUME,
+        severity: Severity::Warning,
+        minutes: 5,
+        condition: || format!("{} >= {WARN_PERCENT}", volume_usage()),
+        summary: "The volume of {{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full",
+        command: "check @NAME --df",
+    },
+    Alert {
+        name: "ZooKeeperVolumeAlmostFull",
+        finding: &FILLING_VOLUME,
+        severity: Severity::Critical,
+        minutes: 1,
+        condition: || format!("{} >= {CRITICAL_PERCENT}", volume_usage()),
+        summary: "The volume of {{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full, and a server with a full disk stops",
+        command: "check @NAME --df",
+    },
+    Alert {
+        name: "ZooKeeperHeapFilling",
+        finding: &FILLING_HEAP,
+        severity: Severity::Warning,
+        minutes: 5,
+        condition: || {
+            format!(
+                "max(100 * (approximate_data_size@OWN + {ZNODE_OVERHEAD} * znode_count@OWN) / ignoring (area) jvm_memory_bytes_max@HEAP) >= 100 / {HEAP_PER_DATA}"
+            )
+        },
+        summary: "The data takes about {{ $value | humanize }} % of the heap",
+        command: "znode du @NAME /",
+    },
+    Alert {
+        name: "ZooKeeperHeapAlmostFull",
+        finding: &FILLING_HEAP,
+        severity: Severity::Warning,
+        minutes: 5,
+        condition: || {
+            format!(
+                "100 * min_over_time(jvm_memory_bytes_used@HEAP[15m]) / jvm_memory_bytes_max@HEAP >= {WARN_PERCENT} and on (pod_uid) increase(jvm_gc_collection_seconds_count@OWN[15m]) > 0"
+            )
+        },
+        summary: "Server {{ $labels.server }} uses {{ $value | humanize }} % of its heap despite garbage collections",
+        command: "check @NAME",
+    },
+    // Quantiles cover ten minutes, so one burst cannot fire these two.
+    Alert {
+        name: "ZooKeeperSlowDisk",
+        finding: &SLOW_DISK,
+        severity: Severity::Warning,
+        minutes: 15,
+        condition: || format!("fsynctime@MEDIAN >= {SLOW_FSYNC_MS}"),
+        summary: "The median fsync of server {{ $labels.server }} takes {{ $value }} ms",
+        command: "top @NAME",
+    },
+    Alert {
+        name: "ZooKeeperSlowWrites",
+        finding: &SLOW_WRITES,
+        severity: Severity::Warning,
+        minutes: 15,
+        condition: || format!("updatelatency@P99 >= {SLOW_WRITE_MS}"),
+        summary: "One in a hundred writes through server {{ $labels.server }} takes {{ $value }} ms or longer",
+        command: "top @NAME",
+    },
+    Alert {
+        name: "ZooKeeperRequestsWaiting",
+        finding: &WAITING_REQUESTS,
+        severity: Severity::Warning,
+        minutes: 5,
+        condition: || format!("outstanding_requests@OWN >= {MAX_OUTSTANDING}"),
+        summary: "Server {{ $labels.server }} has {{ $value }} requests waiting",
+        command: "top @NAME --by client",
+    },
+    Alert {
+        name: "ZooKeeperClientsRefused",
+        finding: &CROWDED_ADDRESS,
+        severity: Severity::Warning,
+        minutes: 10,
+        condition: || "rate(connection_rejected@OWN[5m]) > 0".to_owned(),
+        summary: "Server {{ $labels.server }} refuses connections because of a limit such as maxClientCnxns",
+        command: "check @NAME",
+    },
+    Alert {
+        name: "ZooKeeperOpenFiles",
+        finding: &OPEN_FILES,
+        severity: Severity::Warning,
+        minutes: 10,
+        condition: || {
+            format!(
+                "100 * open_file_descriptor_count@OWN / max_file_descriptor_count@OWN >= {WARN_PERCENT}"
+            )
+        },
+        summary: "Server {{ $labels.server }} uses {{ $value | humanize }} % of its file descriptors",
+        command: "top @NAME --by client",
+    },
+    Alert {
+        name: "ZooKeeperReplyNearLimit",
+        finding: &LARGE_ZNODE,
+        severity: Severity::Warning,
+        minutes: 0,
+        condition: || format!("100 * max_client_response_size@OWN / @MAX_BUFFER >= {WARN_PERCENT}"),
+        summary: "Server {{ $labels.server }} sent a value or child list of {{ $value | humanize }} % of jute.maxbuffer",
+        command: "znode du @NAME /",
+    },
+    Alert {
+        name: "ZooKeeperBackupLate",
+        finding: &LATE_BACKUP,
+        severity: Severity::Warning,
+        minutes: MAX_BACKUP_SECONDS / 60,
+        condition: || {
+            format!(
+                "((max(kube_cronjob_status_last_schedule_time{BACKUP_JOB}) > (max(kube_cronjob_status_last_successful_time{BACKUP_JOB}) or vector(0))) or max(kube_cronjob_next_schedule_time{BACKUP_JOB}) < time() - {MAX_BACKUP_SECONDS}) unless max(kube_cronjob_spec_suspend{BACKUP_JOB}) == 1"
+            )
+        },
+        summary: "The last scheduled backup was not made",
+        command: "status @NAME",
+    },
+    Alert {
+        name: "ZooKeeperCertificateExpiring",
+        finding: &EXPIRING_CERTIFICATE,
+        severity: Severity::Warning,
+        minutes: 0,
+        condition: || format!("vector(@EXPIRY) < time() + {RENEWAL_SECONDS}"),
+        summary: "A certificate expires at {{ $value | humanizeTimestamp }}; after its rotation, print and apply these rules again",
+        command: "tls rotate @NAME",
+    },
+];

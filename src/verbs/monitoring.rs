@@ -1,0 +1,262 @@
+//! `monitoring`: prints the scrape configuration, the alerts and the dashboard for an ensemble.
+
+use std::collections::BTreeSet;
+
+use clap::Args;
+use clap::ValueEnum;
+
+use crate::cluster::observe::prometheus_selectors::SELECTED_KINDS;
+use crate::engine::Context;
+use crate::engine::ensemble_lookup::not_found_for_verb;
+use crate::engine::manifest_output;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::intent::network_policy::PolicyMode;
+use crate::ensemble::max_buffer_errors;
+use crate::ensemble::observed::Intent;
+use crate::ensemble::security::METRICS;
+use crate::ensemble::security::METRICS_PORT_TEXT;
+use crate::ensemble::service_address_drift::is_loopback;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::error::Kind;
+use crate::flags::value_parsers;
+use crate::health::alerts::AlertTarget;
+use crate::manifest::credential_secrets;
+use crate::rights::requirement::optional;
+use crate::rights::requirement::required;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::STEP_FORMATS;
+use crate::rights::verb_spec::VerbSpec;
+use crate::ui::Format;
+use crate::ui::Ui;
+use crate::ui::format::serialize;
+use crate::view::monitoring::dashboard;
+use crate::view::monitoring::objects;
+use crate::view::monitoring::rules;
+use crate::view::monitoring::scrape;
+
+pub(crate) const VERB: VerbSpec = VerbSpec {
+    name: "monitoring",
+    group: Group::Look,
+    place: 4,
+    examples: &[
+        (
+            "Set up monitoring with kube-prometheus-stack",
+            "monitoring zk --label release=prometheus | kubectl apply -f -",
+        ),
+        (
+            "Print the alerts for a plain Prometheus",
+            "monitoring zk --for prometheus-rules",
+        ),
+        (
+            "Print the dashboard to import into Grafana",
+            "monitoring zk --for grafana",
+        ),
+    ],
+    needs: &[
+        required("configmaps", "get", "the ensemble's settings"),
+        optional("secrets", "get", "the dates of the certificates, with TLS"),
+    ],
+    formats: STEP_FORMATS,
+};
+
+/// Print alerts and a dashboard, with the configuration that scrapes their metrics
+///
+/// Prints a `PodMonitor`, a `PrometheusRule` and a ConfigMap for Grafana's sidecar, to pipe into `kubectl apply -f -`.
+/// The rules stay valid when the ensemble is scaled. docs/monitoring.md lists the alerts.
+#[derive(Args, Debug)]
+pub(crate) struct MonitoringArgs {
+    /// Name of the ensemble
+    #[arg(value_parser = value_parsers::ensemble_or_member)]
+    pub(crate) name: EnsembleName,
+    /// Print a plain file instead of the objects
+    #[arg(long = "for", value_enum, value_name = "FILE-KIND")]
+    file: Option<PlainFile>,
+    /// Add a label by which Prometheus selects the objects; can be repeated
+    #[arg(long = "label", value_name = "KEY=VALUE", value_parser = label, conflicts_with = "file")]
+    labels: Vec<(String, String)>,
+    /// Output format of the objects: json, name, jsonpath=…, custom-columns=… [default: yaml]
+    #[arg(
+        short = 'o',
+        long,
+        default_value = "table",
+        hide_default_value = true,
+        value_name = "FORMAT"
+    )]
+    output: Format,
+}
+
+#[derive(Clone, Copy, Debug, ValueEnum)]
+enum PlainFile {
+    /// A rule file for Prometheus
+    PrometheusRules,
+    /// A scrape configuration for Prometheus
+    PrometheusScrape,
+    /// A dashboard for Grafana
+    Grafana,
+}
+
+fn label(text: &str) -> Result<(String, String), String> {
+    let (key, value) = value_parsers::label(text)?;
+    Ok((key, value.ok_or("expected KEY=VALUE")?))
+}
+
+pub(crate) async fn run(context: &Context<'_>, args: MonitoringArgs) -> Result<Exit, Error> {
+    let (ui, name, namespace) = (context.ui, &args.name, &context.cluster.namespace);
+    manifest_output::check(&args.output)?;
+    if args.file.is_some() && !matches!(args.output, Format::Table | Format::Json | Format::Yaml) {
+        return Err(args.output.unsupported_error("json,yaml").into());
+    }
+    let ensemble = read_intent(context, name).await?;
+    let has_rules = matches!(args.file, None | Some(PlainFile::PrometheusRules));
+    let certificate_expiry = if has_rules && ensemble.security.tls.is_on() {
+        certificate_expiry(context, name).await?
+    } else {
+        None
+    };
+    let target = AlertTarget {
+        namespace,
+        name: name.as_str(),
+        certificate_expiry,
+        max_buffer: max_buffer_errors::from_jvm_flags(&ensemble.jvm_flags)
+            .unwrap_or(max_buffer_errors::DEFAULT),
+    };
+    warn_of_obstacles(ui, &ensemble);
+    let file = match args.file {
+        Some(PlainFile::PrometheusRules) => rules::rule_file(&target),
+        Some(PlainFile::PrometheusScrape) => scrape::scrape_file(namespace, name),
+        Some(PlainFile::Grafana) => dashboard::model(&target),
+        None => {
+            let labels = objects::object_labels(name, &args.labels);
+            check_selection(context, &labels).await;
+            ui.data(&manifest_output::render_documents(
+                &objects::documents(name, &target, &labels),
+                &args.output,
+            )?)?;
+            return Ok(Exit::Success);
+        }
+    };
+    ui.data(&match (args.output, args.file) {
+        (Format::Json, _) | (Format::Table, Some(PlainFile::Grafana)) => serialize::json(&file)?,
+        _ => serialize::yaml(&file)?,
+    })?;
+    Ok(Exit::Success)
+}
+
+async fn read_intent(context: &Context<'_>, name: &EnsembleName) -> Result<Ensemble, Error> {
+    let refusal = |why: &str, hint: String| {
+        Error::new(
+            Kind::Refused,
+            format!("cannot print the monitoring of ensemble {name}: {why}"),
+        )
+        .hint(context.in_namespace(&hint))
+    };
+    match context.cluster.intent(name).await?.0 {
+        Intent::Known(ensemble) => Ok(*ensemble),
+        Intent::Unreadable(why) => Err(refusal(&why, format!("kubectl zk status {name}"))),
+        Intent::Absent => Err(match Box::pin(context.cluster.observe_pods(name)).await {
+            Ok(Some(_)) => refusal(
+                "kubectl zk does not manage it, so its labels and its metrics port are unknown",
+                format!("for a live view: kubectl zk top {name}"),
+            ),
+            _ => not_found_for_verb(context, name, VERB.needs).await,
+        }),
+    }
+}
+
+/// Returns the earliest expiry of the servers' certificates and their CAs. ZooKeeper has no metric for it.
+async fn certificate_expiry(
+    context: &Context<'_>,
+    name: &EnsembleName,
+) -> Result<Option<i64>, Error> {
+    let cluster = context.cluster;
+    let (expiry, why) = match cluster
+        .secrets(&cluster.namespace, TrustDomain::all_secrets(name))
+        .await
+    {
+        Ok(secrets) => (
+            secrets
+                .values()
+                .filter_map(|it| {
+                    Some(
+                        credential_secrets::certificates(it)
+                            .certificate()?
+                            .not_after,
+                    )
+                })
+                .min(),
+            "no Secret has a certificate",
+        ),
+        Err(fault) if fault.is_forbidden() => (None, "this right is missing: get secrets"),
+        Err(fault) => return Err(fault.into()),
+    };
+    if expiry.is_none() {
+        context.ui.warning(&format!(
+            "the rules lack the alert for expiring certificates, because {why}"
+        ));
+    }
+    Ok(expiry)
+}
+
+fn warn_of_obstacles(ui: &Ui, ensemble: &Ensemble) {
+    let port = METRICS.1;
+    if ensemble.network_policy && ensemble.network_policy_mode == Some(PolicyMode::Isolated) {
+        ui.warning(&format!("the ensemble's NetworkPolicy is isolated, so another policy must admit Prometheus to port {port}"));
+    }
+    let is_obstacle = |key: &str, value: &str| match key {
+        "metricsProvider.className" => !value.contains("Prometheus"),
+        "metricsProvider.httpPort" => value != METRICS_PORT_TEXT,
+        "metricsProvider.httpHost" => is_loopback(value),
+        "metricsProvider.exportJvmInfo" => value != "true",
+        _ => false,
+    };
+    for (key, value) in ensemble
+        .config
+        .iter()
+        .filter(|(key, value)| is_obstacle(key, value))
+    {
+        ui.warning(&format!(
+            "with {key}={value}, Prometheus does not get all metrics from port {port}"
+        ));
+    }
+}
+
+/// Warns of objects that no Prometheus would select, because prometheus-operator ignores those silently.
+async fn check_selection(context: &Context<'_>, labels: &Labels) {
+    let ui = context.ui;
+    let all = match context.cluster.prometheus_matches(labels).await {
+Ok(all) => all,
+Err(fault) if fault.is_not_found() => { ui.warning("this cluster has no Prometheus resource of prometheus-operator"); return ui.hint("--for prometheus-scrape, --for prometheus-rules and --for grafana print plain files"); }
+Err(_) => return ui.status("it is unknown whether a Prometheus selects these objects, because the Prometheus objects of all namespaces cannot be listed"),
+};
+    let mut hints: BTreeSet<String> = BTreeSet::new();
+    for (kind, prefix) in SELECTED_KINDS {
+        let candidates = || all.iter().filter(|it| it.kind == kind);
+        let best = candidates()
+            .filter(|it| it.labels_match && it.namespace_matches != Some(false))
+            .max_by_key(|it| it.namespace_matches);
+        if let Some(it) = best {
+            let condition = it.namespace_matches.map_or(
+                " if it selects this namespace, whose labels cannot be read",
+                |_| "",
+            );
+            ui.status(&format!(
+                "Prometheus {} selects the {kind}{condition}",
+                it.prometheus
+            ));
+            continue;
+        }
+        ui.warning(&format!("no Prometheus would select the {kind}"));
+        hints.extend(candidates().map(|it| { let prometheus = &it.prometheus; match &it.missing_labels {
+_ if it.namespace_matches == Some(false) => format!("the {prefix}NamespaceSelector of Prometheus {prometheus} excludes this namespace"),
+Some(missing) => { let flags: Vec<String> = missing.iter().map(|(key, value)| format!("--label {key}={value}")).collect(); format!("for Prometheus {prometheus}, add {}", flags.join(" ")) }
+None => format!("the {prefix}Selector of Prometheus {prometheus} excludes these labels"),
+} }));
+    }
+    for hint in hints {
+        ui.hint(&hint);
+    }
+}

@@ -1,0 +1,61 @@
+//! The Kubernetes objects for prometheus-operator and for Grafana's sidecar.
+
+use serde_json::Value;
+use serde_json::json;
+
+use crate::ensemble::EnsembleName;
+use crate::ensemble::intent::labels::Labels;
+use crate::health::alerts::AlertTarget;
+use crate::view::monitoring::dashboard;
+use crate::view::monitoring::rules;
+use crate::view::monitoring::scrape;
+
+const OPERATOR_API: &str = "monitoring.coreos.com/v1";
+
+/// The label with the ensemble's name. The objects lack the ensemble's own labels, because the user manages them.
+const MONITORS: &str = "kubectl-zk/monitors";
+
+pub(crate) fn object_labels(name: &EnsembleName, extra: &[(String, String)]) -> Labels {
+    extra
+        .iter()
+        .cloned()
+        .chain([(MONITORS.to_owned(), name.to_string())])
+        .collect()
+}
+
+pub(crate) fn documents(
+    name: &EnsembleName,
+    target: &AlertTarget<'_>,
+    labels: &Labels,
+) -> [Value; 3] {
+    let metadata = |suffix: &str, labels: &Labels| {
+        let name = format!("{name}-{suffix}");
+        json!({"name": name, "namespace": target.namespace, "labels": labels})
+    };
+    let mut sidecar_labels = labels.clone();
+    sidecar_labels
+        .entry("grafana_dashboard".to_owned())
+        .or_insert_with(|| "1".to_owned());
+    // The sidecar puts the files of all namespaces into one directory.
+    let file = format!("zookeeper.{}.{name}.json", target.namespace);
+    [
+        json!({
+            "apiVersion": OPERATOR_API,
+            "kind": "PodMonitor",
+            "metadata": metadata("metrics", labels),
+            "spec": scrape::pod_monitor_spec(name),
+        }),
+        json!({
+            "apiVersion": OPERATOR_API,
+            "kind": "PrometheusRule",
+            "metadata": metadata("alerts", labels),
+            "spec": rules::rule_file(target),
+        }),
+        json!({
+            "apiVersion": "v1",
+            "kind": "ConfigMap",
+            "metadata": metadata("dashboard", &sidecar_labels),
+            "data": {file: format!("{:#}\n", dashboard::model(target))},
+        }),
+    ]
+}

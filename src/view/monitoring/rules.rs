@@ -1,0 +1,29 @@
+//! The Prometheus rule file, which is also the spec of a `PrometheusRule`.
+
+use serde_json::Value;
+use serde_json::json;
+
+use crate::health::alerts::AlertTarget;
+use crate::health::finding::Severity;
+
+pub(crate) fn rule_file(target: &AlertTarget<'_>) -> Value {
+    let AlertTarget {
+        namespace, name, ..
+    } = target;
+    let rules: Vec<Value> = target.alerts().map(|alert| {
+let command = format!("kubectl zk {} -n {namespace}", target.expand(alert.command));
+let severity = if alert.severity == Severity::Critical { "critical" } else { "warning" };
+            json!({
+                "alert": alert.name,
+                "expr": target.expand(&(alert.condition)()),
+                "for": format!("{}m", alert.minutes),
+                "labels": {"severity": severity, "namespace": namespace, "ensemble": name},
+                "annotations": {
+                    "summary": alert.summary,
+                    "description": format!("Ensemble {namespace}/{name}: {}. Run: {command}", alert.summary),
+                    "documentation": alert.finding.anchor(),
+                },
+            })
+}).collect();
+    json!({"groups": [{"name": format!("zookeeper/{namespace}/{name}"), "rules": rules}]})
+}
