@@ -61,7 +61,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 /// two samples once. It never resets the servers' counters.
 #[derive(Args, Debug)]
 pub(crate) struct TopArgs {
-    /// Name of the ensemble
+    /// Name of the ensemble, or pod/NAME or statefulset/NAME of one of its servers
     #[arg(value_parser = value_parsers::ensemble_or_member)]
     pub(crate) name: EnsembleName,
     /// What the rows stand for

@@ -65,11 +65,12 @@ pub(crate) fn source_for(verb: Option<&str>, arg: &Arg, again: bool) -> ValueSou
     }
 }
 
-/// Read-only verbs and `clone` also accept third-party ensembles. `diff` does not, since they have
-/// no desired state to compare.
+/// Read-only verbs and `clone` also accept third-party ensembles. `diff` and `monitoring` do not,
+/// since they need the desired state.
 fn ensembles(verb: Option<&str>) -> CandidateKind {
-    let only_looks =
-        |verb: &VerbSpec| !verb.changes() && verb.name != "diff" || verb.name == "clone";
+    let only_looks = |verb: &VerbSpec| {
+        !verb.changes() && !matches!(verb.name, "diff" | "monitoring") || verb.name == "clone"
+    };
     if verb.and_then(verbs::named).is_some_and(only_looks) {
         CandidateKind::AnyEnsembles
     } else {
