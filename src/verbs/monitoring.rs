@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use clap::Args;
 use clap::ValueEnum;
 
+use crate::cluster::Fault;
 use crate::cluster::observe::prometheus_selectors::SELECTED_KINDS;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found_for_verb;
@@ -229,7 +230,8 @@ async fn check_selection(context: &Context<'_>, labels: &Labels) {
     let ui = context.ui;
     let all = match context.cluster.prometheus_matches(labels).await {
 Ok(all) => all,
-Err(fault) if fault.is_not_found() => { ui.warning("this cluster has no Prometheus resource of prometheus-operator"); return ui.hint("--for prometheus-scrape, --for prometheus-rules and --for grafana print plain files"); }
+// The API server answers for an unknown group with plain text instead of a Status.
+        Err(Fault::NotFound { .. } | Fault::Server { code: 404, .. }) => { ui.warning("this cluster has no Prometheus resource of prometheus-operator"); return ui.hint("--for prometheus-scrape, --for prometheus-rules and --for grafana print plain files"); }
 Err(_) => return ui.status("it is unknown whether a Prometheus selects these objects, because the Prometheus objects of all namespaces cannot be listed"),
 };
     let mut hints: BTreeSet<String> = BTreeSet::new();
