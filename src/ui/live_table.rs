@@ -231,6 +231,10 @@ fn column_widths(headers: &[&str], rows: &[Vec<String>], available: usize) -> (V
     {
         *widest -= 1;
     }
+    // A clipped number would be a wrong one.
+    while 1 < widths.len() && available < widths.iter().map(|it| it + usize::from(gutter)).sum() {
+        widths.pop();
+    }
     (widths, gutter)
 }
 

@@ -129,7 +129,11 @@ impl State {
             "ensemble {} in namespace {} · {} · every {interval:?}",
             view.name,
             view.namespace,
-            count(view.items.len(), noun)
+            if view.items.is_empty() {
+                format!("by {noun}")
+            } else {
+                count(view.items.len(), noun)
+            }
         );
         content.notes.clone_from(&view.warnings);
         content.rows = view
@@ -144,6 +148,7 @@ impl State {
             .collect();
         if self.is_reversed {
             content.rows.reverse();
+            content.title += " · reversed";
         }
         content
     }
