@@ -186,12 +186,16 @@ const ALERTS: &[Alert] = &[
         summary: "At least one voter has been missing for 30 minutes",
         command: "status @NAME",
     },
+    // Prometheus extrapolates the increase of a new series, which can then exceed the count.
     Alert {
         name: "ZooKeeperFrequentElections",
         finding: &RECENT_ELECTION,
         severity: Severity::Warning,
         minutes: 0,
-        condition: || "max(increase(election_time_count@OWN[15m])) >= 5".to_owned(),
+        condition: || {
+            "max(increase(election_time_count@OWN[15m]) and election_time_count@OWN >= 5) >= 5"
+                .to_owned()
+        },
         summary: "A server took part in five or more elections within 15 minutes",
         command: "logs @NAME --since 1h --grep ELECTION",
     },
