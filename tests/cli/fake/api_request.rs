@@ -39,7 +39,9 @@ impl ApiRequest {
             ref other => panic!("no path of an API server: {other:?}"),
         };
         let (namespace, rest) = match rest {
-            ["namespaces", namespace, rest @ ..] => (Some((*namespace).to_owned()), rest),
+            ["namespaces", namespace, rest @ ..] if !rest.is_empty() => {
+                (Some((*namespace).to_owned()), rest)
+            }
             rest => (None, rest),
         };
         let name = (1 < rest.len()).then(|| rest[1..].join("/"));

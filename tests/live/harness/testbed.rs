@@ -117,6 +117,16 @@ pub(crate) fn helm() -> String {
     download(&["helm"])
 }
 
+/// The path of a Prometheus that can discover pods.
+pub(crate) fn prometheus() -> String {
+    download(&["prometheus"])
+}
+
+/// The folder with the custom resource definitions of prometheus-operator.
+pub(crate) fn monitoring_crds() -> String {
+    download(&["monitoring-crds"])
+}
+
 /// The folder with the jars of a release of ZooKeeper 3.4.
 pub(crate) fn jars(version: &str) -> PathBuf {
     download(&["jars", version]).into()
