@@ -6,6 +6,7 @@ raw HOST PORT                    reads all data as a new observer does, and keep
 walk HOST PORT                   reads data and ACL of every znode, with 64 requests in flight
 serial HOST PORT FOLDER NODES    lists so many znodes of a folder of `fill`, one at a time; prints the microseconds for one
 write HOST PORT SECONDS          writes one znode again and again; prints the 99th percentile in ms
+  [PERCENTILE DIGITS]            or this percentile, with so many decimals
 txnlog FILE CHILDREN             writes a transaction log that creates /list with so many children of 100 bytes
 logs                             reads `logs -o json`; prints lines, those out of order, and the longest delay in s
 """
@@ -93,14 +94,14 @@ def serial(host: str, port: str, folder: str, nodes: str) -> None:
     print(round((time.monotonic() - began) * 1e6 / int(nodes)))
 
 
-def write(host, port, seconds):
+def write(host, port, seconds, percentile="99", digits="1"):
     session, times, end = Session(host, port), [], time.monotonic() + float(seconds)
     while (began := time.monotonic()) < end:
         session.send(SET, sized(b"/small") + sized(b"x") + struct.pack(">i", -1))
         session.answer()
         times.append(time.monotonic() - began)
         time.sleep(0.005)
-    print(f"{sorted(times)[len(times) * 99 // 100] * 1000:.1f}")
+    print(f"{sorted(times)[len(times) * int(percentile) // 100] * 1000:.{digits}f}")
 
 
 def txnlog(path: str, children: str) -> None:
