@@ -57,6 +57,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "check" -d 'Ch
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "exec" -d 'Send four-letter words to the servers; a single response is printed verbatim, and multiple responses each get a heading'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "znode" -d 'Read and change znodes, without a JVM or a shell in a pod'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "logs" -d 'Print the logs of all servers, merged by time'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "top" -d 'Show the current load, by server, client pod or top-level znode'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "monitoring" -d 'Print alerts and a dashboard, with the configuration that scrapes their metrics'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "report" -d 'Collect diagnostics for troubleshooting, in one file'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "backup" -d 'Back up all data of an ensemble to one file'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "scale" -d 'Change the number of voting servers, using dynamic reconfiguration: no acknowledged write is lost, and client disruption is minimal'
@@ -897,6 +899,70 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l insecure-
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l by -d 'What the rows stand for' -r -f -a "server\t''
+client\t''
+path\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l interval -d 'Time between two samples' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l sort-by -d 'Sort by this column, such as latency or watches [default: servers by id, and otherwise the busiest first]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -s o -l output -d 'Output format: table, json, yaml, name, jsonpath=…, custom-columns=…' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l no-headers -d 'Do not print the table\'s headers'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l for -d 'Print a plain file instead of the objects' -r -f -a "prometheus-rules\t'A rule file for Prometheus'
+prometheus-scrape\t'A scrape configuration for Prometheus'
+grafana\t'A dashboard for Grafana'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l label -d 'Add a label by which Prometheus selects the objects; can be repeated' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -s o -l output -d 'Output format of the objects: json, name, jsonpath=…, custom-columns=… [default: yaml]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s o -l file -d 'Output file (a gzipped tar archive), directory, or - for standard output [default: NAME-report-TIME.tgz]' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l context -d 'The kubeconfig context to use' -r

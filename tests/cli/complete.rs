@@ -43,6 +43,8 @@ async fn verbs() {
     exec	Send four-letter words to the servers
     znode	Read and change znodes
     logs	Print the logs of all servers
+    top	Show the current load
+    monitoring	Print alerts and a dashboard
     report	Collect diagnostics for troubleshooting
     backup	Back up all data of an ensemble to one file
     scale	Change the number of voting servers

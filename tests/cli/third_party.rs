@@ -25,7 +25,7 @@ fn list(name: &str, count: usize) -> String {
 }
 
 /// Adds three pods and their Service. The second pod is the leader.
-fn make(world: &World, name: &str) {
+pub(crate) fn make(world: &World, name: &str) {
     let labels = json!({"app.kubernetes.io/name": "zookeeper", "release": name});
     let container =
         json!({"name": "zookeeper", "ports": [{"name": "client", "containerPort": 2181}]});

@@ -58,7 +58,7 @@ pub(crate) fn offered(kubectl: &Path, dir: &Path, line: &str) -> String {
 const SITUATIONS: &[(&str, &str)] = &[
     (
         "",
-        "create status check exec znode logs report backup scale restart update diff replace repair restore clone adopt tls user delete connection-string rbac version completion options :4",
+        "create status check exec znode logs top monitoring report backup scale restart update diff replace repair restore clone adopt tls user delete connection-string rbac version completion options :4",
     ),
     ("s", "status scale :4"),
     ("sta", "status :4"),
@@ -77,6 +77,9 @@ const SITUATIONS: &[(&str, &str)] = &[
     ("repair --addresses -n NS z", "zk :4"),
     ("delete -n NS z", "zk :4"),
     ("exec -n NS z", "zk :4"),
+    ("top -n NS z", "zk :4"),
+    ("top zk --by ", "server client path :4"),
+    ("monitoring -n NS z", "zk :4"),
     ("restart -n NS z", "zk :4"),
     ("update -n NS z", "zk :4"),
     ("diff -n NS z", "zk :4"),

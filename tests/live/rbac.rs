@@ -173,6 +173,9 @@ fn of_the_verbs_that_look() {
     tried("exec").lacks("create pods/portforward", &["exec", "zk", "ruok"]);
     tried("exec").works(&[&["exec", "zk", "ruok"]]);
     of_one_ensemble(&namespace);
+    tried("top").lacks("list pods", &["top", "zk"]);
+    tried("monitoring").lacks("get configmaps", &["monitoring", "zk"]);
+    tried("monitoring").works(&[&["monitoring", "zk"]]);
     let as_superuser = ["znode", "ls", "zk", "--superuser"];
     tried("znode").lacks("list pods", &as_superuser);
     tried("znode").works(&[&as_superuser, &["znode", "du", "zk", "--source=snapshot"]]);

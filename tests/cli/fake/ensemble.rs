@@ -276,6 +276,10 @@ impl FakeServers {
             helper_pod::serve(&mut stream, &self).await;
             return self.0.lock().unwrap().note(format!("{pod} filled"));
         }
+        if let Some(load) = self.server(&pod).load {
+            self.question(&pod, "connect");
+            return load.serve(&mut stream, |it| self.question(&pod, it)).await;
+        }
         let mut question = vec![0; if port == 8080 { 512 } else { 4 }];
         let length = stream.read(&mut question).await.unwrap();
         if length == 0 {

@@ -12,6 +12,7 @@ pub(crate) mod helper_pod;
 #[cfg(unix)]
 pub(crate) mod http;
 pub(crate) mod leader_sync;
+pub(crate) mod load;
 pub(crate) mod manual_ensemble;
 pub(crate) mod members;
 pub(crate) mod merge_patch;

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use crate::fake::ensemble::Behaviour;
 use crate::fake::leader_sync::SnapshotSupport;
+use crate::fake::load::Load;
 
 /// How a server handles writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,6 +63,8 @@ pub(crate) struct Server {
     pub(crate) garbage: Option<&'static [u8]>,
     /// How long it pauses after each byte.
     pub(crate) byte_delay: Option<Duration>,
+    /// Growing counters, which replace the recorded responses.
+    pub(crate) load: Option<Load>,
 }
 
 impl Server {
@@ -85,6 +88,7 @@ impl Server {
             outside: 0,
             garbage: None,
             byte_delay: None,
+            load: None,
             writes: Writes::Done,
         }
     }

@@ -38,12 +38,14 @@ fn of_the_plugin() {
       status              Show the health of ensembles
       check               Check an ensemble
       logs                Print the logs of all servers
+      top                 Show the current load
       connection-string   Print the connection string for clients
       exec                Send four-letter words to the servers
       znode               Read and change znodes
       report              Collect diagnostics for troubleshooting
       backup              Back up all data of an ensemble to one file
       diff                Compare an ensemble's objects with its desired state
+      monitoring          Print alerts and a dashboard
 
     Other commands:
       rbac                Print the Role that verbs need

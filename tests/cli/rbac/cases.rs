@@ -72,6 +72,11 @@ const ZNODE: [Case; 2] = [
     on("", "znode ls other / --superuser"),
 ];
 const LOGS: [Case; 2] = [on("", "logs zk"), on("", "logs other")];
+const TOP: [Case; 2] = [on("", "top zk"), on("", "top other")];
+const MONITORING: [Case; 2] = [
+    on("", "monitoring zk --for grafana"),
+    on("--tls", "monitoring zk -o name"),
+];
 const REPORT: [Case; 1] = [on("", "report zk -o /dev/null")];
 const BACKUP: [Case; 2] = [on("", "backup zk -o -"), on("", "backup other -o -")];
 const SCALE: [Case; 6] = [
@@ -162,6 +167,8 @@ pub(super) fn cases(verb: &str) -> &'static [Case] {
         "exec" => &EXEC,
         "znode" => &ZNODE,
         "logs" => &LOGS,
+        "top" => &TOP,
+        "monitoring" => &MONITORING,
         "report" => &REPORT,
         "backup" => &BACKUP,
         "scale" => &SCALE,

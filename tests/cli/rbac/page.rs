@@ -36,11 +36,12 @@ const NOTES: &str = "
 - No other verb needs to list Secrets, because a user who may list them can read all of them. An ensemble's Secrets are read by name. Without TLS and users, the only one is `NAME-identity`.
 - With TLS or SASL, add `tls` to a Role for verbs that change the ensemble, and `tls.status` to one for verbs that read it: `kubectl zk rbac status check tls.status`. Both can read the private keys.
 - `znode` needs `get` on `secrets` only to log in. `kubectl zk rbac znode.anonymous` prints a Role without it, which can still change every znode whose ACL is open.
-- The same Roles read [ensembles that other tools made](existing-ensembles.md): `kubectl zk rbac status check logs exec report connection-string`.
+- The same Roles read [ensembles that other tools made](existing-ensembles.md): `kubectl zk rbac status check logs top exec report connection-string`.
 - `restore` in place and `repair --quorum` need the rights of `create`, `restore`, `update` and `delete` together.
 - `create --discard-data` deletes, so it also needs the rights of `delete`.
 - Without `delete` on `pods`, `create` warns about a failed pod, and Kubernetes retries it within minutes. `get` on `nodes` is a cluster-wide right.
 - Tab completion offers the names of ensembles and servers to users who may `list pods`, and the names of namespaces and storage classes to users who may list those. If the right is missing, it silently offers nothing.
+- With `list` on `pods` in all namespaces, `top --by client` also names the clients in other namespaces. With `list` on `prometheuses.monitoring.coreos.com` in all namespaces, `monitoring` says whether a Prometheus selects its objects. No printed Role grants the latter.
 - `status -A` lists in all namespaces: `kubectl zk rbac status -A` prints a ClusterRole and a ClusterRoleBinding.
 - Kubernetes' own ClusterRole `view` does not include `pods/portforward`: with it, `status` shows what Kubernetes reports, and `-` for what only the servers know.
 ";

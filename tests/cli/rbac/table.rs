@@ -23,14 +23,16 @@ use crate::security::refusal;
 const FOR_MORE: [&str; 2] = ["get nodes", "delete pods"];
 
 /// Three more matter only to `check`: the identity, the last scheduled backup and the policies. A
-/// read-only Role need not grant them.
+/// read-only Role need not grant them. `monitoring` lists the Prometheus objects of all namespaces.
 fn is_for_more(verb: &str, right: &str) -> bool {
     let of_check = [
         "get secrets",
         "get cronjobs.batch",
         "list networkpolicies.networking.k8s.io",
     ];
-    FOR_MORE.contains(&right) || verb == "check" && of_check.contains(&right)
+    FOR_MORE.contains(&right)
+        || verb == "check" && of_check.contains(&right)
+        || verb == "monitoring" && right == "list prometheuses.monitoring.coreos.com"
 }
 
 /// Asserts that a verb needs exactly its declared permissions, and that it reports a missing one
@@ -94,6 +96,8 @@ hold! {
     of_exec: "exec",
     of_znode: "znode",
     of_logs: "logs",
+    of_top: "top",
+    of_monitoring: "monitoring",
     of_report: "report",
     of_backup: "backup",
     of_scale: "scale",
@@ -162,6 +166,8 @@ fn is_told(verb: &VerbSpec, need: &Need, with: &Outcome, outcome: &Outcome) -> b
             let role =
                 format!("kubectl zk rbac {name} --for user dev -n default | kubectl apply -f -");
             let again = said.contains("then run the same command again");
+            // A verb that passes on the API server's refusal lists both verbs of a port-forward.
+            let said = said.replace("the verbs get, create on", "get and create");
             outcome.exit as u8 == 1
                 && said.contains(&named(need))
                 && said.contains(&role)

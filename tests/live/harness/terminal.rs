@@ -75,6 +75,11 @@ impl Terminal {
         new
     }
 
+    pub(crate) fn resize(&self, columns: u16, rows: u16) {
+        let [columns, rows] = [columns, rows].map(|it| it.to_string());
+        self.tmux(&["resize-window", "-x", &columns, "-y", &rows]);
+    }
+
     /// Types literal text.
     pub(crate) fn types(&self, text: &str) {
         self.tmux(&["send-keys", "-l", "--", text]);

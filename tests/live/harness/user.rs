@@ -60,7 +60,10 @@ impl Namespace {
             self.kubectl(&can).code == Some(0)
         };
         await_until(&format!("{user} has rights"), || {
-            may("list", "pods") || may("list", "services") || may("get", "configmaps")
+            may("list", "pods")
+                || may("list", "services")
+                || may("get", "configmaps")
+                || may("get", "secrets")
         });
     }
 }
