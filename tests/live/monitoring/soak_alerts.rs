@@ -8,6 +8,7 @@ use rcgen::CertificateParams;
 use rcgen::KeyPair;
 use serde_json::json;
 
+use crate::harness::ensemble::start_writing;
 use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::Running;
 use crate::harness::subprocess::killed_after;
@@ -76,7 +77,8 @@ fn limits_of_one_server(namespace: &Namespace) {
     for part in 0..6 {
         zk.fill(&format!("/part-{part}"), 750, 10_000);
         // The server keeps its last 500 transactions in the heap, where all large ones would not fit.
-        zk.write(500);
+        let small = format!("/small-{part}");
+        start_writing(&zk.addresses(), &small, &["--pause", "1"]).await_more(500);
     }
     // No server mounts the CA's Secret, so a certificate that expires soon disturbs nothing there.
     let mut params = CertificateParams::default();
