@@ -274,7 +274,7 @@ async fn bursts_and_values_below_the_thresholds_fire_nothing() {
             .with("outstanding_requests", "900+0x4 0")
             .with("connection_rejected", "0 50+0x24"),
         // Prometheus extrapolates the increase of a new series.
-        healthy().with("election_time_count", "_ _ _ _ _ 1 4+0x19"),
+        healthy().with("election_time_count", "_ _ _ _ _ 1 4 _ 4+0x17"),
         mismatch("0+60000x25"),
         used_heap("79 99+0x9 79 99+0x13", "0+1x25"),
         used_heap("90+0x25", "1+0x25"),

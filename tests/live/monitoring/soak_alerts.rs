@@ -97,12 +97,16 @@ fn limits_of_one_server(namespace: &Namespace) {
     let znode = format!("/large/{}", child.trim().trim_start_matches("/large/"));
     namespace.zk(&["znode", "get", "zk", &znode]).ok();
 
+    // With TLS, a server counts a connection only after its first bytes, so each starts a request.
     // The loop ends by itself when the server is gone.
-    let open = format!("exec {{fd}}<>/dev/tcp/{}/2181 || exit", zk.address(1));
+    let open = format!(
+        r#"exec {{fd}}<>/dev/tcp/{}/2181 || exit; printf "\0\0\0\54\0\0" >&$fd; sleep 0.1"#,
+        zk.address(1)
+    );
     let mut client = killed_after("900", &testbed::inside("bash"));
     client.args([
         "-c",
-        &format!("while (for i in {{1..30}}; do {open}; done; sleep 20); do :; done"),
+        &format!("while (for i in {{1..30}}; do {open}; done; sleep 5); do :; done"),
     ]);
     client.stderr(Stdio::null());
     let client = Running::start(client);
