@@ -204,7 +204,7 @@ async fn names_and_lists_as_kubectl_takes_them() {
     let plain = world.zk("exec zk ruok --id 3 --id 2").await;
     let other = world.zk("exec ensemble/zk ruok --id 3,2").await;
     assert_eq!(plain.succeeded().stdout, other.succeeded().stdout);
-    let wrong = world.zk("exec pod/zk ruok").await;
+    let wrong = world.zk("exec service/zk ruok").await;
     assert!(
         wrong.stderr.contains("not a valid ensemble name"),
         "{wrong}"
