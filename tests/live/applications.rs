@@ -1,5 +1,5 @@
 //! Kafka, Solr and Patroni under load through `scale` and `restart`, each configured only by what `connection-string --for`
-//! prints. Kafka is part of `make test`, the others of `make soak`.
+//! prints. They are part of `make soak`; `make test` runs `secure_kafka`.
 
 pub(crate) mod application;
 mod journal;
