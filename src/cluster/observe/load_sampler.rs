@@ -11,7 +11,7 @@ use serde_json::Value;
 use tokio::time::Instant;
 
 use crate::cluster::Unreachable;
-use crate::cluster::fault::Fault;
+use crate::cluster::fault::forbidden::Denied;
 use crate::cluster::observe::connected_clients::ip_address;
 use crate::cluster::observe::connected_clients::session_id;
 use crate::cluster::server::access::Access;
@@ -72,11 +72,9 @@ impl LoadSampler {
         &mut self,
         server: &Access<'_>,
         by: Breakdown,
-    ) -> Result<Result<LoadSample, String>, Fault> {
+    ) -> Result<Result<LoadSample, String>, Box<Denied>> {
         match self.try_sample(server, by).await {
-            Err(SampleError::Unreachable(Unreachable::Forbidden(denied))) => {
-                Err(Fault::Forbidden(Box::new(denied)))
-            }
+            Err(SampleError::Unreachable(Unreachable::Forbidden(denied))) => Err(Box::new(denied)),
             result => Ok(result.map_err(|why| why.to_string())),
         }
     }

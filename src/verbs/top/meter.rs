@@ -10,7 +10,8 @@ use futures::future::join_all;
 use futures::future::try_join_all;
 use tokio::time::Instant;
 
-use crate::cluster::fault::Fault;
+use crate::cluster::Unreachable;
+use crate::cluster::fault::forbidden::Denied;
 use crate::cluster::observe::load_sampler::LoadSampler;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
@@ -19,6 +20,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::load_sample::Breakdown;
 use crate::ensemble::load_sample::LoadSamples;
 use crate::error::Error;
+use crate::error::Kind;
 use crate::view::top::TopView;
 use crate::view::top::items::ClientLoad;
 use crate::view::top::items::TopItem;
@@ -83,7 +85,11 @@ impl<'a> LoadMeter<'a> {
             tokio::time::sleep_until(time + self.interval).await;
         }
         self.relist().await;
-        let samples = self.sample(by).await?;
+        let samples = self.sample(by).await.map_err(|denied| {
+            Error::new(Kind::Cluster, "cannot reach the servers")
+                .lacking(&denied)
+                .caused_by(Unreachable::Forbidden(*denied))
+        })?;
         let before = self
             .last
             .take()
@@ -112,7 +118,7 @@ impl<'a> LoadMeter<'a> {
         self.listed = Instant::now();
     }
 
-    async fn sample(&mut self, by: Breakdown) -> Result<LoadSamples, Fault> {
+    async fn sample(&mut self, by: Breakdown) -> Result<LoadSamples, Box<Denied>> {
         let (cluster, members) = (self.context.cluster, &self.seen.members);
         self.samplers.retain(|id, _| members.contains_key(id));
         for id in members.keys() {
@@ -135,7 +141,7 @@ impl<'a> LoadMeter<'a> {
                         }
                         None => Err("no pod".to_owned()),
                     };
-                    Ok::<_, Fault>((*id, sample))
+                    Ok::<_, Box<Denied>>((*id, sample))
                 });
         Ok(try_join_all(samples).await?.into_iter().collect())
     }

@@ -166,8 +166,6 @@ fn is_told(verb: &VerbSpec, need: &Need, with: &Outcome, outcome: &Outcome) -> b
             let role =
                 format!("kubectl zk rbac {name} --for user dev -n default | kubectl apply -f -");
             let again = said.contains("then run the same command again");
-            // A verb that passes on the API server's refusal lists both verbs of a port-forward.
-            let said = said.replace("the verbs get, create on", "get and create");
             outcome.exit as u8 == 1
                 && said.contains(&named(need))
                 && said.contains(&role)
