@@ -1434,7 +1434,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--timeout', '--timeout', [CompletionResultType]::ParameterName, 'Maximum time for the leader to send the data; it buffers client writes in memory meanwhile')
             [CompletionResult]::new('--schedule', '--schedule', [CompletionResultType]::ParameterName, 'Schedule backups, in cron format: "0 3 * * *", @daily; none removes the schedule')
             [CompletionResult]::new('--to', '--to', [CompletionResultType]::ParameterName, 'Destination of scheduled backups: pvc/CLAIM, or s3://BUCKET/FOLDER/')
-            [CompletionResult]::new('--image', '--image', [CompletionResultType]::ParameterName, 'Image of the backup jobs, which must contain kubectl-zk; see docs/backup.md for where to get one')
+            [CompletionResult]::new('--image', '--image', [CompletionResultType]::ParameterName, 'Image of the backup jobs, which must contain kubectl-zk; required in a build from source [default: the schedule''s custom image, or else this release''s image]')
             [CompletionResult]::new('--s3-secret', '--s3-secret', [CompletionResultType]::ParameterName, 'Secret that provides the backup jobs with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION')
             [CompletionResult]::new('--ephemeral-storage', '--ephemeral-storage', [CompletionResultType]::ParameterName, 'Ephemeral storage of the backup jobs; a bucket needs twice the size of the data [default: the cluster''s default]')
             [CompletionResult]::new('--dry-run', '--dry-run', [CompletionResultType]::ParameterName, 'Only print the objects of the schedule: client (the default without a value), or server to have the API server check them first')

@@ -84,6 +84,22 @@ impl Cluster {
         Ok(all)
     }
 
+    /// Returns the image of the schedule's jobs, or `None` if the ensemble has no schedule.
+    pub(crate) async fn schedule_image(
+        &self,
+        ensemble: &EnsembleName,
+    ) -> Result<Option<String>, Fault> {
+        let name = ensemble.backup_job();
+        let existing = self.api::<CronJob>().get_opt(&name).await?;
+        let ours = existing.filter(|it| {
+            object_facts::label(&it.metadata, labels::MANAGED_BY) == Some(labels::MANAGER)
+        });
+        Ok(ours.and_then(|job| {
+            let containers = job.spec?.job_template.spec?.template.spec?.containers;
+            containers.into_iter().find(|it| it.name == "backup")?.image
+        }))
+    }
+
     fn schedule_object_name(&self, kind: &ApiResource, ensemble: &EnsembleName) -> String {
         let (namespace, name) = (self.namespace.clone(), ensemble.backup_job());
         match kind.kind.as_str() {

@@ -96,8 +96,8 @@ pub(super) struct ScheduleFlags {
     /// Destination of scheduled backups: pvc/CLAIM, or s3://BUCKET/FOLDER/
     #[arg(long, value_name = "PLACE", requires = "at", value_parser = store)]
     pub(super) to: Option<Store>,
-    /// Image of the backup jobs, which must contain kubectl-zk; see docs/backup.md for where to get
-    /// one
+    /// Image of the backup jobs, which must contain kubectl-zk; required in a build from source
+    /// [default: the schedule's custom image, or else this release's image]
     #[arg(long, value_name = "IMAGE", requires = "at")]
     pub(super) image: Option<String>,
     /// Secret that provides the backup jobs with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and

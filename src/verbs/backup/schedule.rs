@@ -1,5 +1,7 @@
 //! `backup --schedule`: creates, updates or deletes the CronJob that takes backups.
 
+mod job_image;
+
 use std::num::NonZeroU32;
 use std::time::Duration;
 
@@ -32,6 +34,8 @@ use crate::verbs::backup::args::BackupArgs;
 use crate::verbs::backup::args::LegacyScheduleArgs;
 use crate::verbs::backup::args::NONE;
 use crate::verbs::backup::args::RetentionFlags;
+use crate::verbs::backup::schedule::job_image::JobImage;
+use crate::verbs::backup::schedule::job_image::RELEASE_IMAGE;
 
 const DEFAULT_KEEP_COUNT: Option<NonZeroU32> = NonZeroU32::new(7);
 
@@ -46,22 +50,30 @@ pub(super) async fn run(
     verb: &'static VerbSpec,
 ) -> Result<Exit, Error> {
     let flags = &args.schedule;
-    let done = match (flags.at.as_deref(), &flags.to, &flags.image) {
-        (Some(NONE), None, None) => delete_schedule(context, name).await,
+    let image = JobImage::new(flags.image.as_deref(), RELEASE_IMAGE);
+    let done = match (flags.at.as_deref(), &flags.to, image) {
+        (Some(NONE), None, _) if flags.image.is_none() => delete_schedule(context, name).await,
         (Some(NONE), ..) => Err(usage("--schedule none takes neither --to nor --image")),
         (Some(at), Some(store), Some(image)) => {
+            let job_flags = job_flags(args)?;
+            let current = match image {
+                JobImage::Release(_) => current_image(context, name, flags.dry_run).await?,
+                _ => None,
+            };
+            let image = current.as_deref().map_or(image, |it| image.replacing(it));
             let schedule = Schedule {
                 ensemble: name,
                 namespace: &context.cluster.namespace,
                 cron: at,
                 store,
                 secret: flags.s3_secret.as_deref(),
-                image,
+                image: image.name(),
                 ephemeral_storage: flags.ephemeral_storage.as_ref(),
-                flags: job_flags(args)?,
+                flags: job_flags,
             };
-            apply_schedule(context, &schedule, verb, args).await
+            apply_schedule(context, &schedule, image, verb, args).await
         }
+        (_, None, Some(JobImage::Release(_))) => Err(usage("--schedule needs --to")),
         _ => Err(usage("--schedule needs --to and --image")),
     };
     done.map(|()| Exit::Success)
@@ -94,9 +106,28 @@ pub(super) fn print(
     Ok(ui.data(&manifest_output::render_documents(&documents, format)?)?)
 }
 
+/// Returns the image of the existing schedule. A client-side dry run also works without a cluster.
+async fn current_image(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    dry_run: DryRun,
+) -> Result<Option<String>, Error> {
+    let read = context.cluster.schedule_image(name);
+    if dry_run != DryRun::Client {
+        return read.await.map_err(|it| with_administrator_hint(it.into()));
+    }
+    let Ok(Ok(image)) = tokio::time::timeout(DRY_RUN_TIMEOUT, read).await else {
+        let text = "cannot check for an existing schedule: if one has a custom image, add --image";
+        context.ui.warning(text);
+        return Ok(None);
+    };
+    Ok(image)
+}
+
 async fn apply_schedule(
     context: &Context<'_>,
     schedule: &Schedule<'_>,
+    image: JobImage<'_>,
     verb: &'static VerbSpec,
     args: &BackupArgs,
 ) -> Result<(), Error> {
@@ -130,6 +161,9 @@ async fn apply_schedule(
     context.ui.status(&format!(
         "ensemble/{name}: backups are scheduled at {at:?} to {store}, with {flags}"
     ));
+    if let Some(notice) = image.notice() {
+        context.ui.status(&notice);
+    }
     if matches!(store, Store::Bucket(_)) && args.endpoint.url.is_none() {
         context.ui.hint("the jobs do not get your AWS settings: they write to AWS, unless you add --s3-endpoint, or their Secret has AWS_ENDPOINT_URL");
     }
