@@ -145,6 +145,8 @@ mod tests {
     fn a_command_in_a_message_stays_one() {
         let text = "it is kept: `kubectl zk delete zk --delete-data -n demo` deletes it, or: kubectl zk create zk";
         let broken = "hint: it is kept:\n    kubectl zk delete zk \\\n      --delete-data -n demo\n  deletes it, or:\n    kubectl zk create zk\n";
+        #[cfg(windows)]
+        let broken = broken.replace("\\\n      ", "");
         assert_eq!(message("hint: ", text, Some(30)), broken);
         assert_eq!(message("hint: ", text, None), format!("hint: {text}\n"));
     }

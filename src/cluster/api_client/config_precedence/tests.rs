@@ -57,11 +57,8 @@ impl Files {
     }
 
     fn list(&self, names: &[&str]) -> String {
-        names
-            .iter()
-            .map(|name| self.path(name))
-            .collect::<Vec<_>>()
-            .join(":")
+        let list = std::env::join_paths(names.iter().map(|name| self.path(name)));
+        list.unwrap().into_string().unwrap()
     }
 
     /// Resolves the settings with `KUBECONFIG` set to these files.

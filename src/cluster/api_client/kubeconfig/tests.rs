@@ -96,10 +96,13 @@ fn paths_are_relative_to_their_file() {
     let prod = files
         .settings(&["dev"], &flags(|flags| flags.context = some("prod")))
         .unwrap();
-    assert_eq!(
-        prod.user.exec.unwrap().command,
-        Some(files.path("./bin/plugin"))
-    );
+    // Only a command that contains the system's own separator counts as a path.
+    let command = if cfg!(windows) {
+        "./bin/plugin".to_owned()
+    } else {
+        files.path("./bin/plugin")
+    };
+    assert_eq!(prod.user.exec.unwrap().command, Some(command));
 }
 
 #[test]
