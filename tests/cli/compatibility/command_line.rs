@@ -1,4 +1,4 @@
-//! Command lines that 2efd1db accepted still parse. Each is minimal, so it also fails if another
+//! Command lines that a release accepted still parse. Each is minimal, so it also fails if another
 //! argument becomes required.
 
 use clap::FromArgMatches as _;
@@ -6,15 +6,20 @@ use clap::error::ErrorKind;
 use kubectl_zk::cli::Cli;
 use kubectl_zk::cli::command;
 
+use crate::compatibility::RELEASES;
 use crate::compatibility::entries;
-
-const LINES: &str = include_str!("../../releases/2efd1db/command-lines.txt");
 
 #[test]
 fn every_verb_argument_and_flag_is_accepted() {
+    let rejected = RELEASES.map(rejected_lines).concat();
+    assert!(rejected.is_empty(), "{}", rejected.concat());
+}
+
+fn rejected_lines(release: &str) -> Vec<String> {
     let mut parser = command();
     let mut rejected = Vec::new();
-    let (verbs, groups): (Vec<_>, Vec<_>) = entries(LINES).partition(|it| it.0.starts_with("zk"));
+    let (verbs, groups): (Vec<_>, Vec<_>) =
+        entries(release, "command-lines.txt").partition(|it| it.0.starts_with("zk"));
     for (verb, variants) in verbs {
         let variants = groups
             .iter()
@@ -27,9 +32,9 @@ fn every_verb_argument_and_flag_is_accepted() {
             if let Err(error) = parsed.and_then(|matches| Cli::from_arg_matches(&matches))
                 && ![ErrorKind::DisplayHelp, ErrorKind::DisplayVersion].contains(&error.kind())
             {
-                rejected.push(format!("{line}: {error}"));
+                rejected.push(format!("{release}: {line}: {error}"));
             }
         }
     }
-    assert!(rejected.is_empty(), "{}", rejected.concat());
+    rejected
 }

@@ -1,4 +1,5 @@
-//! The exit codes in the README of 2efd1db. `rolling/signals.rs` covers 130 and 143.
+//! The exit codes in the READMEs of 2efd1db and f68acf43, which are the same.
+//! `rolling/signals.rs` covers 130 and 143.
 
 use crate::fake::World;
 use crate::fake::ensemble::Behaviour;

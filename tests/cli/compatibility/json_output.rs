@@ -1,5 +1,5 @@
-//! The JSON fields and finding ids of 2efd1db still exist. Schemas are compared by the values that
-//! they describe, so definitions may be renamed and regrouped.
+//! The JSON fields and finding ids of each release still exist. Schemas are compared by the values
+//! that they describe, so definitions may be renamed and regrouped.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -10,35 +10,37 @@ use kubectl_zk::view::schema::schemas;
 use serde_json::Value;
 use serde_json::json;
 
+use crate::compatibility::RELEASES;
 use crate::compatibility::entries;
-
-const SCHEMAS: &str = include_str!("../../releases/2efd1db/schemas.txt");
-const FINDINGS: &str = include_str!("../../releases/2efd1db/findings.txt");
 
 #[test]
 fn every_finding_id_exists() {
-    let ids = entries(FINDINGS).flat_map(|(_, ids)| ids.split(' '));
-    let missing = ids.filter(|id| checks::all().all(|rule| rule.id != *id));
-    assert_eq!(missing.collect::<Vec<_>>(), [""; 0]);
+    for release in RELEASES {
+        let ids = entries(release, "findings.txt").flat_map(|(_, ids)| ids.split(' '));
+        let missing = ids.filter(|id| checks::all().all(|rule| rule.id != *id));
+        assert_eq!(missing.collect::<Vec<_>>(), [""; 0], "{release}");
+    }
 }
 
 #[test]
 fn every_field_keeps_its_type_and_values() {
     let current = BTreeMap::from_iter(schemas());
-    let found = entries(SCHEMAS).flat_map(|(name, old)| {
-        let old = serde_json::from_str(old).unwrap();
-        breaks(
-            name,
-            &Schema::new(&old),
-            &Schema::new(current[name].as_value()),
-        )
-    });
-    assert_eq!(found.collect::<Vec<_>>(), [""; 0]);
+    for release in RELEASES {
+        let found = entries(release, "schemas.txt").flat_map(|(name, old)| {
+            let old = serde_json::from_str(old).unwrap();
+            breaks(
+                name,
+                &Schema::new(&old),
+                &Schema::new(current[name].as_value()),
+            )
+        });
+        assert_eq!(found.collect::<Vec<_>>(), [""; 0], "{release}");
+    }
 }
 
 #[test]
 fn the_comparison_reports_breaks_and_accepts_regrouping() {
-    let old = entries(SCHEMAS)
+    let old = entries("2efd1db", "schemas.txt")
         .find(|(name, _)| *name == "steps")
         .unwrap()
         .1;

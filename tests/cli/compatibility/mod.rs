@@ -1,14 +1,20 @@
-//! The interfaces of release 2efd1db keep working. Each list in `tests/releases/2efd1db`
-//! states how it was recorded.
+//! The interfaces of each release keep working. Each list in `tests/releases` states how it was
+//! recorded. `tests/rust_api.rs` checks the Rust API.
 
 mod command_line;
 mod exit_codes;
 mod json_output;
 mod roles;
-mod rust_api;
 
-/// The `KEY: VALUE` lines of a fixture.
-fn entries(fixture: &str) -> impl Iterator<Item = (&str, &str)> {
-    let lines = fixture.lines().filter(|line| !line.starts_with('#'));
-    lines.map(|line| line.split_once(": ").unwrap())
+use std::fs;
+
+const RELEASES: [&str; 2] = ["2efd1db", "f68acf43"];
+
+/// The `KEY: VALUE` lines of a release's fixture.
+fn entries(release: &str, file: &str) -> impl Iterator<Item = (&'static str, &'static str)> {
+    let text = fs::read_to_string(format!("tests/releases/{release}/{file}")).unwrap();
+    let lines = text.leak().lines().filter(|line| !line.starts_with('#'));
+    let entries: Vec<_> = lines.map(|line| line.split_once(": ").unwrap()).collect();
+    assert!(!entries.is_empty(), "{release}/{file} is empty");
+    entries.into_iter()
 }

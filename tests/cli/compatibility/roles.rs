@@ -1,5 +1,5 @@
-//! Runs the verbs under the Roles that 2efd1db printed. Unlike `rbac/cases.rs`, the scenarios use
-//! only that release's features, and authorization also checks resource names.
+//! Runs the verbs under the Roles that each release printed. Unlike `rbac/cases.rs`, the scenarios
+//! use only that release's features, and authorization also checks resource names.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,11 +20,15 @@ use kubectl_zk::error::Exit;
 use kubectl_zk::ui::Ui;
 use serde_json::Value;
 use serde_json::json;
+use tokio::time::Instant;
 use tower::BoxError;
 
+use crate::adopt::committed;
+use crate::adopt::copying;
 use crate::backup::disk_archives::files;
 use crate::backup::disk_archives::packed;
 use crate::clone::ready;
+use crate::compatibility::RELEASES;
 use crate::compatibility::entries;
 use crate::fake::World;
 use crate::fake::api_request::ApiRequest;
@@ -32,16 +36,21 @@ use crate::fake::api_server::Api;
 use crate::fake::ensemble::Behaviour;
 use crate::fake::ensemble::FakeServers;
 use crate::fake::faults::ApiFault;
+use crate::fake::load::Load;
 use crate::fake::members::Members;
 
-const ROLES: &str = include_str!("../../releases/2efd1db/roles.txt");
-
-/// The only warnings about permissions that a verb may print. 2efd1db printed the second too. The
-/// others are about protections that 2efd1db did not have.
-const WARNINGS: [&str; 3] = [
-    "Warning: no NetworkPolicy is added",
-    "Warning: whether Kubernetes would accept the servers'",
-    "Warning: a connection to a stopping server can hang",
+/// The only warnings about permissions that a verb may print, under the Roles of which releases.
+/// Both releases printed the first too. The others are about protections that 2efd1db did not have.
+const WARNINGS: [(&[&str], &str); 3] = [
+    (
+        &RELEASES,
+        "Warning: whether Kubernetes would accept the servers'",
+    ),
+    (&["2efd1db"], "Warning: no NetworkPolicy is added"),
+    (
+        &["2efd1db"],
+        "Warning: a connection to a stopping server can hang",
+    ),
 ];
 
 /// The state in which a command starts.
@@ -49,6 +58,8 @@ const WARNINGS: [&str; 3] = [
 enum Start {
     Empty,
     Healthy,
+    /// Healthy, and created with these flags.
+    With(&'static str),
     /// Healthy, and then changed by an administrator's command.
     After(&'static str),
     /// An object was deleted.
@@ -56,12 +67,17 @@ enum Start {
     ServiceMoved,
     ReadyToClone,
     NoQuorum,
+    UnderLoad,
+    AdoptionCopying,
+    AdoptionCommitted,
 }
 
 const UNSEALED: Start = Start::Without("configmaps", "zk-founded");
 const FIVE: Start = Start::After("scale zk --replicas 5");
 const POLICY: Start = Start::After("update zk --network-policy");
+const SECURED: Start = Start::With("--tls --sasl");
 
+/// Commands of 2efd1db, each of which runs under the Role of its verb.
 const CASES: &[(Start, &str)] = &[
     (Start::Empty, "create zk --network-policy"),
     (Start::Empty, "create zk --dry-run=server"),
@@ -105,16 +121,90 @@ const CASES: &[(Start, &str)] = &[
     (POLICY, "diff zk"),
 ];
 
+/// Commands that f68acf43 added, each with the arguments of `rbac` that its `docs/rbac.md` names.
+/// The fake cluster cannot run the preflight of `adopt`, so those cases resume an adoption.
+const CASES_SINCE_F68ACF43: &[(&str, Start, &str)] = &[
+    ("adopt", Start::AdoptionCommitted, "adopt old"),
+    ("adopt", Start::AdoptionCopying, "adopt old --undo"),
+    (
+        "top",
+        Start::UnderLoad,
+        "top zk; top zk --by client; top zk --by path",
+    ),
+    (
+        "monitoring",
+        Start::Healthy,
+        "monitoring zk; monitoring zk --for grafana",
+    ),
+    ("monitoring tls.status", SECURED, "monitoring zk"),
+    ("znode", Start::Healthy, "znode ls zk / --superuser"),
+    ("znode", Start::Healthy, ZNODE_COMMANDS),
+    ("znode.anonymous", Start::Healthy, ZNODE_COMMANDS),
+    (
+        "backup.diff",
+        Start::After("backup zk -o FOLDER/zk.tgz"),
+        "backup diff FOLDER/zk.tgz zk",
+    ),
+    ("tls.status", SECURED, "tls status zk"),
+    (
+        "tls",
+        SECURED,
+        "tls rotate zk; tls rotate zk --ca; tls rotate zk --drop-old-ca",
+    ),
+    (
+        "tls",
+        SECURED,
+        "tls client zk app -o FOLDER; tls client zk app --secret",
+    ),
+    ("user", Start::Healthy, USER_COMMANDS),
+    ("user tls", Start::With("--sasl"), USER_COMMANDS),
+    ("update", Start::Healthy, "update zk --shutdown-delay 9s"),
+    ("create tls", Start::Empty, "create zk --tls --sasl"),
+    ("update tls", Start::Healthy, "update zk --tls=both --force"),
+    ("scale tls", SECURED, "scale zk --replicas 5"),
+    ("restart tls", SECURED, "restart zk"),
+    ("replace tls", SECURED, "replace zk --id 2"),
+    ("delete tls", SECURED, "delete zk --delete-data"),
+    ("status tls.status", SECURED, "status zk --exit-code"),
+    ("check tls.status", SECURED, "check zk"),
+    ("exec tls.status", SECURED, "exec zk ruok"),
+    ("top tls.status", SECURED, "top zk"),
+    // The fake servers have no TLS on the port from which a backup copies.
+    ("backup tls.status", Start::With("--sasl"), "backup zk -o -"),
+    ("diff tls.status", SECURED, "diff zk"),
+    ("znode tls.status", SECURED, "znode ls zk / --superuser"),
+];
+
+const ZNODE_COMMANDS: &str = "znode create zk /new one; znode set zk /new two; znode get zk /new; \
+    znode stat zk /new; znode cp zk -r zk:/new zk:/copy; znode tree zk /; znode du zk /; \
+    znode rm zk /new -r";
+
+const USER_COMMANDS: &str = "user create zk app --path /app; user list zk; user passwd zk app; \
+    user passwd zk app --drop-old; user delete zk app; user passwd zk --superuser";
+
 #[tokio::test(start_paused = true)]
 async fn each_role_serves_its_verb() {
     let mut found = Vec::new();
-    for &(start, line) in CASES {
-        found.extend(failures(line.split(' ').next().unwrap(), start, line).await);
+    for release in RELEASES {
+        for &(start, line) in CASES {
+            found.extend(failures(release, line.split(' ').next().unwrap(), start, line).await);
+        }
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
-/// `docs/rbac.md` of 2efd1db names this Role for both commands.
+#[tokio::test(start_paused = true)]
+async fn the_roles_of_f68acf43_serve_the_commands_that_it_added() {
+    let mut found = Vec::new();
+    for release in &RELEASES[1..] {
+        for &(verbs, start, lines) in CASES_SINCE_F68ACF43 {
+            found.extend(failures(release, verbs, start, lines).await);
+        }
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+/// `docs/rbac.md` of each release names this Role for both commands.
 #[tokio::test(start_paused = true)]
 async fn the_combined_role_serves_in_place_restore_and_quorum_repair() {
     let mut found = Vec::new();
@@ -123,55 +213,69 @@ async fn the_combined_role_serves_in_place_restore_and_quorum_repair() {
         (Start::NoQuorum, "repair zk --quorum"),
     ] {
         let line = format!("{line} --confirm zk --save-to FOLDER");
-        found.extend(failures("create restore update delete", start, &line).await);
+        for release in RELEASES {
+            found.extend(failures(release, "create restore update delete", start, &line).await);
+        }
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_role_of_another_verb_or_ensemble_is_refused() {
-    assert_eq!(
-        failures("status", Start::Healthy, "restart zk").await.len(),
-        2
-    );
-    assert_eq!(
-        failures("diff", Start::Healthy, "exec zk ruok").await.len(),
-        2
-    );
-    let found = failures("create", Start::Empty, "create other").await;
-    assert!(
-        matches!(&found[..], [one] if one.starts_with("rbac create --ensemble zk")),
-        "{found:?}"
-    );
+    for release in RELEASES {
+        for (verbs, line) in [("status", "restart zk"), ("diff", "exec zk ruok")] {
+            let found = failures(release, verbs, Start::Healthy, line).await;
+            assert_eq!(found.len(), 2, "{release}: {line}");
+        }
+        let found = failures(release, "create", Start::Empty, "create other").await;
+        assert!(
+            matches!(&found[..], [one] if one.starts_with("rbac create --ensemble zk")),
+            "{found:?}"
+        );
+    }
 }
 
-/// Runs a command under `rbac VERBS`, without and with `--ensemble zk`.
-async fn failures(verbs: &str, start: Start, line: &str) -> Vec<String> {
+/// Runs commands, separated by semicolons, under a release's `rbac VERBS`, without and with
+/// `--ensemble zk`. The Role of `adopt` cannot be restricted to an ensemble.
+async fn failures(release: &'static str, verbs: &str, start: Start, lines: &str) -> Vec<String> {
     let mut found = Vec::new();
-    for key in [verbs.to_owned(), format!("{verbs} --ensemble zk")] {
-        let role = Role(entries(ROLES).find(|it| it.0 == key).unwrap().1);
+    let restricted = (verbs != "adopt").then(|| format!("{verbs} --ensemble zk"));
+    for key in [verbs.to_owned()].into_iter().chain(restricted) {
+        let role = Role::printed(release, &key);
         let folder = tempfile::tempdir().unwrap();
-        let line = line.replace("FOLDER", folder.path().to_str().unwrap());
-        if let Err(output) = role.run(&start.world().await, &line).await {
-            found.push(format!("rbac {key}: {start:?}: {line}:\n{output}"));
+        let folder = folder.path().to_str().unwrap();
+        let world = start.world(folder).await;
+        for line in lines.replace("FOLDER", folder).split("; ") {
+            if let Err(output) = role.run(&world, line).await {
+                found.push(format!(
+                    "rbac {key} of {release}: {start:?}: {line}:\n{output}"
+                ));
+            }
         }
     }
     found
 }
 
 impl Start {
-    async fn world(self) -> World {
+    async fn world(self, folder: &str) -> World {
         let world = World::default();
         world.servers.set_members(Members::new(3, 0, 1));
+        let flags = if let Self::With(it) = self { it } else { "" };
         if !matches!(self, Self::Empty) {
-            world.zk("create zk").await.succeeded();
+            world.zk(&format!("create zk {flags}")).await.succeeded();
         }
         match self {
-            Self::Empty | Self::Healthy => {}
-            Self::After(line) => _ = world.zk(&format!("{line} --yes")).await.succeeded(),
+            Self::Empty | Self::Healthy | Self::With(_) => {}
+            Self::After(line) => {
+                let line = line.replace("FOLDER", folder);
+                world.zk(&format!("{line} --yes")).await.succeeded();
+            }
             Self::Without(resource, name) => world.api.store(|it| it.remove(resource, name)),
             Self::ServiceMoved => move_service(world.clone()),
             Self::ReadyToClone => ready(&world),
+            Self::UnderLoad => add_load(&world),
+            Self::AdoptionCopying => copying(&world),
+            Self::AdoptionCommitted => committed(&world),
             Self::NoQuorum => {
                 for id in 1..=3 {
                     let disk = packed(&files("version-2", 1, id.into()).await);
@@ -183,6 +287,22 @@ impl Start {
             }
         }
         world
+    }
+}
+
+fn add_load(world: &World) {
+    for id in 1..=3 {
+        world.servers.change(&format!("zk-server-{id}-0"), |it| {
+            it.load = Some(Load {
+                since: Instant::now(),
+                factor: 1,
+                has_prometheus: true,
+                reset: None,
+                connections: &[("10.1.0.1:4000", 1, 4)],
+                watch_count: 1,
+                znode: "app",
+            });
+        });
     }
 }
 
@@ -202,17 +322,32 @@ fn move_service(World { api, servers }: World) {
     });
 }
 
-/// The rules of a Role, in the fixture's format.
 #[derive(Clone, Copy)]
-struct Role(&'static str);
+struct Role {
+    release: &'static str,
+    /// The rules, in the fixture's format.
+    rules: &'static str,
+}
 
 impl Role {
+    /// `rbac --ensemble` asks the administrator to add the Secrets of users and clients by name.
+    fn printed(release: &'static str, arguments: &str) -> Self {
+        let entry = entries(release, "roles.txt").find(|it| it.0 == arguments);
+        let names = match arguments {
+            "user --ensemble zk" | "user tls --ensemble zk" => "zk-identity,zk-user-app",
+            "tls --ensemble zk" => "zk-identity,zk-tls-app",
+            _ => "zk-identity",
+        };
+        let rules = entry.unwrap().1.replace("zk-identity", names).leak();
+        Self { release, rules }
+    }
+
     fn allows(self, permission: &str, name: &str) -> bool {
         let (verb, resource) = permission.split_once(' ').unwrap();
         let has = |list: &str, item| list.split(',').any(|it| it == item);
         let has_name =
             |names: &str| (1..=25).any(|id| has(&names.replace("{id}", &id.to_string()), name));
-        self.0.split(" | ").any(|rule| {
+        self.rules.split(" | ").any(|rule| {
             let mut lists = rule.split(' ');
             has(lists.next().unwrap(), verb)
                 && has(lists.next().unwrap(), resource)
@@ -229,7 +364,11 @@ impl Role {
             .await;
         let output = capture.stdout() + &capture.stderr();
         let mut missing = output.lines().filter(|line| line.contains("missing: "));
-        let is_expected = |line: &str| WARNINGS.iter().any(|it| line.starts_with(it));
+        let is_expected = |line: &str| {
+            WARNINGS
+                .iter()
+                .any(|(releases, text)| releases.contains(&self.release) && line.starts_with(text))
+        };
         if exit == Exit::Success && missing.all(is_expected) {
             Ok(())
         } else {
