@@ -127,9 +127,10 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
         futures::stream::iter(all.iter_mut()).for_each_concurrent(CONCURRENCY, |seen| async move {
             Box::pin(cluster.add_old_members(seen)).await;
             Box::pin(cluster.add_inherited_routes(seen)).await;
-            seen.security = Box::pin(cluster.security_state(seen, depth >= Depth::Diagnostics))
-                .await
-                .map(Box::new);
+            let state = Box::pin(cluster.security_state(seen, depth >= Depth::Diagnostics)).await;
+            if state.is_some() {
+                seen.extension_mut().security = state;
+            }
         });
     each.await;
     if depth >= Depth::Status {

@@ -1,6 +1,7 @@
 //! The intent: the validated desired state of an ensemble. It is the only input of `manifest`, and
 //! is stored as `ensemble.json` in the ensemble's ConfigMap.
 
+pub(crate) mod extension;
 pub(crate) mod harmful_settings;
 pub mod heap;
 pub mod image;
@@ -28,11 +29,11 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::Size;
 use crate::ensemble::adoption::Adoption;
+use crate::ensemble::intent::extension::IntentExtension;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::placement::Placement;
 use crate::ensemble::intent::pod_template::PodTemplate;
-use crate::ensemble::intent::security_settings::SecuritySettings;
 use crate::ensemble::intent::service::Exposure;
 use crate::ensemble::intent::service::ServiceType;
 
@@ -125,9 +126,9 @@ pub struct Ensemble {
     /// Services until they are deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shutdown_delay_seconds: Option<u32>,
-    /// TLS and authentication.
-    #[serde(default, skip_serializing_if = "SecuritySettings::is_default")]
-    pub security: SecuritySettings,
+    /// TLS, authentication, and all other settings that have no field of their own.
+    #[serde(flatten, with = "IntentExtension")]
+    pub security: IntentExtension,
     /// The adoption by which the ensemble took over another one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub adoption: Option<Box<Adoption>>,
@@ -253,7 +254,7 @@ impl Ensemble {
             network_policy_mode: None,
             allow_from: Vec::new(),
             shutdown_delay_seconds: Some(DEFAULT_SHUTDOWN_DELAY),
-            security: SecuritySettings::default(),
+            security: IntentExtension::default(),
             adoption: None,
         }
     }

@@ -5,6 +5,7 @@ pub mod backup_schedule;
 pub mod change_state;
 pub(crate) mod disks_and_rescue_hints;
 pub mod drift;
+pub(crate) mod extension;
 pub(crate) mod external_and_standalone;
 pub mod identity;
 pub mod inspection;
@@ -39,6 +40,7 @@ pub use crate::ensemble::observed::drift::EditScope;
 pub(crate) use crate::ensemble::observed::drift::ExternalEdit;
 pub(crate) use crate::ensemble::observed::drift::Relabelled;
 pub(crate) use crate::ensemble::observed::drift::StrayPod;
+use crate::ensemble::observed::extension::ObservedExtension;
 use crate::ensemble::observed::identity::Identity;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Volumes;
@@ -92,8 +94,9 @@ pub struct Observed {
     pub addresses: Fact<Option<BTreeMap<ServerId, String>>>,
     /// The identity Secret, if it exists. Observed only by `status`.
     pub identity: Fact<Option<Identity>>,
-    /// The certificates and logins, if the ensemble has TLS or SASL and they were observed.
-    pub security: Option<Box<SecurityState>>,
+    /// The certificates and logins, and all other facts that have no field of their own. `None` if
+    /// none of them was observed.
+    pub security: Option<Box<ObservedExtension>>,
     /// The backup schedule, if there is one. Observed only by `status` and `check`.
     pub backups: Fact<Option<Backups>>,
     /// The last scheduled backup.
@@ -247,6 +250,15 @@ pub struct Workload {
 }
 
 impl Observed {
+    pub(crate) fn extension_mut(&mut self) -> &mut ObservedExtension {
+        self.security.get_or_insert_default()
+    }
+
+    /// The certificates and logins, if the ensemble has TLS or SASL and they were observed.
+    pub(crate) fn security_state(&self) -> Option<&SecurityState> {
+        self.security.as_ref()?.security.as_ref()
+    }
+
     /// Whether the ConfigMap that records scheduled backups exists.
     pub(crate) fn has_backup_schedule(&self) -> bool {
         matches!(&self.config_maps, Fact::Known(all) if all.contains(&self.name.backup_job()))

@@ -16,8 +16,8 @@ use crate::ensemble::permission::listed;
 use crate::ensemble::permission::sorted_unique;
 use crate::health::checks::GROUPS;
 use crate::health::checks::admin_server::shared_transaction;
+use crate::health::checks::preconditions;
 use crate::health::checks::required_objects::is_settled;
-use crate::health::checks::security;
 use crate::health::checks::znodes::incomplete_scan_reason;
 use crate::health::finding::Finding;
 use crate::health::rule::DURING_ADOPTION;
@@ -52,8 +52,8 @@ pub enum Outcome {
 /// Evaluates all rules. Those for third-party ensembles, TLS and SASL are included only where they apply.
 pub fn review(seen: &Observed) -> Vec<Reviewed> {
     let applies = |it: &Reviewed| {
-        if it.group == security::GROUP.title {
-            security::applies(it.rule, seen) || matches!(it.outcome, Outcome::Found(_))
+        if let Some(conditions) = preconditions(it.rule) {
+            (conditions.applies)(it.rule, seen) || matches!(it.outcome, Outcome::Found(_))
         } else {
             seen.is_third_party() || !it.rule.sees.contains(&Source::Maker)
         }
@@ -99,10 +99,8 @@ fn outcome(group: &Group, rule: &Rule, seen: &Observed) -> Outcome {
     if rule.sees.contains(&Source::Volumes) && seen.volumes.is_none() {
         return Outcome::Skipped("add --df to measure it");
     }
-    let of_group =
-        || security::unknown_reason(rule, seen).filter(|_| group.title == security::GROUP.title);
     unknown_reason(rule, seen)
-        .or_else(of_group)
+        .or_else(|| (preconditions(rule)?.unknown_reason)(rule, seen))
         .map_or(Outcome::Fine, Outcome::Unknown)
 }
 

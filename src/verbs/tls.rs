@@ -139,11 +139,7 @@ pub(crate) async fn run(context: &Context<'_>, args: TlsArgs) -> Result<Exit, Er
     );
     match &args.command {
         TlsCommand::Status(args) => {
-            seen.security = context
-                .cluster
-                .security_state(&seen, true)
-                .await
-                .map(Box::new);
+            seen.extension_mut().security = context.cluster.security_state(&seen, true).await;
             let findings: Vec<Finding> = security::GROUP
                 .rules
                 .iter()
@@ -157,7 +153,7 @@ pub(crate) async fn run(context: &Context<'_>, args: TlsArgs) -> Result<Exit, Er
             if !ensemble.security.tls.is_on() {
                 context.ui.hint(&enable);
             } else if seen
-                .security
+                .security_state()
                 .is_some_and(|it| matches!(it.certificates, Fact::Unknown))
             {
                 context.ui.warning("the Secrets could not be read, so it is unknown what a server will present after a restart");

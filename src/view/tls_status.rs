@@ -111,8 +111,7 @@ impl TlsStatus {
     pub(crate) fn new(seen: &Observed, settings: &SecuritySettings, findings: &[Finding]) -> Self {
         let item = |port: TrustDomain, server: ServerId| {
             let handshake = seen
-                .security
-                .as_ref()
+                .security_state()
                 .and_then(|it| it.handshakes.get(&(port, server)).cloned());
             let handshake = handshake.unwrap_or_else(|| Err("it does not run with TLS".to_owned()));
             ServedPort {

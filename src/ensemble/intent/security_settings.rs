@@ -153,13 +153,14 @@ impl SecuritySettings {
 
     /// Returns the settings at the end of an unfinished migration.
     #[must_use]
-    pub(crate) fn at_goal(mut self) -> Self {
-        self.tls = self.tls_goal.take().unwrap_or(self.tls);
-        if !self.tls.is_on() {
-            self.tls_secret = None;
-            self.tls_names.clear();
+    pub(crate) fn at_goal(&self) -> Self {
+        let mut goal = self.clone();
+        goal.tls = goal.tls_goal.take().unwrap_or(goal.tls);
+        if !goal.tls.is_on() {
+            goal.tls_secret = None;
+            goal.tls_names.clear();
         }
-        self
+        goal
     }
 
     /// Returns the `zoo.cfg` keys that the user may override.

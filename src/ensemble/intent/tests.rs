@@ -24,6 +24,23 @@ fn what_is_written_is_read_back() {
 }
 
 #[test]
+fn the_extension_is_stored_at_the_top_level_and_unknown_fields_are_refused() {
+    let mut intent = intent();
+    assert_eq!(serde_json::to_value(&intent).unwrap().get("security"), None);
+    intent.security.tls = security_settings::TlsStage::Both;
+    let stored = serde_json::to_value(&intent).unwrap();
+    assert_eq!(stored["security"], serde_json::json!({"tls": "both"}));
+    assert_eq!(stored["security"], serde_json::json!(intent.security));
+    assert_eq!(Ensemble::deserialize(&stored).unwrap(), intent);
+    for parent in ["", "/security"] {
+        let mut newer = stored.clone();
+        newer.pointer_mut(parent).unwrap()["later"] = true.into();
+        let error = Ensemble::deserialize(&newer).unwrap_err().to_string();
+        assert!(error.starts_with("unknown field `later`"), "{error}");
+    }
+}
+
+#[test]
 fn heap_against_memory() {
     assert_eq!(intent().heap_mebibytes(), 614);
     let desired = |heap: &str, memory: &str| Ensemble {

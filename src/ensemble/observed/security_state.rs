@@ -55,7 +55,7 @@ pub(crate) struct StoredCertificates {
 
 /// The certificates and logins of an ensemble that has TLS or SASL.
 #[derive(Clone, Debug)]
-pub struct SecurityState {
+pub(crate) struct SecurityState {
     pub(crate) certificates: Fact<StoredCertificates>,
     pub(crate) handshakes: Handshakes,
     /// The SASL users whose Secret is missing or has no password.

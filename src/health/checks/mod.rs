@@ -30,6 +30,7 @@ pub(super) mod znodes;
 mod zones_network_and_probes;
 
 use crate::health::rule::Group;
+use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 
 /// Every rule. Findings of the same severity are listed in this order, and so are the sections of `docs/findings.md`.
@@ -191,6 +192,13 @@ pub const GROUPS: &[Group] = &[
         ],
     },
 ];
+
+const PRECONDITIONS: &[Preconditions] = &[security::PRECONDITIONS];
+
+pub(super) fn preconditions(rule: &Rule) -> Option<&'static Preconditions> {
+    let has_rule = |it: &&Preconditions| it.rules.iter().any(|it| it.id == rule.id);
+    PRECONDITIONS.iter().find(has_rule)
+}
 
 /// The rules of all groups.
 pub fn all() -> impl Iterator<Item = &'static Rule> {

@@ -65,14 +65,15 @@ async fn previous_intent(
     } else {
         before.storage.clone()
     };
-    Ok(Ensemble {
+    let mut desired = Ensemble {
         replicas: current.replicas,
         observers: current.observers,
         founders: current.founders,
         storage,
-        security: before.security.clone().at_goal(),
         ..before
-    })
+    };
+    *desired.security = desired.security.at_goal();
+    Ok(desired)
 }
 
 fn unreadable(context: &Context<'_>, name: &EnsembleName) -> Error {

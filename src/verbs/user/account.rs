@@ -190,7 +190,7 @@ impl<'a> Account<'a> {
         let (seen, current) = require_intent(self.context, &self.seen.name, "update").await?;
         let mut desired =
             required_secrets::with_current_users(self.context, &current, current.clone()).await?;
-        desired.security = desired.security.at_goal();
+        *desired.security = desired.security.at_goal();
         if is_deleted {
             desired.security.sasl_users.remove(&self.user);
         }

@@ -125,7 +125,7 @@ pub(super) fn with_flags(
 ) -> Result<Ensemble, Error> {
     let adoption = existing.adoption_record();
     let mut current = existing.clone();
-    current.security = current.security.at_goal();
+    *current.security = current.security.at_goal();
     if adoption.enables_tls && adoption.is_in_progress() {
         current.security.tls = TlsStage::Both;
     }
@@ -142,7 +142,7 @@ pub(super) fn with_flags(
                 .trim()
                 .to_owned()
         });
-    let desired = flags.over(current.clone())?;
+    let mut desired = flags.over(current.clone())?;
     let Ensemble {
         replicas,
         observers,
@@ -173,10 +173,8 @@ pub(super) fn with_flags(
         .map(ToString::to_string)
         .collect();
     if refused.is_empty() {
-        return Ok(Ensemble {
-            security: existing.security.clone(),
-            ..desired
-        });
+        (*desired.security).clone_from(&existing.security);
+        return Ok(desired);
     }
     let error = options.refusal(&format!(
         "ensemble {} has other settings: {}",

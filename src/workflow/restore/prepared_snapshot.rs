@@ -120,7 +120,8 @@ impl PreparedSnapshot {
                 .hint("leave them out: `restore` with --default-settings")
         })?;
         // The source's certificate and names do not fit another ensemble.
-        let mut security = known.security.clone().at_goal();
+        let mut security = known.security.clone();
+        *security = security.at_goal();
         security.tls_names.clear();
         if let Some(secret) = security.tls_secret.take() {
             ui.warning(&format!("the source's --tls-secret {secret} is not taken over; without that flag, the new ensemble's own CA issues its certificate"));

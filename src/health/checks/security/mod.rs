@@ -21,6 +21,7 @@ use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Group;
+use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
@@ -40,8 +41,13 @@ pub(crate) const GROUP: Group = Group {
     ],
 };
 
-/// Whether the ensemble has the feature that a rule of this group is about.
-pub(crate) fn applies(rule: &Rule, seen: &Observed) -> bool {
+pub(super) const PRECONDITIONS: Preconditions = Preconditions {
+    rules: GROUP.rules,
+    applies,
+    unknown_reason,
+};
+
+fn applies(rule: &Rule, seen: &Observed) -> bool {
     seen.ensemble().is_some_and(|it| {
         if rule.id == NO_LOGIN.id {
             it.security.has_sasl()
@@ -51,17 +57,18 @@ pub(crate) fn applies(rule: &Rule, seen: &Observed) -> bool {
     })
 }
 
-/// Explains why the input of a rule of this group is incomplete, if it is.
-pub(crate) fn unknown_reason(rule: &Rule, seen: &Observed) -> Option<String> {
+fn unknown_reason(rule: &Rule, seen: &Observed) -> Option<String> {
     if rule.id == SERVED_CERTIFICATE.id {
-        let mut handshakes = seen.security.iter().flat_map(|it| &it.handshakes);
+        let mut handshakes = seen
+            .security_state()
+            .into_iter()
+            .flat_map(|it| &it.handshakes);
         return handshakes.find_map(|((_, id), result)| {
             Some(format!("server {id}: {}", result.as_ref().err()?))
         });
     }
     let is_known = if rule.id == NO_LOGIN.id {
-        seen.security
-            .as_ref()
+        seen.security_state()
             .is_some_and(|it| it.missing_logins != Fact::Unknown)
     } else {
         rule.id == CLIENT_ADDRESSES.id || stored(seen).is_some()
@@ -74,7 +81,7 @@ fn stored(seen: &Observed) -> Option<&StoredCertificates> {
     let is_transient = seen.change.as_ref().is_some_and(|it| {
         matches!(it.aim.verb, Operation::Create | Operation::Delete) && it.is_lease_held(seen.now)
     });
-    match &seen.security.as_ref()?.certificates {
+    match &seen.security_state()?.certificates {
         Fact::Known(stored) if !is_transient => Some(stored),
         _ => None,
     }
@@ -87,7 +94,10 @@ fn domains(seen: &Observed) -> impl Iterator<Item = (TrustDomain, &DomainSecrets
 }
 
 fn handshakes(seen: &Observed) -> impl Iterator<Item = (TrustDomain, ServerId, &Handshake)> {
-    let all = seen.security.iter().flat_map(|it| &it.handshakes);
+    let all = seen
+        .security_state()
+        .into_iter()
+        .flat_map(|it| &it.handshakes);
     all.filter_map(|((domain, id), result)| Some((*domain, *id, result.as_ref().ok()?)))
 }
 
@@ -378,7 +388,7 @@ const NO_LOGIN: Rule = Rule {
 };
 
 fn no_login(seen: &Observed) -> Vec<Case> {
-    let Some(Fact::Known(missing)) = seen.security.as_ref().map(|it| &it.missing_logins) else {
+    let Some(Fact::Known(missing)) = seen.security_state().map(|it| &it.missing_logins) else {
         return Vec::new();
     };
     let name = &seen.name;
@@ -395,8 +405,8 @@ fn no_login(seen: &Observed) -> Vec<Case> {
         Case::new(what).with_fix(in_namespace(seen, &fix))
     };
     let outdated = seen
-        .security
-        .iter()
+        .security_state()
+        .into_iter()
         .flat_map(|it| &it.outdated_logins)
         .map(|user| {
             Case::new(format!(

@@ -26,7 +26,7 @@ fn settings(seen: &mut Observed) -> &mut SecuritySettings {
 }
 
 fn state(seen: &mut Observed) -> &mut SecurityState {
-    seen.security.as_mut().unwrap()
+    seen.extension_mut().security.as_mut().unwrap()
 }
 
 /// A Secret named `own` is that of `--tls-secret`.
@@ -35,12 +35,12 @@ fn observe(secrets: &TlsSecrets) -> Observed {
     seen.now = NOW;
     settings(&mut seen).tls = TlsStage::Both;
     settings(&mut seen).tls_secret = secrets.by_name.keys().find(|it| *it == "own").cloned();
-    seen.security = Some(Box::new(SecurityState {
+    seen.extension_mut().security = Some(SecurityState {
         certificates: Fact::Known(secrets.certificates(seen.ensemble().unwrap())),
         handshakes: BTreeMap::new(),
         missing_logins: Fact::Known(Vec::new()),
         outdated_logins: Vec::new(),
-    }));
+    });
     seen
 }
 
