@@ -1,82 +1,100 @@
-# The index of habits. `make` alone prints it.
+# Development tasks. `make` lists them.
 .DEFAULT_GOAL := help
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 
-# Every test target is fast but `live`, which needs the test bed, and `parity`, which needs its kubectl.
-# `start` is fast, too, but mostly waits, and so has a target of its own.
-fast := $(patsubst tests/%.rs,%,$(wildcard tests/*.rs)) $(patsubst tests/%/main.rs,%,$(wildcard tests/*/main.rs))
-fast := $(filter-out live parity start,$(fast))
+# These suites need neither the test bed's cluster (`live`) nor its kubectl (`parity`). `start` has its own target.
+suites := $(patsubst tests/%.rs,%,$(wildcard tests/*.rs)) $(patsubst tests/%/main.rs,%,$(wildcard tests/*/main.rs))
+suites := $(filter-out live parity start,$(suites))
 
-.PHONY: help demo demo-down build krew test test-build test-fast test-code test-scripts test-parity lint docs screens bench chaos soak
+# Only the soak's searches run for long enough to repay the time that optimising this package takes.
+optimised := --config profile.dev.package.kubectl-zk.opt-level=2
 
-help: ## print this
+# The gate always uses the seed 1. The slower tiers take a new one, unless SEED repeats an earlier run.
+seed := $(or $(SEED),$(shell echo $$((RANDOM * 32768 + RANDOM))))
+seeded := $(addsuffix =$(seed),SEED PLAN_SEED ZNODE_SEED DAMAGE_SEED LIVE_SEED PROPTEST_RNG_SEED)
+
+.PHONY: help demo demo-down build krew lint docs screens bench chaos soak soak-search soak-live soak-platforms soak-release
+.PHONY: test test-full test-fast test-suites test-code test-scripts test-parity
+
+help: ## list these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-demo: ## a real cluster on this machine, and an ensemble of three servers in it; CLUSTER=current: on kubectl's, after asking
+demo: ## start a local cluster with an ensemble of three servers; CLUSTER=current uses kubectl's cluster, after asking
 	hack/demo
 
-demo-down: ## take the demo down, cluster and all; CLUSTER=current: its namespace
+demo-down: ## delete the demo's cluster, or with CLUSTER=current its namespace
 	hack/demo down
 
-build: ## the plugin, as it is released: target/release/kubectl-zk
+build: ## build the release binary, target/release/kubectl-zk
 	cargo build --release --locked
 
-krew: ## the release's archive for this machine, and krew's manifest of it: dist/, krew/zk.yaml
+krew: ## build this machine's release archive in dist/, and its krew manifest
 	hack/krew
 
-# All at once, so that no core waits.
-test-build:
-	hack/packages
-	cargo test --locked --no-run --all-targets
-
-# What waits most, for kubectl's deadlines and for scripts, runs beside what computes most.
-test: test-build ## all tests, those on the test bed too: its real cluster, its kubectl
-	testbed/testbed up
-	$(MAKE) --no-print-directory --jobs 3 --output-sync --keep-going test-fast test-parity
-	hack/live
-
-test-parity:
-	cargo test --locked --test parity
-
-test-fast: test-code test-scripts ## the tests that need no cluster
-
-test-scripts:
-	testbed/unittest
-	cargo test --locked --test start
-
-test-code:
-	cargo test --locked --no-fail-fast --lib --bins --examples $(fast:%=--test %)
-
-lint: ## formatting, clippy, documentation, shell scripts, licences, duplicate crates
-	cargo fmt --check
-	rustfmt --check --edition 2024 tests/fuzz/reader.rs
-	cargo clippy --locked --all-targets -- -D warnings
+lint: ## check formatting, clippy, documentation, shell scripts, workflows, licences and duplicate crates
+	cargo fmt --all --check
+	rustfmt --check --edition 2024 tests/fuzz/reader.rs hack/freeze/command_lines.rs
+	cargo clippy --locked --workspace --all-targets -- -D warnings
 	RUSTDOCFLAGS='-D warnings' cargo doc --locked --no-deps
 	hack/shell-files | xargs shellcheck
 	hack/lint-workflows
 	cargo deny --locked check -D warnings bans licenses sources
 
-chaos: ## scaling, restarts, updates under writers while everything breaks, at random: make chaos MINUTES=20 [SEED=…] [VERBS=scale,restart]
+test-fast: test-code test-scripts ## run the tests that need no test bed
+
+test: test-suites ## run the gate: all tests without a cluster, and one live test per capability
+	AREA= LIVE_SEED=$(or $(LIVE_SEED),1) hack/live gate
+
+test-full: ## run the gate and the full tier with a new seed; AREA=tls runs only that area's live tests [SEED=N]
+	@echo "to repeat this run: make $@ SEED=$(seed)$(if $(AREA), AREA=$(AREA))"
+	$(if $(AREA),,$(seeded) $(MAKE) --no-print-directory test-suites)
+	$(seeded) hack/live gate full
+
+soak: ## run the searches, matrices and long live tests, which take hours [AREA=tls] [SEED=N] [MINUTES=30]
+	@echo "to repeat this run: make $@ SEED=$(seed)$(if $(AREA), AREA=$(AREA))"
+	$(seeded) $(MAKE) --no-print-directory --jobs 1 --keep-going soak-live $(if $(AREA),,soak-search soak-platforms soak-release)
+
+chaos: ## change an ensemble at random under writers and injected faults [MINUTES=5] [SEED=N] [VERBS=scale,restart]
 	testbed/testbed up
-	MINUTES=$(MINUTES) SEED=$(SEED) cargo test --locked --test live chaos::rounds -- --nocapture
+	cargo test --locked --test live chaos::rounds -- --nocapture
 
-soak: ## what is long by nature: two verbs at once in every interleaving, other versions and platforms, Solr and Patroni, chaos with a second hand, the release, a million nodes: make soak [MINUTES=30]
-	SEARCH=all cargo test --locked --test cli search::all -- --nocapture
-	DAMAGE_SEED=$$RANDOM DAMAGE_CASES=3000 cargo test --locked --test cli no_single_damage -- --nocapture
-	hack/live long
-	hack/versions
-	hack/platforms
-	$(MAKE) chaos MINUTES=$(or $(MINUTES),30)
-	hack/krew
-	$(MAKE) build
-	hack/bench million
-
-docs: ## what is written from the code: rights, JSON schemas, pages of the verbs, manual pages, the shells' scripts
+docs: ## generate the permissions, JSON schemas, command pages, man pages and completion scripts
 	UPDATE=1 cargo test --quiet --locked --test cli page
 
-screens: ## the README's pictures, from real runs on the test bed
+screens: ## take the README's pictures on the test bed
 	hack/screens
 
-bench: build ## ratios measured side by side on the test bed
+bench: build ## measure the plugin beside its baselines on the test bed
 	hack/bench
+
+# All targets are compiled in one run, and the suites that mostly wait run beside those that compute.
+test-suites:
+	hack/packages
+	cargo test --locked --no-run --all-targets
+	testbed/testbed up
+	$(MAKE) --no-print-directory --jobs 3 --output-sync --keep-going test-fast test-parity
+
+test-code:
+	cargo test --locked --no-fail-fast --lib --bins --examples $(suites:%=--test %)
+
+test-scripts:
+	testbed/unittest
+	cargo test --locked --test start
+
+test-parity:
+	cargo test --locked --test parity
+
+soak-live:
+	MINUTES=$(or $(MINUTES),30) hack/live soak
+
+soak-search:
+	SEARCH=all cargo test --locked $(optimised) --test cli search::all -- --nocapture
+	DAMAGE_CASES=3000 cargo test --locked $(optimised) --test cli no_single_damage -- --nocapture
+
+soak-platforms:
+	hack/versions
+	hack/platforms
+
+soak-release: krew build
+	hack/bench million

@@ -4,7 +4,7 @@
 # adopt_under_writers RECONFIG FOLDER: adopts a new release of the tests' chart, in a namespace of its own. Leaves the journals
 # `service` and `names` in FOLDER, and in `steps` each line of the command, after the length of both journals at that moment.
 adopt_under_writers() (
-    namespace=$space-adopt folder=$2 writer=target/debug/examples/writer running=()
+    namespace=$space-adopt folder=$2 writer=${CARGO_TARGET_DIR:-target}/debug/examples/writer running=()
     declare -A servers
     servers[service]=bn-zookeeper.$namespace.svc.cluster.local:2181
     servers[names]=$(printf '%s\n' bn-zookeeper-{0,1,2}".bn-zookeeper-headless.$namespace.svc.cluster.local:2181" | paste -sd ,)

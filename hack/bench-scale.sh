@@ -11,7 +11,7 @@ of_peers() {
 
 # stall ADDRESSES COMMAND...: runs it under a writer; prints the longest time, in seconds, without an acknowledgement.
 stall() {
-    local writer=target/debug/examples/writer servers=$1 journal running said i
+    local writer=${CARGO_TARGET_DIR:-target}/debug/examples/writer servers=$1 journal running said i
     shift
     journal=$(mktemp)
     testbed/testbed in "$writer" run --servers "$servers" --path "/scale-$RANDOM" --journal "$journal" >/dev/null &

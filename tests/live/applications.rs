@@ -1,5 +1,5 @@
 //! Kafka, Solr and Patroni under load through `scale` and `restart`, each configured only by what `connection-string --for`
-//! prints. They are part of `make soak`; `make test` runs `secure_kafka`.
+//! prints.
 
 pub(crate) mod application;
 mod journal;
@@ -21,20 +21,20 @@ use crate::harness::subprocess::PATIENCE;
 use crate::harness::subprocess::poll_until;
 
 /// Kafka creates its chroot.
-#[test]
+#[live_test(tier = full, area = clients, minutes = 6)]
 fn kafka_loses_nothing() {
     loses_nothing(&KAFKA, &[]);
 }
 
 /// Solr does not create its chroot.
-#[test]
-fn soak_solr_loses_nothing() {
+#[live_test(tier = soak, area = clients, minutes = 6)]
+fn solr_loses_nothing() {
     loses_nothing(&SOLR, &["--create-chroot"]);
 }
 
 /// Patroni takes the chroot as its namespace, and creates it.
-#[test]
-fn soak_patroni_loses_nothing() {
+#[live_test(tier = soak, area = clients, minutes = 6)]
+fn patroni_loses_nothing() {
     loses_nothing(&PATRONI, &[]);
 }
 

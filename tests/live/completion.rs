@@ -164,7 +164,7 @@ fn holds(said: &str, expected: &str) -> bool {
             })
 }
 
-#[test]
+#[live_test(tier = full, area = install, minutes = 1)]
 fn kubectl_offers_what_there_is() {
     let namespace = Namespace::new("completion");
     namespace.zk(&["create", "big"]).ok();
@@ -203,7 +203,7 @@ fn kubectl_offers_what_there_is() {
 }
 
 /// The scripts in the release archives complete `kubectl-zk`, also after a verb.
-#[test]
+#[live_test(tier = gate, area = install, minutes = 1)]
 fn the_static_scripts_in_real_shells() {
     let dir = installed();
     let dir = dir.path().display().to_string();

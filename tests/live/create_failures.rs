@@ -92,7 +92,7 @@ pub(crate) fn run_hint(line: &str) -> Run {
     typed
 }
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn a_wish_that_cannot_be_fulfilled() {
     let namespace = Namespace::new("causes");
     let causes = [
@@ -158,7 +158,7 @@ fn no_node_in_time(namespace: &Namespace) {
     namespace.zk(&["delete", "room", "--yes"]).ok();
 }
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn a_quota_on_what_create_makes_itself() {
     let namespace = Namespace::new("services");
     namespace.quota("services", "1");

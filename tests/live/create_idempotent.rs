@@ -4,7 +4,7 @@ use crate::harness::ensemble::create;
 use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::await_until;
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn applied_by_kubectl_then_finished_then_unchanged_and_never_another() {
     let namespace = Namespace::new("again");
     let printed = namespace.zk(&create("zk", &["--dry-run=client", "-o", "yaml"]));
@@ -46,7 +46,7 @@ fn applied_by_kubectl_then_finished_then_unchanged_and_never_another() {
         .ok();
 }
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn a_server_side_dry_run_changes_nothing() {
     let namespace = Namespace::new("dry");
     namespace

@@ -5,7 +5,7 @@ use serde_json::json;
 use crate::harness::ensemble::create;
 use crate::harness::namespace::Namespace;
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn a_foreign_service_in_the_way() {
     let namespace = Namespace::new("stranger");
     namespace.apply(
@@ -17,7 +17,7 @@ fn a_foreign_service_in_the_way() {
     assert_eq!(namespace.objects(), Vec::<String>::new());
 }
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn a_foreign_service_that_selects_the_servers() {
     let namespace = Namespace::new("rival");
     namespace.apply(

@@ -17,7 +17,7 @@ fn finished(namespace: &Namespace, flags: &[&str]) {
     assert_eq!(namespace.ensemble("zk").status()["verdict"], "healthy");
 }
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn a_quota_on_pods_and_one_on_disks() {
     let namespace = Namespace::new("quota");
     for (resource, object) in [
@@ -44,7 +44,7 @@ fn a_quota_on_pods_and_one_on_disks() {
     }
 }
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn a_limit_on_memory() {
     let namespace = Namespace::new("limit");
     let limit = json!({"type": "Container", "max": {"memory": "100Mi"}});
@@ -62,7 +62,7 @@ fn a_limit_on_memory() {
     finished(&namespace, &[]);
 }
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn a_secret_that_the_pod_template_names() {
     let namespace = Namespace::new("template");
     let file = NamedTempFile::new().unwrap();
@@ -124,7 +124,7 @@ impl Drop for Policy<'_> {
     }
 }
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn a_policy_on_pods() {
     let namespace = Namespace::new("policy");
     let policy = Policy::new(&namespace, "", "pods");
@@ -143,7 +143,7 @@ fn a_policy_on_pods() {
     finished(&namespace, &[]);
 }
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn a_policy_on_stateful_sets() {
     let namespace = Namespace::new("sets");
     let policy = Policy::new(&namespace, "apps", "statefulsets");
@@ -160,7 +160,7 @@ fn a_policy_on_stateful_sets() {
     finished(&namespace, &[]);
 }
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn an_identity_that_was_removed() {
     let namespace = Namespace::new("identity");
     let zk = namespace.create("zk", &[]);

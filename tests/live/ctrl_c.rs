@@ -6,7 +6,7 @@ use crate::harness::terminal::Shell;
 use crate::harness::terminal::Terminal;
 
 /// The cursor stays visible, the exit code reflects the signal, and a rerun resumes.
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn ctrl_c_gives_the_terminal_back() {
     let namespace = Namespace::new("keys");
     let dir = installed();

@@ -6,7 +6,7 @@ use crate::harness::ensemble::create;
 use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::await_until;
 
-#[test]
+#[live_test(tier = gate, area = disks, minutes = 1)]
 fn the_disk_of_another_ensemble_is_refused() {
     let namespace = Namespace::new("foreign");
     let (a, b) = (

@@ -1,5 +1,5 @@
 //! While servers restart, every new connection to their Services is accepted or refused at once,
-//! even behind a lagging kube-proxy. In `make test`, the `restart` test covers this.
+//! even behind a lagging kube-proxy. The `restart` test has a shorter form of this check.
 
 use std::io::BufRead as _;
 use std::io::BufReader;
@@ -71,8 +71,8 @@ impl Connections {
     }
 }
 
-#[test]
-fn soak_ten_restarts_and_every_other_way_to_stop_a_server() {
+#[live_test(tier = soak, area = rolling, minutes = 12)]
+fn ten_restarts_and_every_other_way_to_stop_a_server() {
     let namespace = Namespace::new("endpoints");
     let zk = namespace.create("zk", &[]);
     let during = |what: &str, services: &[&str], change: &dyn Fn()| {

@@ -21,7 +21,7 @@ pub(crate) fn every_word_side_by_side(namespace: &Namespace) {
     every_word(namespace);
 }
 
-#[test]
+#[live_test(tier = full, area = status, minutes = 1)]
 fn every_word_of_3_8_6() {
     let namespace = Namespace::new("words-38");
     namespace.create("zk", &["--image", "zookeeper:3.8.6", "--replicas", "1"]);

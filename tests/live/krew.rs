@@ -13,7 +13,7 @@ use crate::harness::subprocess::run;
 use crate::harness::terminal::Shell;
 use crate::harness::testbed;
 
-#[test]
+#[live_test(tier = full, area = install, minutes = 1)]
 fn packed_twice_it_is_the_same_and_krews_own_rules_are_kept() {
     let shop = KrewIndex::open();
     let one = shop.pack("v0.1.0", "one");
@@ -49,7 +49,7 @@ fn command_listing(archive: &Path) -> Command {
     tar
 }
 
-#[test]
+#[live_test(tier = gate, area = install, minutes = 1)]
 fn installed_used_upgraded_and_gone() {
     let shop = KrewIndex::open();
     shop.publish("v0.1.0");

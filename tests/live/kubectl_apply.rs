@@ -21,7 +21,7 @@ fn without(namespace: &Namespace, name: &str, team: &str) -> String {
         .ok()
 }
 
-#[test]
+#[live_test(tier = full, area = rolling, minutes = 2)]
 fn what_kubectl_applied_is_changed_without_force() {
     let namespace = Namespace::new("pipelines");
     let folder = tempfile::tempdir().unwrap();

@@ -9,7 +9,7 @@ use crate::harness::subprocess::await_until;
 /// What a server writes once, when it starts.
 const BEGINS: &str = "binding to port";
 
-#[test]
+#[live_test(tier = gate, area = status, minutes = 1)]
 fn followed_across_restarts() {
     let namespace = Namespace::new("logs");
     namespace.create("zk", &["--replicas", "1"]);

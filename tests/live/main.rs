@@ -2,7 +2,8 @@
 //! servers, disks, nodes and RBAC.
 //!
 //! Each test has its own namespace with `restricted` Pod Security. The shared helpers are in
-//! `harness`. Tests wait for conditions and never sleep for a fixed time.
+//! `harness`. Tests wait for conditions and never sleep for a fixed time. `harness::declaration`
+//! explains how a test declares its tier and area.
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by it")]
 #![expect(
@@ -11,10 +12,12 @@
     reason = "what was measured, and how things were when a test failed"
 )]
 
-mod adopt;
-mod backup;
+#[macro_use]
+extern crate live_test;
 
+mod adopt;
 mod applications;
+mod backup;
 mod backup_destinations;
 mod breaking;
 mod chaos;

@@ -4,7 +4,7 @@ use crate::create_failures::run_hint;
 use crate::harness::namespace::Namespace;
 use crate::repair_addresses::with_a_new_secret;
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn one_server_keeps_its_data() {
     let namespace = Namespace::new("one");
     let zk = namespace.create("zk", &["--replicas", "1"]);
@@ -19,7 +19,7 @@ fn one_server_keeps_its_data() {
     zk.verify(&written);
 }
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn servers_without_disks_outlive_one_pod() {
     let namespace = Namespace::new("ephemeral");
     namespace

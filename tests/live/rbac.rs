@@ -117,7 +117,7 @@ fn named(need: &Need) -> String {
     }
 }
 
-#[test]
+#[live_test(tier = gate, area = rbac, minutes = 3)]
 fn of_the_verbs_that_change_it() {
     let namespace = Namespace::new("rbac-change");
     let tried = |name| Tried::new(&namespace, name);
@@ -163,7 +163,7 @@ fn of_the_verbs_that_change_it() {
     assert_eq!(namespace.objects(), Vec::<String>::new());
 }
 
-#[test]
+#[live_test(tier = full, area = rbac, minutes = 1)]
 fn of_the_verbs_that_look() {
     let namespace = Namespace::new("rbac-look");
     let tried = |name| Tried::new(&namespace, name);

@@ -4,7 +4,7 @@ use crate::harness::ensemble::Ensemble;
 use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::await_until;
 
-#[test]
+#[live_test(tier = full, area = rolling, minutes = 5)]
 fn all_and_one_and_one_that_is_down() {
     let namespace = Namespace::new("restart");
     let zk = namespace.create("zk", &["--observers", "1"]);

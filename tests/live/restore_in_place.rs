@@ -19,7 +19,7 @@ use crate::harness::testbed;
 /// The servers whose disks are lost, and come back: a majority.
 const DEAD: [u8; 2] = [1, 2];
 
-#[test]
+#[live_test(tier = gate, area = backup, minutes = 6)]
 fn a_backup_and_then_the_last_disk() {
     let namespace = Namespace::new("in-place");
     let zk = namespace.create("zk", &[]);

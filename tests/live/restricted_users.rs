@@ -33,7 +33,7 @@ fn viewer(namespace: &str) -> Value {
     ]})
 }
 
-#[test]
+#[live_test(tier = full, area = rbac, minutes = 1)]
 fn a_role_of_the_namespace_is_enough_and_one_to_view_shows_what_kubernetes_says() {
     let namespace = Namespace::new("rights");
     let operator = namespace.user_for("operator", &[]);

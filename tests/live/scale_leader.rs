@@ -6,7 +6,7 @@ use crate::harness::ensemble::Ensemble;
 use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::await_until;
 
-#[test]
+#[live_test(tier = gate, area = scale, minutes = 2)]
 fn the_leader_leaves() {
     let namespace = Namespace::new("leader-leaves");
     let zk = namespace.create("zk", &["--replicas", "5"]);

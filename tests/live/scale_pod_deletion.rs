@@ -14,7 +14,7 @@ use crate::scale_refusals::refused_or_warned_and_nothing_changed;
 /// How many pods are deleted in one scale.
 const DELETIONS: usize = 3;
 
-#[test]
+#[live_test(tier = full, area = scale, minutes = 5)]
 fn pods_deleted_at_random() {
     let namespace = Namespace::new("storm");
     let zk = namespace.create("zk", &[]);
@@ -26,7 +26,7 @@ fn pods_deleted_at_random() {
     writers.stop("3→5→3 in storms");
 }
 
-#[test]
+#[live_test(tier = full, area = scale, minutes = 3)]
 fn the_pods_of_removed_servers_deleted() {
     let namespace = Namespace::new("removed");
     let zk = namespace.create("zk", &[]);

@@ -11,7 +11,7 @@ use flate2::read::GzDecoder;
 use crate::harness::ensemble::create;
 use crate::harness::namespace::Namespace;
 
-#[test]
+#[live_test(tier = gate, area = users, minutes = 1)]
 fn no_verb_tells_the_password() {
     let namespace = Namespace::new("secrets");
     let mut said = String::new();

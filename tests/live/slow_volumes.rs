@@ -17,7 +17,7 @@ pub(crate) fn is_sealed(namespace: &Namespace) {
     assert!(claim["metadata"]["annotations"]["kubectl-zk/founded"].is_string());
 }
 
-#[test]
+#[live_test(tier = full, area = disks, minutes = 1)]
 fn a_volume_that_takes_45_seconds() {
     let namespace = Namespace::new("slow");
     let began = Instant::now();
@@ -29,8 +29,8 @@ fn a_volume_that_takes_45_seconds() {
     is_sealed(&namespace);
 }
 
-#[test]
-fn soak_restore_clone_scale_and_replace() {
+#[live_test(tier = soak, area = disks, minutes = 7)]
+fn restore_clone_scale_and_replace() {
     let namespace = Namespace::new("slow-verbs");
     let first = namespace.create("first", &["--replicas=1"]);
     let written = first.write(20);
@@ -58,7 +58,7 @@ fn soak_restore_clone_scale_and_replace() {
 }
 
 /// No server starts: the pod that fills the first disk never gets its volume.
-#[test]
+#[live_test(tier = full, area = disks, minutes = 1)]
 fn a_restore_onto_a_storage_class_that_does_not_exist() {
     let namespace = Namespace::new("no-class");
     let backup = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/restore/zk.tgz");

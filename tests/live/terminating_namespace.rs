@@ -28,7 +28,7 @@ impl Namespace {
     }
 }
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn nothing_is_made_in_it_and_delete_does_not_say_that_the_disks_stay() {
     let namespace = Namespace::new("ending");
     namespace.hold();
@@ -76,7 +76,7 @@ fn nothing_is_made_in_it_and_delete_does_not_say_that_the_disks_stay() {
     });
 }
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn deleted_in_the_middle_of_create() {
     let namespace = Namespace::new("midway");
     namespace.hold();

@@ -13,7 +13,7 @@ use crate::third_party::scenarios::goes_through_its_states;
 use crate::third_party::scenarios::moves;
 use crate::third_party::scenarios::wants_sasl;
 
-#[test]
+#[live_test(tier = full, area = third_party, minutes = 3)]
 fn of_cp_helm_charts() {
     goes_through_its_states(Layout {
         manifest: include_str!("third_party/cp-helm.yaml"),
@@ -27,7 +27,7 @@ fn of_cp_helm_charts() {
     });
 }
 
-#[test]
+#[live_test(tier = full, area = third_party, minutes = 3)]
 fn of_the_chart_of_cloudpirates() {
     goes_through_its_states(Layout {
         manifest: include_str!("third_party/cloudpirates.yaml"),
@@ -41,7 +41,7 @@ fn of_the_chart_of_cloudpirates() {
 }
 
 /// Also migrates its data, as docs/backup.md describes.
-#[test]
+#[live_test(tier = gate, area = third_party, minutes = 4)]
 fn of_the_chart_of_bitnami() {
     let layout = Layout {
         manifest: include_str!("third_party/bitnami.yaml"),
@@ -54,7 +54,7 @@ fn of_the_chart_of_bitnami() {
     moves(layout, "/bitnami/zookeeper/data");
 }
 
-#[test]
+#[live_test(tier = full, area = third_party, minutes = 3)]
 fn of_the_operator_of_pravega() {
     goes_through_its_states(Layout {
         manifest: include_str!("third_party/pravega.yaml"),
@@ -66,7 +66,7 @@ fn of_the_operator_of_pravega() {
     });
 }
 
-#[test]
+#[live_test(tier = full, area = third_party, minutes = 3)]
 fn of_the_operator_of_stackable() {
     goes_through_its_states(Layout {
         manifest: include_str!("third_party/stackable.yaml"),
@@ -79,7 +79,7 @@ fn of_the_operator_of_stackable() {
     });
 }
 
-#[test]
+#[live_test(tier = full, area = third_party, minutes = 3)]
 fn of_strimzi() {
     goes_through_its_states(Layout {
         manifest: include_str!("third_party/strimzi.yaml"),
@@ -92,7 +92,7 @@ fn of_strimzi() {
     });
 }
 
-#[test]
+#[live_test(tier = full, area = third_party, minutes = 3)]
 fn of_the_tutorial_of_kubernetes() {
     goes_through_its_states(TUTORIAL);
 }
@@ -105,7 +105,7 @@ const TUTORIAL: Layout = Layout {
     ..USUAL
 };
 
-#[test]
+#[live_test(tier = full, area = third_party, minutes = 3)]
 fn of_altinity() {
     goes_through_its_states(Layout {
         manifest: include_str!("third_party/altinity.yaml"),
@@ -127,7 +127,7 @@ pub(crate) fn like_the_tutorial(but: &[(&str, &str)]) -> &'static str {
 }
 
 /// Ids from 7, other labels, and clients that need a certificate. The port for plain text is declared nowhere.
-#[test]
+#[live_test(tier = full, area = third_party, minutes = 3)]
 fn of_nobody_with_tls() {
     let secure = "clientPort 4712 secureClientPort 5281 serverCnxnFactory org.apache.zookeeper.server.NettyServerCnxnFactory \
         ssl.keyStore.location /tls/store.pem ssl.trustStore.location /tls/store.pem ssl.hostnameVerification false";
@@ -164,7 +164,7 @@ fn of_nobody_with_tls() {
     });
 }
 
-#[test]
+#[live_test(tier = full, area = third_party, minutes = 3)]
 fn of_nobody_with_sasl() {
     let sasl = "whitelist srvr,mntr,ruok sessionRequireClientSASLAuth true authProvider.1 org.apache.zookeeper.server.auth.SASLAuthenticationProvider";
     wants_sasl(Layout {
@@ -174,7 +174,7 @@ fn of_nobody_with_sasl() {
 }
 
 /// Names, ports and ids that no tool uses.
-#[test]
+#[live_test(tier = full, area = third_party, minutes = 3)]
 fn of_nobody() {
     let other = [
         ("name: zk}", "name: depot}"),

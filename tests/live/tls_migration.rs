@@ -19,38 +19,65 @@ use crate::tls_migration::commands::Kills;
 use crate::tls_migration::library_writers::LibraryWriters;
 use crate::tls_migration::library_writers::assert_handshake_fails;
 
-#[test]
+#[live_test(tier = gate, area = tls, minutes = 6)]
+fn from_off_to_both() {
+    let namespace = Namespace::new("tls-on");
+    let (zk, plaintext, mut writers) = create_with_writers(&namespace, &[]);
+    let commands = Commands {
+        zk: &zk,
+        kills: Kills::Never,
+    };
+    commands.complete("update zk --tls=both", 3);
+    writers.await_writes();
+    let files = client_files(&zk);
+    writers.move_to(&plaintext.replace(":2181", ":2182"), Some(files.path()));
+    rotate(&commands, "tls rotate zk", false);
+    writers.reconnect();
+    writers.stop_and_verify(&zk);
+    zk.await_no_findings();
+}
+
+#[live_test(tier = full, area = tls, minutes = 20)]
 fn there_and_back_killed_at_every_step() {
     there_and_back(&[], Kills::AtEveryStep);
 }
 
-#[test]
-fn soak_on_3_8() {
+#[live_test(tier = soak, area = tls, minutes = 20)]
+fn on_3_8() {
     there_and_back(&["--image=zookeeper:3.8.6"], Kills::AtEveryStep);
 }
 
-#[test]
-fn soak_on_the_newest_3_9_without_kills() {
+#[live_test(tier = soak, area = tls, minutes = 12)]
+fn on_the_newest_3_9_without_kills() {
     let mut releases = include_str!("../../testbed/image/releases").lines();
     let newest = releases.find(|it| it.starts_with("3.9.")).unwrap();
     let image = format!("--image=zookeeper:{}", newest.split(' ').next().unwrap());
     there_and_back(&[&image], Kills::Never);
 }
 
-fn there_and_back(flags: &[&str], kills: Kills) {
-    let namespace = Namespace::new("tls-migration");
+/// Returns a new ensemble without TLS, its connection string, and the writers that use it.
+fn create_with_writers<'a>(
+    namespace: &'a Namespace,
+    flags: &[&str],
+) -> (Ensemble<'a>, String, LibraryWriters<'a>) {
     let flags = [flags, &["--config=maxSessionTimeout=120000"]].concat();
     let zk = namespace.create("zk", &flags);
-    let commands = Commands { zk: &zk, kills };
     let connection = |flag| namespace.zk(&["connection-string", "zk", flag]).ok();
     let config_map = connection("--for=configmap");
     namespace
         .kubectl_with(&["apply", "-f", "-"], Some(&config_map))
         .ok();
-    Clients::new(&namespace, "zk-connection");
+    Clients::new(namespace, "zk-connection");
     let plaintext = connection("--servers").trim().to_owned();
+    let writers = LibraryWriters::start(namespace, &plaintext);
+    (zk, plaintext, writers)
+}
+
+fn there_and_back(flags: &[&str], kills: Kills) {
+    let namespace = Namespace::new("tls-migration");
+    let (zk, plaintext, mut writers) = create_with_writers(&namespace, flags);
     let secure = plaintext.replace(":2181", ":2182");
-    let mut writers = LibraryWriters::start(&namespace, &plaintext);
+    let commands = Commands { zk: &zk, kills };
 
     commands.complete("update zk --tls=both", 3);
     writers.await_writes();

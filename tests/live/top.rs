@@ -14,7 +14,7 @@ use crate::schemas::assert_valid;
 use crate::top::paced_client::BYTES;
 use crate::top::paced_client::PacedClient;
 
-#[test]
+#[live_test(tier = gate, area = monitoring, minutes = 2)]
 fn names_the_busiest_pods_and_paths() {
     let namespace = Namespace::new("top");
     let other = namespace.beside("top-clients");

@@ -82,13 +82,13 @@ fn refused_then_mended(namespace: &Namespace, options: &str, mended: &str, file:
     zk.verify(&zk.write(20));
 }
 
-#[test]
+#[live_test(tier = full, area = disks, minutes = 1)]
 fn a_full_disk() {
     let namespace = Namespace::new("full");
     refused_then_mended(&namespace, "size=4k", "size=64m", "/data/myid");
 }
 
-#[test]
+#[live_test(tier = full, area = disks, minutes = 1)]
 fn a_disk_that_is_read_only() {
     let namespace = Namespace::new("read-only");
     refused_then_mended(&namespace, "size=64m,ro", "rw", "/data");
@@ -96,7 +96,7 @@ fn a_disk_that_is_read_only() {
 
 /// The disk fills up and the pod is deleted. `status` explains why it cannot start, and no data is
 /// lost once space is freed.
-#[test]
+#[live_test(tier = full, area = disks, minutes = 1)]
 fn a_disk_that_fills_up() {
     let namespace = Namespace::new("fills");
     let disk = Disk::new(&namespace, "size=64m");

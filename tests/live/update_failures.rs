@@ -7,7 +7,7 @@ use crate::harness::ensemble::Ensemble;
 use crate::harness::namespace::Namespace;
 use crate::update::a_class_whose_disks_do_not_grow_and_objects_of_others;
 
-#[test]
+#[live_test(tier = full, area = rolling, minutes = 4)]
 fn an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses() {
     let namespace = Namespace::new("update-bad");
     let zk = namespace.create("zk", &[]);

@@ -40,7 +40,8 @@ struct Container {
 impl Container {
     /// Runs it with this environment.
     #[track_caller]
-    fn run(node: u8, env: &[String]) -> Self {
+    fn run(slot: &TestSlot, node: u8, env: &[String]) -> Self {
+        slot.add_server_starts(1);
         let name = format!("plain-{}-{node}", std::process::id());
         let log = format!("file:///var/log/{name}.log");
         let container = Self { node, name, log };
@@ -152,11 +153,11 @@ fn all_serve(servers: &[Container]) {
 
 const SERVES: [&str; 2] = ["leader", "follower"];
 
-#[test]
+#[live_test(tier = full, area = install, minutes = 1)]
 fn three_containers_with_nothing_but_the_environment() {
-    let _nodes = nodes();
+    let (_nodes, slot) = nodes();
     let mut servers: Vec<Container> = (1..=3)
-        .map(|id| Container::run(id, &environment(id)))
+        .map(|id| Container::run(&slot, id, &environment(id)))
         .collect();
     all_serve(&servers);
     for (id, server) in (1..).zip(&servers) {
@@ -171,26 +172,26 @@ fn three_containers_with_nothing_but_the_environment() {
     servers.iter().for_each(Container::start);
     all_serve(&servers);
     written.verify_at(&all());
-    a_lost_disk(&mut servers);
+    a_lost_disk(&slot, &mut servers);
     written.verify_at(&[address(2)].into());
 }
 
 /// Replaces the second container with an empty one that has `ZK_FOUNDED` set, so that it joins.
-fn a_lost_disk(servers: &mut Vec<Container>) {
+fn a_lost_disk(slot: &TestSlot, servers: &mut Vec<Container>) {
     drop(servers.remove(1));
     let mut env = environment(2);
     env.push("ZK_FOUNDED=yes".to_owned());
-    servers.insert(1, Container::run(2, &env));
+    servers.insert(1, Container::run(slot, 2, &env));
     servers[1].await_mode(&SERVES);
     let line = "server.2=10.99.0.12:2888:3888:observer";
     let listed = format!("grep --only-matching '{line}' /data/conf/zoo.cfg.dynamic");
     servers[1].await_said(&listed, &format!("{line}\n"));
 }
 
-#[test]
+#[live_test(tier = full, area = install, minutes = 1)]
 fn without_an_id_a_container_is_standalone_and_keeps_its_data() {
-    let _nodes = nodes();
-    let server = Container::run(1, &[]);
+    let (_nodes, slot) = nodes();
+    let server = Container::run(&slot, 1, &[]);
     server.await_mode(&["standalone"]);
     server.await_said("cat /data/ensemble", "standalone\n");
     let alone: BTreeSet<String> = [address(1)].into();

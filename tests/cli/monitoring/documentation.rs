@@ -33,7 +33,7 @@ async fn each_alert_names_a_valid_command_and_a_finding() {
 #[tokio::test(start_paused = true)]
 async fn the_table_lists_the_printed_alerts() {
     let (page, rules) = (read("docs/monitoring.md"), all_rules().await);
-    let live_test = read("tests/live/monitoring/soak_alerts.rs");
+    let live_test = read("tests/live/monitoring/alerts.rs");
     let rows: Vec<&str> = page
         .lines()
         .filter(|it| it.starts_with("| `ZooKeeper"))

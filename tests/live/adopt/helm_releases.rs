@@ -23,7 +23,17 @@ use crate::security::client::NO_AUTH;
 
 const CHROOT: &str = "/kafka";
 
-#[test]
+#[live_test(tier = gate, area = adopt, minutes = 5)]
+fn a_swap_and_then_helm_uninstall() {
+    let namespace = Namespace::new("adopt");
+    let source = helm::install(&namespace, 3, &["reconfig=true"]);
+    let mut adoption = Adoption::prepare(&source);
+    adoption.complete();
+    helm(&namespace, &["uninstall", "bn"]).ok();
+    adoption.verify("a Helm release with reconfiguration", "swap");
+}
+
+#[live_test(tier = full, area = adopt, minutes = 9)]
 fn seat_by_seat_under_kafka() {
     ADOPTED_KAFKA.fetch();
     let namespace = &Namespace::new("adopt-helm");
@@ -112,8 +122,8 @@ fn assert_kafka_lost_nothing(mut kafka: Application, zk: &Ensemble<'_>, file: &P
     );
 }
 
-#[test]
-fn soak_standalone() {
+#[live_test(tier = full, area = adopt, minutes = 3)]
+fn standalone() {
     let namespace = Namespace::new("adopt-standalone");
     let source = helm::install(&namespace, 1, &[]);
     let mut adoption = Adoption::prepare(&source);
@@ -127,8 +137,8 @@ fn soak_standalone() {
     adoption.verify("a standalone server", "copy");
 }
 
-#[test]
-fn soak_client_and_quorum_sasl() {
+#[live_test(tier = full, area = adopt, minutes = 12)]
+fn client_and_quorum_sasl() {
     let namespace = Namespace::new("adopt-sasl");
     let source = helm::install(
         &namespace,

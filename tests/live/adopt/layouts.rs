@@ -19,8 +19,8 @@ fn start<'a>(source: &'a Source<'a>, manifest: &str) -> Adoption<'a> {
 }
 
 /// A ConfigMap stands in for the custom resource, whose definition would outlive the namespace.
-#[test]
-fn soak_pravega() {
+#[live_test(tier = soak, area = adopt, minutes = 6)]
+fn pravega() {
     let namespace = Namespace::new("adopt-pravega");
     namespace.kubectl(&["create", "configmap", "owner"]).ok();
     let uid = namespace.field("configmap", "owner", ".metadata.uid");
@@ -44,8 +44,8 @@ fn soak_pravega() {
 }
 
 /// The jars reach the pods in two ConfigMaps, each below the limit of 1 MiB.
-#[test]
-fn soak_tutorial_with_zookeeper_3_4() {
+#[live_test(tier = soak, area = adopt, minutes = 6)]
+fn tutorial_with_zookeeper_3_4() {
     let jars = testbed::jars("3.4.10");
     let namespace = Namespace::new("adopt-tutorial");
     let files = jars
@@ -84,8 +84,8 @@ fn soak_tutorial_with_zookeeper_3_4() {
     adoption.verify("the tutorial with ZooKeeper 3.4.10", "seats");
 }
 
-#[test]
-fn soak_cp_helm() {
+#[live_test(tier = soak, area = adopt, minutes = 6)]
+fn cp_helm() {
     let namespace = Namespace::new("adopt-cp");
     let source = Source::stateful_set(
         &namespace,
@@ -98,8 +98,8 @@ fn soak_cp_helm() {
     adoption.verify("cp-helm", "seats");
 }
 
-#[test]
-fn soak_cloudpirates() {
+#[live_test(tier = soak, area = adopt, minutes = 6)]
+fn cloudpirates() {
     let namespace = Namespace::new("adopt-clp");
     let source = Source::stateful_set(
         &namespace,
@@ -113,8 +113,8 @@ fn soak_cloudpirates() {
     assert_eq!(namespace.ensemble("zk").ids(), [1, 2, 3]);
 }
 
-#[test]
-fn soak_manually_created() {
+#[live_test(tier = soak, area = adopt, minutes = 6)]
+fn manually_created() {
     let namespace = Namespace::new("adopt-by-hand");
     testbed::load_image();
     let source = Source {
@@ -128,8 +128,8 @@ fn soak_manually_created() {
     adoption.verify("examples/by-hand.yaml", "swap");
 }
 
-#[test]
-fn soak_pinot() {
+#[live_test(tier = soak, area = adopt, minutes = 6)]
+fn pinot() {
     let namespace = Namespace::new("adopt-pinot");
     let source = Source::stateful_set(
         &namespace,
@@ -145,8 +145,8 @@ fn soak_pinot() {
 }
 
 /// The three nodes must have room for a temporary fourth server, despite the required anti-affinity.
-#[test]
-fn soak_pulsar() {
+#[live_test(tier = soak, area = adopt, minutes = 6)]
+fn pulsar() {
     let namespace = Namespace::new("adopt-pulsar");
     let source = Source::stateful_set(&namespace, "pulsar-zookeeper", ["pulsar-zookeeper"; 2], 3);
     let mut adoption = start(&source, include_str!("layouts/pulsar.yaml"));

@@ -6,8 +6,8 @@ use crate::adopt::adoption::assert_taken_over;
 use crate::adopt::helm;
 use crate::harness::namespace::Namespace;
 
-#[test]
-fn soak_after_an_adoption_with_the_printed_role() {
+#[live_test(tier = full, area = adopt, minutes = 10)]
+fn after_an_adoption_with_the_printed_role() {
     let namespace = Namespace::new("adopt-verbs");
     let source = helm::install(&namespace, 3, &["networkPolicy=true"]);
     let user = namespace.user_for("adopter", &["adopt"]);

@@ -24,8 +24,8 @@ fn assert_refused(namespace: &Namespace, manifest: &str, name: &str, reason: &st
         .hinted()
 }
 
-#[test]
-fn soak_altinity_migrates_by_the_printed_commands() {
+#[live_test(tier = full, area = adopt, minutes = 2)]
+fn altinity_migrates_by_the_printed_commands() {
     let namespace = Namespace::new("adopt-altinity");
     let commands = assert_refused(
         &namespace,
@@ -44,8 +44,8 @@ fn soak_altinity_migrates_by_the_printed_commands() {
     namespace.ensemble("zk").verify(&written);
 }
 
-#[test]
-fn soak_strimzi() {
+#[live_test(tier = full, area = adopt, minutes = 2)]
+fn strimzi() {
     let namespace = Namespace::new("adopt-strimzi");
     assert_refused(
         &namespace,
@@ -55,8 +55,8 @@ fn soak_strimzi() {
     );
 }
 
-#[test]
-fn soak_stackable() {
+#[live_test(tier = full, area = adopt, minutes = 2)]
+fn stackable() {
     let namespace = Namespace::new("adopt-stackable");
     assert_refused(
         &namespace,

@@ -23,8 +23,8 @@ const TITLE: &str = r#"<fieldType name="text" class="solr.TextField"><analyzer>
   </analyzer></fieldType>
   <field name="title" type="text"/>"#;
 
-#[test]
-fn soak_solr_loads_an_uploaded_config_set() {
+#[live_test(tier = soak, area = znode, minutes = 2)]
+fn solr_loads_an_uploaded_config_set() {
     CONFIGURED_SOLR.fetch();
     let namespace = Namespace::new("solr-config");
     namespace.create("zk", &["--replicas", "1"]);

@@ -7,7 +7,7 @@ use crate::harness::subprocess::stays;
 use crate::harness::testbed;
 use crate::slow_volumes::is_sealed;
 
-#[test]
+#[live_test(tier = full, area = create, minutes = 2)]
 fn a_node_that_appears_after_60_seconds() {
     let namespace = Namespace::exclusive("late-node");
     let flags = [

@@ -1,6 +1,7 @@
 //! Tests that break nodes, their daemons or the control plane. `hack/live` runs them one at a time,
 //! on a separate cluster.
 
+mod adoption;
 mod backup;
 mod control_plane;
 mod late_node;
@@ -8,4 +9,3 @@ mod network_policy;
 mod nodes;
 mod rolling_nodes;
 mod scale_nodes;
-mod soak_adoption;

@@ -11,7 +11,7 @@ use crate::harness::testbed;
 /// The AdminServer stands for a sidecar: nothing declares its port.
 const UNDECLARED_PORT: &str = "--config=admin.serverAddress=0.0.0.0";
 
-#[test]
+#[live_test(tier = gate, area = tls, minutes = 2)]
 fn only_the_quorum_ports_are_closed() {
     let namespace = Namespace::exclusive("policy");
     let _firewall = testbed::firewall();

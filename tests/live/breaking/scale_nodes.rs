@@ -23,7 +23,7 @@ impl Drop for Cordoned<'_> {
     }
 }
 
-#[test]
+#[live_test(tier = full, area = scale, minutes = 2)]
 fn the_joiners_node_cut_off() {
     let namespace = Namespace::exclusive("joiner-node");
     let cordoned = Cordoned::new(&namespace, &["n3"]);
@@ -61,7 +61,7 @@ fn goes_back(zk: &Ensemble<'_>) {
     assert_eq!(zk.intent(), (3, 0));
 }
 
-#[test]
+#[live_test(tier = full, area = scale, minutes = 2)]
 fn the_leaders_node_cut_off() {
     let namespace = Namespace::exclusive("scale-leader");
     let zk = namespace.create("zk", &[]);

@@ -1,4 +1,4 @@
-//! Randomized fault injection: `make chaos MINUTES=20 SEED=7`. `hack/live` skips it.
+//! Randomized fault injection: `make chaos MINUTES=20 SEED=7`.
 //!
 //! Each round scales, restarts, updates or replaces servers under two writers. Meanwhile servers,
 //! nodes and the plugin are killed, frozen or partitioned, a second command runs on the same
@@ -76,7 +76,7 @@ fn given(name: &str) -> Option<u64> {
     (!text.is_empty()).then(|| text.parse().unwrap())
 }
 
-#[test]
+#[live_test(tier = soak, area = chaos, minutes = 40)]
 fn rounds() {
     let (seed, minutes) = (Seed::from_environment(), given("MINUTES"));
     let minutes = minutes.unwrap_or(MINUTES);

@@ -3,6 +3,7 @@
 pub(crate) mod api_client;
 pub(crate) mod api_proxy;
 pub(crate) mod clients;
+pub(crate) mod declaration;
 pub(crate) mod ensemble;
 pub(crate) mod failure_log;
 pub(crate) mod holding_proxy;

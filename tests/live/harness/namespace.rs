@@ -1,6 +1,7 @@
 //! A namespace per test, and helpers that run commands in it.
 
 use std::process::Command;
+use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering;
 
@@ -28,6 +29,9 @@ const FIRST_TO_GO: [(&str, &str); 5] = [
     ("api/v1", "persistentvolumeclaims"),
 ];
 
+/// In every tested layout, the name of the ZooKeeper container has one of these words.
+const SERVER_CONTAINERS: [&str; 3] = ["zookeeper", "server", "box"];
+
 /// On a busy machine a server may take seconds to answer, and is not down.
 pub(crate) const PATIENT: &str = "--probe-timeout=10s";
 
@@ -42,27 +46,26 @@ pub(crate) struct Namespace {
     pub(crate) name: String,
     /// Whether commands get a longer probe timeout than the default.
     is_patient: bool,
-    _turn: Option<TestSlot>,
+    slot: Arc<TestSlot>,
 }
 
 impl Namespace {
     /// Waits for a free test slot, and creates a namespace for `test`.
     pub(crate) fn new(test: &str) -> Self {
-        Self::with_turn(test, Some(test_slots::acquire()))
+        Self::with_slot(test, Arc::new(test_slots::acquire()))
     }
 
     /// A new namespace, when no other test runs and the nodes have recovered from the last one.
     pub(crate) fn exclusive(test: &str) -> Self {
-        let mut new = Self::with_turn(test, Some(test_slots::acquire_exclusive()));
+        let mut new = Self::with_slot(test, Arc::new(test_slots::acquire_exclusive()));
         new.is_patient = false;
         new.await_nodes();
         new
     }
 
     /// A second namespace for the same test, within its slot.
-    #[expect(clippy::unused_self, reason = "only a test that has its turn may")]
     pub(crate) fn beside(&self, test: &str) -> Self {
-        Self::with_turn(test, None)
+        Self::with_slot(test, Arc::clone(&self.slot))
     }
 
     /// Waits until every node is schedulable.
@@ -74,7 +77,7 @@ impl Namespace {
         });
     }
 
-    fn with_turn(test: &str, turn: Option<TestSlot>) -> Self {
+    fn with_slot(test: &str, slot: Arc<TestSlot>) -> Self {
         // Two tests may use the same name.
         static MADE: AtomicUsize = AtomicUsize::new(0);
         let number = MADE.fetch_add(1, Ordering::Relaxed);
@@ -87,7 +90,7 @@ impl Namespace {
         let new = Self {
             name,
             is_patient: true,
-            _turn: turn,
+            slot,
         };
         let limits = format!("{NAMESPACES}/{}/limitranges", new.name);
         api_client::send(Method::POST, NAMESPACES, &namespace).unwrap();
@@ -159,6 +162,25 @@ impl Namespace {
         list.ok().lines().map(str::to_owned).collect()
     }
 
+    /// Counts the starts of ZooKeeper containers in the kubelets' events.
+    fn server_starts(&self) -> u64 {
+        let path = format!(
+            "{NAMESPACES}/{}/events?fieldSelector=reason=Started",
+            self.name
+        );
+        let events = api_client::send(Method::GET, &path, &Value::Null).unwrap_or_default();
+        let is_of_server = |event: &&Value| {
+            let path = event["involvedObject"]["fieldPath"].as_str();
+            let container = path.and_then(|it| it.strip_prefix("spec.containers"));
+            container.is_some_and(|name| SERVER_CONTAINERS.iter().any(|it| name.contains(it)))
+        };
+        let events = events["items"].as_array().into_iter().flatten();
+        events
+            .filter(is_of_server)
+            .map(|it| it["count"].as_u64().unwrap_or(1))
+            .sum()
+    }
+
     fn tell(&self) {
         for args in [
             &["get", "pods,pvc", "-o", "wide"][..],
@@ -178,6 +200,7 @@ impl Drop for Namespace {
         if std::thread::panicking() {
             self.tell();
         }
+        self.slot.add_server_starts(self.server_starts());
         for (group, all) in FIRST_TO_GO {
             let path = format!("/{group}/namespaces/{}/{all}", self.name);
             if api_client::send(Method::DELETE, &path, &Value::Null).is_none() {

@@ -1,9 +1,9 @@
 //! The output of `monitoring` in a real Prometheus, which discovers and scrapes real servers.
 
+mod alerts;
+mod operator;
 mod prometheus;
 mod queries;
-mod soak_alerts;
-mod soak_operator;
 
 use crate::harness::namespace::Namespace;
 use crate::monitoring::prometheus::Prometheus;
@@ -11,8 +11,8 @@ use crate::monitoring::prometheus::Timing;
 use crate::monitoring::queries::await_data_for_every_query;
 use crate::monitoring::queries::await_first_row;
 
-/// The scrape interval and the alerts' durations are shortened here. `soak_alerts` leaves them unchanged.
-#[test]
+/// The scrape interval and the alerts' durations are shortened here. `alerts` leaves them unchanged.
+#[live_test(tier = gate, area = monitoring, minutes = 2)]
 fn queries_have_data_and_outages_fire() {
     let namespace = Namespace::new("monitoring");
     let zk = namespace.create("zk", &[]);

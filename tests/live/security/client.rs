@@ -63,13 +63,13 @@ impl<'a> Client<'a> {
     }
 
     /// Like `tls`, and presents the certificate in `files`.
-    pub(super) fn x509(mut self, files: &Path) -> Self {
+    pub(crate) fn x509(mut self, files: &Path) -> Self {
         self.options["certfile"] = json!(files.join("tls.crt"));
         self.options["keyfile"] = json!(files.join("tls.key"));
         self.tls(files)
     }
 
-    pub(super) fn digest(mut self, user: &str, password: &str) -> Self {
+    pub(crate) fn digest(mut self, user: &str, password: &str) -> Self {
         self.options["digest"] = json!(format!("{user}:{password}"));
         self
     }

@@ -18,7 +18,7 @@ use crate::harness::subprocess::run;
 use crate::harness::testbed;
 
 /// Runs `kubectl zk LINE --yes`, with enough time for a rolling restart.
-pub(super) fn plugin(zk: &Ensemble<'_>, line: &str) -> Run {
+pub(crate) fn plugin(zk: &Ensemble<'_>, line: &str) -> Run {
     let args: Vec<&str> = line.split(' ').chain(["--yes"]).collect();
     run(
         killed_after(
@@ -40,7 +40,7 @@ pub(super) fn python(script: &str) -> Command {
 }
 
 #[track_caller]
-pub(super) fn secret(zk: &Ensemble<'_>, name: &str, key: &str) -> String {
+pub(crate) fn secret(zk: &Ensemble<'_>, name: &str, key: &str) -> String {
     let secret = zk.namespace.get("secret", name);
     let Some(encoded) = secret["data"][key].as_str() else {
         panic!("Secret {name} has no {key}")
@@ -49,7 +49,7 @@ pub(super) fn secret(zk: &Ensemble<'_>, name: &str, key: &str) -> String {
 }
 
 #[track_caller]
-pub(super) fn password(zk: &Ensemble<'_>, user: &str) -> String {
+pub(crate) fn password(zk: &Ensemble<'_>, user: &str) -> String {
     secret(zk, &format!("{}-user-{user}", zk.name), "password")
 }
 

@@ -5,7 +5,7 @@ mod certificate_faults;
 mod certificates;
 pub(crate) mod client;
 mod external_certificate;
-mod fixture;
+pub(crate) mod fixture;
 mod leak_search;
 mod logins;
 mod manual_sasl;

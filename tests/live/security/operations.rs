@@ -23,23 +23,23 @@ use crate::security::fixture::await_fix;
 use crate::security::fixture::plugin;
 use crate::security::leak_search::LeakSearch;
 
-#[test]
+#[live_test(tier = full, area = tls, minutes = 10)]
 fn with_tls_only_and_sasl() {
     every_verb("only", "sasl", "3.9.5");
 }
 
-#[test]
-fn soak_with_tls_only_and_x509() {
+#[live_test(tier = soak, area = tls, minutes = 10)]
+fn with_tls_only_and_x509() {
     every_verb("only", "x509", "3.8.6");
 }
 
-#[test]
-fn soak_with_tls_both_and_sasl() {
+#[live_test(tier = soak, area = tls, minutes = 10)]
+fn with_tls_both_and_sasl() {
     every_verb("both", "sasl", "3.8.6");
 }
 
-#[test]
-fn soak_with_tls_both_and_x509() {
+#[live_test(tier = full, area = tls, minutes = 10)]
+fn with_tls_both_and_x509() {
     every_verb("both", "x509", "3.9.5");
 }
 

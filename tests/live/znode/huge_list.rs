@@ -11,8 +11,8 @@ use crate::znode::java_client::start_pod;
 
 const CHILDREN: u32 = 200_000;
 
-#[test]
-fn soak_200_000_children_are_listed_and_deleted_under_a_writer() {
+#[live_test(tier = soak, area = znode, minutes = 6)]
+fn a_list_of_200_000_children_is_read_and_deleted_under_a_writer() {
     let namespace = Namespace::new("znode-huge");
     namespace
         .zk(&["create", "zk", "--memory=768Mi", "--storage=1Gi"])

@@ -19,15 +19,15 @@ use crate::harness::namespace::Namespace;
 use crate::znode::fixture::Fixture;
 use crate::znode::watching::Watches;
 
-#[test]
+#[live_test(tier = gate, area = znode, minutes = 3)]
 fn agrees_with_the_java_client() {
     let namespace = Namespace::new("znode");
     let test = Fixture::new(&namespace, &["--config=extendedTypesEnabled=true"]);
     every_subcommand(&test, 60);
 }
 
-#[test]
-fn soak_agrees_with_the_java_client_on_3_8() {
+#[live_test(tier = soak, area = znode, minutes = 5)]
+fn agrees_with_the_java_client_on_3_8() {
     let namespace = Namespace::new("znode");
     let test = Fixture::new(&namespace, &["--image=zookeeper:3.8.6"]);
     writing::enable_ttls_as_hinted(&test);

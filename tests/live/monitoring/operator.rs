@@ -19,7 +19,7 @@ impl Drop for Definitions<'_> {
     }
 }
 
-#[test]
+#[live_test(tier = full, area = monitoring, minutes = 1)]
 fn objects_are_valid_and_the_missing_label_is_named() {
     let namespace = Namespace::exclusive("operator");
     namespace.create("zk", &["--replicas=1", "--tls", "--no-wait"]);

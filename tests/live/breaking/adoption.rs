@@ -7,7 +7,7 @@ use crate::harness::subprocess::await_until;
 use crate::harness::subprocess::run;
 use crate::harness::testbed;
 
-#[test]
+#[live_test(tier = full, area = adopt, minutes = 5)]
 fn through_an_enforced_network_policy() {
     let namespace = Namespace::exclusive("adopt-policy");
     let source = helm::install(&namespace, 3, &["networkPolicy=true"]);
