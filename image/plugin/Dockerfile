@@ -1,7 +1,11 @@
-# The plugin alone, for jobs in the cluster (docs/backup.md). The binary is a release's for Linux, which needs nothing else:
-#   docker build -f image/plugin/Dockerfile -t IMAGE FOLDER      # FOLDER has kubectl-zk in it
+# The plugin's image for backup jobs; see README.md. FOLDER contains a statically linked kubectl-zk:
+#   docker build -f image/plugin/Dockerfile -t IMAGE FOLDER
+FROM alpine:3 AS base
+RUN mkdir /rootfs && mkdir -m 1777 /rootfs/tmp
+
 FROM scratch
-COPY --from=alpine:3 /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
+COPY --from=base /rootfs /
+COPY --from=base /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 COPY --chmod=755 kubectl-zk /usr/local/bin/kubectl-zk
 ENV PATH=/usr/local/bin
 USER 1000:1000
