@@ -1,9 +1,7 @@
-# A tag vX.Y.Z, equal to the version in Cargo.toml, makes a release: binaries for six platforms, hack/krew's archives and
-# manifest, a list of what is in them (SBOM), and GitHub's word for where they were built:
+# Publishes a release for a tag vX.Y.Z: archives for six platforms, krew's manifest, a container image, a software bill of
+# materials (SBOM) and a provenance attestation. krew/README.md lists the maintainer's steps.
 #
-#   gh attestation verify kubectl-zk_linux_amd64.tar.gz --repo OWNER/REPOSITORY
-#
-# Only the job that publishes may write, and it runs nothing of this repository's. Nothing is taken from a cache.
+# The jobs that compile code have no write permission, and the release files are built without a cache.
 name: Release
 
 on:
@@ -21,9 +19,9 @@ env:
   RUSTUP_TOOLCHAIN: 1.95.0
 
 jobs:
-  # First, because it takes seconds and everything else takes hours.
+  # This job runs first, so that a wrong tag or missing release notes fail within seconds.
   notes:
-    name: what changed
+    name: tag and release notes
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     permissions:
@@ -32,19 +30,20 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - run: |
-          mkdir -p target/notes
-          hack/release-notes "$GITHUB_REF_NAME" >target/notes/notes.md
+      - run: hack/release-image "$GITHUB_REF_NAME"
+      - run: hack/release-notes "$GITHUB_REF_NAME" >notes.md
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: notes
-          path: target/notes/
+          path: notes.md
           if-no-files-found: error
           retention-days: 7
 
   ci:
     needs: notes
     uses: ./.github/workflows/ci.yml # zizmor: ignore[self-repository]
+    with:
+      full: true
     permissions:
       contents: read
 
@@ -57,18 +56,15 @@ jobs:
       contents: read
     strategy:
       matrix:
-        # Linux with musl, linked statically: one file that runs on any distribution, on Alpine and in an empty image. With
-        # glibc it would need one no older than the runner's, and libgcc_s.so.1. What musl does otherwise is resolve names
-        # by /etc/hosts and DNS alone, and the one name that is resolved is the API server's. Its slower malloc costs this
-        # plugin of one thread less than a tenth of the time, as measured. macOS has its C library with
-        # the system; Windows' is linked in, by hack/krew.
+        # The Linux binaries are linked statically with musl, so they run on any distribution and in an empty image.
+        # musl resolves names only through /etc/hosts and DNS. hack/krew also links the C runtime of Windows statically.
         include:
-          - {platform: linux_amd64, target: x86_64-unknown-linux-musl, runner: ubuntu-24.04, runs: true}
-          - {platform: linux_arm64, target: aarch64-unknown-linux-musl, runner: ubuntu-24.04-arm, runs: true}
-          - {platform: darwin_amd64, target: x86_64-apple-darwin, runner: macos-15, runs: false}
-          - {platform: darwin_arm64, target: aarch64-apple-darwin, runner: macos-15, runs: true}
-          - {platform: windows_amd64, target: x86_64-pc-windows-msvc, runner: windows-2025, runs: true}
-          - {platform: windows_arm64, target: aarch64-pc-windows-msvc, runner: windows-2025, runs: false}
+          - {platform: linux_amd64, target: x86_64-unknown-linux-musl, runner: ubuntu-24.04}
+          - {platform: linux_arm64, target: aarch64-unknown-linux-musl, runner: ubuntu-24.04-arm}
+          - {platform: darwin_amd64, target: x86_64-apple-darwin, runner: macos-15}
+          - {platform: darwin_arm64, target: aarch64-apple-darwin, runner: macos-15}
+          - {platform: windows_amd64, target: x86_64-pc-windows-msvc, runner: windows-2025}
+          - {platform: windows_arm64, target: aarch64-pc-windows-msvc, runner: windows-2025}
     defaults:
       run:
         shell: bash
@@ -76,38 +72,10 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: Install the target
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
+      - run: hack/release-build "$TARGET" out
         env:
           TARGET: ${{ matrix.target }}
-        run: |
-          rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --target "$TARGET"
-          if [[ $TARGET == *-musl ]]; then
-            sudo apt-get update --quiet
-            sudo apt-get install --quiet --yes --no-install-recommends musl-tools
-          fi
-      - name: Build
-        env:
-          TARGET: ${{ matrix.target }}
-        run: |
-          binary=$(hack/krew --build-only --target "$TARGET")
-          mkdir out
-          cp "$binary" out
-      - name: It needs nothing of the machine
-        run: |
-          case $RUNNER_OS in
-            Linux) needs=$(readelf --wide --program-headers --dynamic out/* | grep -E 'INTERP|NEEDED' || :) ;;
-            macOS)
-              codesign --verify out/*
-              needs=$(otool -L out/* | grep -vE '^out/|^[[:space:]]+(/usr/lib|/System)/' || :)
-              ;;
-            *) needs='' ;;
-          esac
-          [[ ! $needs ]] || { echo "::error::it needs $needs"; exit 1; }
-      - name: It runs
-        if: matrix.runs
-        run: |
-          plugin=(out/*)
-          "${plugin[0]}" version --client
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: binary-${{ matrix.platform }}
@@ -130,28 +98,9 @@ jobs:
         with:
           pattern: binary-*
           path: target/binaries
-      - name: Archives and manifest
-        run: |
-          rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal # hack/licenses asks cargo
-          binaries=()
-          for file in target/binaries/binary-*/*; do
-            platform=$(basename "$(dirname "$file")")
-            platform=${platform#binary-}
-            binaries+=(--binary "${platform/_//}=$file")
-          done
-          hack/krew --all --version "$GITHUB_REF_NAME" --manifest dist/zk.yaml "${binaries[@]}"
-      - name: Images for jobs in a cluster
-        run: |
-          for platform in linux_amd64 linux_arm64; do
-            image/plugin/build "target/binaries/binary-$platform/kubectl-zk" "kubectl-zk:${GITHUB_REF_NAME#v}" "dist/kubectl-zk-image_$platform.tar"
-          done
-      - name: SBOM
-        run: |
-          cargo install --locked cargo-cyclonedx@0.5.9
-          SOURCE_DATE_EPOCH=$(git log -1 --format=%ct)
-          export SOURCE_DATE_EPOCH
-          cargo cyclonedx --format json --spec-version 1.5 --target all --override-filename kubectl-zk.cdx
-          sed "s|file://$PWD|file:///kubectl-zk|g" kubectl-zk.cdx.json >dist/kubectl-zk.cdx.json
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
+      - run: hack/release-sbom dist
+      - run: hack/release-package target/binaries dist
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: release
@@ -159,15 +108,38 @@ jobs:
           if-no-files-found: error
           retention-days: 7
 
+  # The binaries use this image for scheduled backups, so it must exist before they are published.
+  image:
+    name: push the container image
+    needs: package
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: read
+      packages: write # Pushes the image.
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: release
+          path: dist
+      - run: hack/release-push dist
+        env:
+          REGISTRY_USER: ${{ github.actor }}
+          REGISTRY_PASSWORD: ${{ github.token }}
+
+  # This job can write to the repository, so it runs none of the repository's scripts.
   publish:
     name: publish
-    needs: package
+    needs: image
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
-      contents: write # makes the release
-      id-token: write # signs the attestation
-      attestations: write # stores it
+      contents: write # Creates the release.
+      id-token: write # Signs the attestation.
+      attestations: write # Stores the attestation.
     steps:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
@@ -185,16 +157,15 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
-        run: |
-          flags=()
-          [[ $GITHUB_REF_NAME != *-* ]] || flags+=(--prerelease)
-          gh release create "$GITHUB_REF_NAME" --verify-tag --title "$GITHUB_REF_NAME" \
-            --notes-file notes/notes.md "${flags[@]}" dist/*
+          PRERELEASE: ${{ contains(github.ref_name, '-') }}
+        run: >-
+          gh release create "$GITHUB_REF_NAME" --verify-tag --title "$GITHUB_REF_NAME"
+          --notes-file notes/notes.md --prerelease="$PRERELEASE" dist/*
 
   krew:
-    name: ask krew-index to take it
+    name: update krew-index
     needs: publish
-    # The first version is submitted by hand (krew/README.md); then the repository's variable KREW_INDEX is set.
+    # Submit the first version manually, and then set the repository variable KREW_INDEX (krew/README.md).
     if: vars.KREW_INDEX == 'true' && !contains(github.ref_name, '-')
     runs-on: ubuntu-24.04
     timeout-minutes: 10
