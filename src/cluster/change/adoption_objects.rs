@@ -15,6 +15,7 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::apply::options::Precondition;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::object_facts;
 use crate::cluster::observe::object_facts::Versions;
@@ -47,6 +48,11 @@ impl Cluster {
         adoption: &Adoption,
         options: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
+        // The objects differ from phase to phase, so a delayed apply must not bring an earlier one back.
+        let options = ApplyOptions {
+            precondition: Precondition::Unchanged,
+            ..options
+        };
         if !adoption.is_in_progress() {
             self.detach_source(&ensemble.name, adoption).await?;
             return self.move_names(ensemble, adoption, options).await;

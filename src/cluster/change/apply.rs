@@ -23,6 +23,7 @@ use crate::cluster::Object;
 use crate::cluster::change::apply::options::AppliedObject;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::apply::options::ApplyResult;
+use crate::cluster::change::apply::options::Precondition;
 use crate::cluster::change::service_ip_config_map::create_at_former_address;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::object_facts;
@@ -33,6 +34,10 @@ use crate::ensemble::intent::labels;
 use crate::manifest::Objects;
 use crate::manifest::config_maps;
 use crate::manifest::peer_address_config_map::Addresses;
+
+/// No stored object has this version, because it is that of an empty etcd. An apply that names it
+/// creates a missing object, and conflicts with an existing one.
+const NO_VERSION: &str = "1";
 
 impl Cluster {
     /// Creates the intent, which reserves the ensemble's name. The second of two concurrent
@@ -247,13 +252,49 @@ impl Cluster {
             force: apply_options.force,
             ..PatchParams::apply(labels::MANAGER).validation_strict()
         };
-        self.check_fence_before_apply(apply_options).await?;
-        let applied = self.server_side_apply(object, &params).await;
+        let pinned = if apply_options.precondition == Precondition::Unchanged
+            && object.meta().resource_version.is_none()
+        {
+            let pinned = Box::pin(self.at_live_version(object, &params)).await?;
+            self.check_optional_fence(apply_options.held).await?;
+            Some(pinned)
+        } else {
+            self.check_fence_before_apply(apply_options).await?;
+            None
+        };
+        let applied = self
+            .server_side_apply(pinned.as_deref().unwrap_or(object), &params)
+            .await;
         let (after, created) = applied.map_err(|fault| fault.about(&qualified_name(object)))?;
         if let Some(held) = apply_options.held.filter(|_| created) {
             self.roll_back_if_preempted(object, &after, held).await?;
         }
         Ok((after, created))
+    }
+
+    /// Returns the object with the preconditions that only the currently stored version meets.
+    async fn at_live_version<K: Object>(
+        &self,
+        object: &K,
+        params: &PatchParams,
+    ) -> Result<Box<K>, Fault> {
+        // The released Roles may patch EndpointSlices, but not get them.
+        let live = if K::kind(&()) == "EndpointSlice" {
+            let (live, is_missing) = self
+                .server_side_apply(object, &params.clone().dry_run())
+                .await?;
+            (!is_missing).then_some(live)
+        } else {
+            self.get::<K>(&object.name_any())
+                .await?
+                .map(|it| it.meta().clone())
+        };
+        let (mut pinned, live) = (Box::new(object.clone()), live.unwrap_or_default());
+        pinned.meta_mut().uid = live.uid;
+        pinned.meta_mut().resource_version = live
+            .resource_version
+            .or_else(|| Some(NO_VERSION.to_owned()));
+        Ok(pinned)
     }
 }
 

@@ -192,8 +192,12 @@ impl Store {
 
     fn keep(&mut self, asked: &ApiRequest, key: &Key, object: &Value) -> Value {
         let (last, made) = (self.last, self.made.get(key).copied());
-        let object = self.stamped(key, object.clone());
+        let mut object = self.stamped(key, object.clone());
         if asked.is_dry_run() {
+            if let Some(stored) = self.objects.get(key) {
+                object["metadata"]["resourceVersion"] =
+                    stored["metadata"]["resourceVersion"].clone();
+            }
             self.last = last;
             self.made.insert(key.clone(), made.unwrap_or_default());
             return object;

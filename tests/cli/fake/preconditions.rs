@@ -45,7 +45,8 @@ pub(crate) fn precondition_error(meant: &Value, object: Option<&Value>) -> Optio
             meant["uid"].as_str().unwrap_or_default(),
             there["uid"].as_str().unwrap_or_default()
         ),
-        (false, _) if other("resourceVersion") => "the object has been modified".to_owned(),
+        // An apply creates a missing object whichever version it names.
+        (false, Some(_)) if other("resourceVersion") => "the object has been modified".to_owned(),
         (false, _) => return None,
     };
     Some(status(409, "Conflict", &message))

@@ -13,6 +13,16 @@ pub struct ApplyOptions<'a> {
     pub held: Option<Fence<'a>>,
     /// Whether the fence was just checked.
     pub(crate) fence_checked: bool,
+    pub(crate) precondition: Precondition,
+}
+
+/// What an apply requires of the stored object, unless the applied object names a version itself.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Precondition {
+    #[default]
+    None,
+    /// Nobody has changed or created it since just before the fence was checked.
+    Unchanged,
 }
 
 impl ApplyOptions<'_> {

@@ -16,6 +16,7 @@ use crate::cluster::observe::assemble;
 use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::adoption::Phase;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Intent;
 use crate::manifest;
@@ -60,10 +61,25 @@ impl Cluster {
         let change = map.as_ref().and_then(assemble::change);
         match assemble::intent(map.as_ref()) {
             _ if change.is_some_and(|it| it.aim.verb == Operation::Delete) => false,
-            Intent::Known(ensemble) => server_dependencies(&ensemble).iter().any(|it| it == object),
+            Intent::Known(ensemble) => {
+                server_dependencies(&ensemble).iter().any(|it| it == object)
+                    || adoption_may_need(&ensemble, object)
+            }
             Intent::Unreadable(_) => true,
             Intent::Absent => false,
         }
+    }
+}
+
+/// An adoption has further Services, policies and scripts while it runs, and its inherited names stay.
+fn adoption_may_need(ensemble: &Ensemble, object: &str) -> bool {
+    match ensemble.adoption.as_ref().map(|it| it.phase) {
+        None | Some(Phase::Undoing) => false,
+        Some(Phase::Done) => {
+            object.starts_with("endpointslice.")
+                || object == format!("service/{}", ensemble.name.inherited_service())
+        }
+        Some(_) => true,
     }
 }
 
