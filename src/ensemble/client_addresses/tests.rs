@@ -75,11 +75,15 @@ fn every_line_is_restated_with_the_address_on_which_its_server_listens() {
 #[test]
 fn outside_a_migration_only_the_joiner_is_listed() {
     for stage in TlsStage::ALL {
+        let address = match stage {
+            TlsStage::Off | TlsStage::Accepting | TlsStage::Connecting | TlsStage::Both => "2181",
+            TlsStage::Only => "127.0.0.1:2181",
+        };
         let seen = migrating(stage, stage, &[]);
         assert!(!are_outdated(&seen));
         let line = ServerLine::with_default_ports("10.0.0.4".to_owned());
         let lines = restate(&seen, [(id(4), line.clone())].into(), &[]);
-        let client = Some(stage.client_address());
+        let client = Some(address.to_owned());
         assert_eq!(lines, [(id(4), ServerLine { client, ..line })].into());
     }
 }

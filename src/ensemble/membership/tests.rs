@@ -198,7 +198,13 @@ proptest! {
     }
 
     #[test]
-    fn a_line_that_is_read_stays_the_same_when_printed(text in "[a-f0-9.:;|\\[\\]]{0,40}") {
+    fn a_line_that_is_read_stays_the_same_when_printed(
+        text in "[a-f0-9.:;|\\[\\]]{0,40}",
+        valid in "([a-f][a-f0-9.]{0,8}|\\[fd00::[a-f0-9]{1,4}\\]):2[0-9]{3}:3[0-9]{3}(:observer|:participant)?(;(0\\.0\\.0\\.0:)?2181)?",
+    ) {
+        // Random text is hardly ever a line.
+        let line: ServerLine = valid.parse().unwrap();
+        prop_assert_eq!(line.to_string().parse(), Ok(line));
         if let Ok(line) = text.parse::<ServerLine>() {
             prop_assert_eq!(line.to_string().parse(), Ok(line));
         }

@@ -398,14 +398,18 @@ fn certificates_are_renewed_when_due() {
 
 #[test]
 fn a_clock_that_is_behind_replaces_no_ca() {
-    let error = simulate(
-        &ensemble(),
-        &mut secrets_aged(-2),
-        Rotation::Certificates,
-        NOW,
-    )
-    .unwrap_err();
-    assert!(error.to_string().contains("is not valid yet"), "{error}");
+    let before = secrets_aged(-2);
+    assert!(before.by_name.contains_key("zk-client-ca"));
+    for rotation in ROTATIONS {
+        let mut secrets = before.clone();
+        let result = simulate(&ensemble(), &mut secrets, rotation, NOW);
+        assert!(
+            secrets.by_name == before.by_name,
+            "{rotation:?} changed a Secret"
+        );
+        let error = result.unwrap_err();
+        assert!(error.to_string().contains("is not valid yet"), "{error}");
+    }
 }
 
 #[test]

@@ -42,6 +42,7 @@ fn damage(random: &mut Random, original: &[u8]) -> (String, Option<Vec<u8>>) {
 fn no_single_damage_changes_the_tree_silently() {
     let number = |name, default| std::env::var(name).map_or(default, |it| it.parse().unwrap());
     let seed = number("DAMAGE_SEED", 1);
+    println!("DAMAGE_SEED={seed}");
     let mut random = Random(seed);
     let mut silent: Vec<String> = Vec::new();
     let [mut identical, mut refused, mut may_lack] = [0; 3];

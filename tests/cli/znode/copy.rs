@@ -2,6 +2,9 @@
 
 use std::fs;
 
+use serde_json::Value;
+use walkdir::WalkDir;
+
 use crate::fake::operations::digest;
 use crate::fake::traffic::SessionFault::DropResponse;
 use crate::fake::traffic::SessionFault::Meanwhile;
@@ -128,7 +131,7 @@ fn no_name_from_a_server_leads_out_of_the_destination() {
         let name = name.replace("DIR/out", zk.file("out").to_str().unwrap());
         zk.tree(|tree| {
             tree.add_child("/a", &name);
-            tree.add_child(&format!("/a/{name}"), "leaf");
+            tree.add_child(&format!("/a/{name}"), "leaf").data = Some(b"payload".to_vec());
         });
         let outcome = zk.run("cp zk -r zk:/a DIR/copy --yes");
         assert_eq!(
@@ -139,6 +142,18 @@ fn no_name_from_a_server_leads_out_of_the_destination() {
         let mut files = fs::read_dir(zk.file("")).unwrap();
         assert!(files.all(|it| it.unwrap().file_name() == "copy"), "{name}");
         assert!(!zk.file("copy/leaf").exists(), "{name}");
+        let written = WalkDir::new(zk.file("")).into_iter().map(Result::unwrap);
+        let leaves: Vec<_> = written.filter(|it| it.file_name() == "leaf").collect();
+        assert_eq!(leaves.len(), usize::from(!name.contains('/')), "{name}");
+        for leaf in leaves {
+            assert_eq!(fs::read(leaf.path()).unwrap(), b"payload", "{name}");
+            // The directory has a substitute name, and the metadata has the real one.
+            let directory = leaf.path().parent().unwrap();
+            let substitute = directory.strip_prefix(zk.file("copy")).unwrap();
+            let metadata = fs::read(zk.file("copy/zknode.json")).unwrap();
+            let metadata: Value = serde_json::from_slice(&metadata).unwrap();
+            assert_eq!(metadata[substitute.to_str().unwrap()]["name"], name);
+        }
     }
 }
 

@@ -199,6 +199,7 @@ impl Model {
 fn random_commands_agree_with_the_model() {
     let number = |name, default| std::env::var(name).map_or(default, |it| it.parse().unwrap());
     let first: u64 = number("ZNODE_SEED", 1);
+    println!("ZNODE_SEED={first}");
     let mut outcomes = BTreeSet::new();
     for seed in first..first + number("ZNODE_CASES", 10) {
         let mut model = Model {

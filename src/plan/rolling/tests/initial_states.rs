@@ -45,6 +45,7 @@ pub(crate) fn for_each_initial_state(
     one_in: usize,
     mut each: impl FnMut(&InitialState),
 ) {
+    println!("PLAN_SEED={}", seed());
     let mut number = usize::try_from(seed()).unwrap();
     for size in sizes(5, 2) {
         let all: Vec<ServerId> = size.roles().into_keys().collect();

@@ -122,7 +122,7 @@ fn cut_off_between_two_objects() {
     let mut world = World::new(goal(5, 1), id(3));
     let order = update_to(NEWER, &world);
     let Request::Update(desired) = &order else {
-        return;
+        unreachable!()
     };
     world.seen.intent = Intent::Known(desired.clone());
     let before = world.clone();

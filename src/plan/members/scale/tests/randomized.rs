@@ -13,8 +13,7 @@ const CASES: u64 = 2000;
 
 /// Returns the random seed. Set `PLAN_SEED` to run different cases.
 pub(crate) fn seed() -> u64 {
-    let seed = std::env::var("PLAN_SEED").ok();
-    seed.and_then(|seed| seed.parse().ok()).unwrap_or(1)
+    std::env::var("PLAN_SEED").map_or(1, |it| it.parse().expect("PLAN_SEED is a number"))
 }
 
 fn any_size(dice: &mut Rng) -> Goal {

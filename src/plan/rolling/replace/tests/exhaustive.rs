@@ -114,4 +114,5 @@ fn each_server_is_replaced() {
         }
     });
     println!("{cases} replacements");
+    assert!(100 < cases);
 }
