@@ -1,5 +1,5 @@
-//! `adopt` from a seeded record: refusals, `--undo`, the last phases and reruns. `tests/live` covers
-//! the preflight and the move of the votes.
+//! `adopt` from a seeded record: refusals, `--undo`, the last phases and reruns. `search` and
+//! `tests/live` cover the preflight and the move of the votes.
 
 use serde_json::Value;
 use serde_json::json;

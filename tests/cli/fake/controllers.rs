@@ -39,6 +39,8 @@ pub(crate) struct Controllers {
     pub(crate) made: Vec<String>,
     /// Pods of deleted StatefulSets remain, as on an unreachable node.
     pub(crate) pods_stay: bool,
+    /// A StatefulSet whose pods and claims the test creates itself.
+    pub(crate) leaves_pods_of: Option<&'static str>,
     /// The servers in the pods.
     pub(crate) zoo: FakeServers,
     pub(crate) pace: PodDelays,
@@ -98,6 +100,9 @@ impl Controllers {
                 store.controllers.seeing.entry(key.clone()).or_insert(looks);
             }
             _ => store.sync_revision(key),
+        }
+        if store.controllers.leaves_pods_of == Some(set.as_str()) {
+            return;
         }
         let there = |store: &Store, resource: &str, name: &str| {
             let key = (resource.to_owned(), namespace.clone(), name.to_owned());

@@ -28,6 +28,7 @@ use tower::BoxError;
 
 use crate::fake::api_request::ApiRequest;
 use crate::search::data;
+use crate::search::exec_connection;
 use crate::search::request_gate::Pass;
 use crate::search::request_gate::Waiting;
 use crate::search::server_connection::ModelDialer;
@@ -166,6 +167,7 @@ async fn serve(
     actor: usize,
     request: Request<Body>,
 ) -> Result<Response<Body>, BoxError> {
+    let websocket_key = request.headers().get("sec-websocket-key").cloned();
     let asked = ApiRequest::read(request).await;
     if let Some(denied) = asked.denied_watch() {
         return Ok(denied);
@@ -190,5 +192,8 @@ async fn serve(
         return Err(fault.into());
     }
     let (code, body) = world.lock().api(actor, asked);
+    if let Some(key) = websocket_key.filter(|_| code == 200) {
+        return exec_connection::respond(&key, &body).await;
+    }
     Ok(Response::builder().status(code).body(Body::from(body))?)
 }

@@ -9,12 +9,16 @@ use crate::fake::server::Server;
 use crate::search::data::origin;
 use crate::search::member_list::FIRST;
 use crate::search::member_list::MemberList;
+use crate::search::old_servers::with_pod_names;
 
 /// The number of pod lists for which a server must have run before it participates.
 const LOOKS: usize = 2;
 
 /// No majority of the new voters is in sync with the leader.
 const NO_QUORUM: i32 = -13;
+
+/// The leader does not have `reconfigEnabled=true`.
+const RECONFIG_DISABLED: i32 = -123;
 
 /// The content of a claim.
 #[derive(Clone, Debug, Default)]
@@ -37,10 +41,15 @@ pub(crate) struct Disk {
 
 /// A server in a pod.
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub(crate) struct Process {
     pub(crate) id: u8,
     pub(crate) pod: String,
     pub(crate) claim: String,
+    /// It belongs to the source of an adoption.
+    pub(crate) is_old: bool,
+    /// It runs without `reconfigEnabled=true`.
+    pub(crate) is_static: bool,
     /// The member list that it bootstraps with.
     pub(crate) founds: Option<MemberList>,
     /// It has read its disk, which requires the identity Secret.
@@ -176,7 +185,7 @@ impl EnsembleModel {
                 "lost: server {id} leads with the writes up to {newest}: those up to {told} were acknowledged"
             ));
         }
-        if list.version == 0 {
+        if list.version == 0 && !self.servers[uid].is_static {
             list.version = FIRST;
         }
         if list.version < self.list.version {
@@ -221,6 +230,15 @@ impl EnsembleModel {
         self.servers.values().find(|server| server.pod == pod)
     }
 
+    /// The member list that a server reports. The two sides of an adoption have their own names for static members.
+    pub(crate) fn list_of(&self, server: &Process) -> String {
+        if server.is_old && server.is_static {
+            with_pod_names(self.list.clone()).text()
+        } else {
+            self.list.text()
+        }
+    }
+
     /// How the server in a pod would answer.
     pub(crate) fn server(&self, pod: &str) -> Option<Server> {
         let (uid, server) = self.servers.iter().find(|(_, it)| it.pod == pod)?;
@@ -235,7 +253,7 @@ impl EnsembleModel {
                 Behaviour::Electing(9)
             },
             late: voters.iter().filter(|id| !synced(id)).count(),
-            lines: Some(self.list.text()),
+            lines: Some(self.list_of(server)),
             observes: self.list.lines.get(&server.id).is_some_and(|it| !it.votes),
             outside: outside.count(),
             ..Server::new(
@@ -249,7 +267,9 @@ impl EnsembleModel {
     /// is not serving.
     pub(crate) fn reconfigure(&mut self, pod: &str, change: &str) -> Option<Result<String, i32>> {
         self.process(pod).filter(|server| server.synced)?;
-        self.leader.as_ref()?;
+        if self.servers[self.leader.as_ref()?].is_static {
+            return Some(Err(RECONFIG_DISABLED));
+        }
         let list = match self.list.changed(change) {
             Ok(list) => list,
             Err(error) => return Some(Err(error)),

@@ -16,6 +16,8 @@ pub(crate) struct Event {
     pub(crate) changes: bool,
     /// Whether it continues an observation, or a series of similar changes.
     pub(crate) goes_on: bool,
+    /// Whether it takes a vote from an adoption's old server, or gives that vote to a new one.
+    pub(crate) moves_votes: bool,
     pub(crate) reads: BTreeSet<ObjectKey>,
     pub(crate) writes: BTreeSet<ObjectKey>,
 }

@@ -25,6 +25,8 @@ pub(crate) struct Strides {
     pub(crate) torn: [u64; 4],
     /// With a late request: outside and inside an observation.
     pub(crate) late: [u64; 2],
+    /// Of the requests that move an adoption's votes. At least one is always raced.
+    pub(crate) moves: usize,
 }
 
 /// All schedules.
@@ -32,6 +34,7 @@ const EACH: Strides = Strides {
     switches: [1; 4],
     torn: [1; 4],
     late: [1; 2],
+    moves: 1,
 };
 
 /// Search statistics.
@@ -44,6 +47,12 @@ pub(crate) struct Counts {
     pub(crate) torn: [(usize, usize); 4],
     /// Late deliveries, and how many were run: outside and inside an observation.
     pub(crate) late: [(usize, usize); 2],
+    /// Further schedules that were aimed at a move of an adoption's votes.
+    pub(crate) aimed: usize,
+    /// Runs in which such votes moved.
+    pub(crate) moved: usize,
+    /// Runs in which they moved directly before or after a request of the other command.
+    pub(crate) raced: usize,
     /// Schedules skipped as equivalent to a counted one.
     pub(crate) same: usize,
     /// Commands that did not succeed.
@@ -103,6 +112,11 @@ impl<'a> Explorer<'a> {
             passed: None,
         };
         self.switch(node);
+        let moves = run.moves(0);
+        let first = usize::try_from(self.seed).unwrap() % moves.len().clamp(1, strides.moves);
+        for at in moves.into_iter().skip(first).step_by(strides.moves) {
+            self.race_move(schedule, at);
+        }
         let alone: Vec<(usize, Event)> = run.of(0).cloned().enumerate().collect();
         let theirs: Vec<Event> = run.of(1).cloned().collect();
         for (at, event) in alone.iter().filter(|(_, event)| event.changes) {
@@ -119,6 +133,33 @@ impl<'a> Explorer<'a> {
                     (&theirs, run.announced),
                 );
             }
+        }
+    }
+
+    /// Stalls the first command for an hour before and after its request `at`, which moves votes. If
+    /// the second command moves votes too, that request also arrives just before and after it does.
+    fn race_move(&mut self, pair: &Schedule, at: usize) {
+        let mut run = |switches: &[usize], late: Option<Late>| {
+            self.counts.aimed += 1;
+            self.run(&Schedule {
+                switches: switches.to_vec(),
+                late,
+                hour: true,
+                ..pair.clone()
+            })
+        };
+        run(&[at + 1], None);
+        if let Some(&until) = run(&[at], None).moves(1).first() {
+            run(&[at, until], None);
+            run(&[at, until + 1], None);
+            run(
+                &[],
+                Some(Late {
+                    at,
+                    goes_on: false,
+                    until,
+                }),
+            );
         }
     }
 
@@ -247,6 +288,8 @@ impl<'a> Explorer<'a> {
         let run = schedule.run(self.starts);
         let ended = run.ended.iter().flatten();
         self.counts.refusals += ended.filter(|ended| ended.code != Some(0)).count();
+        self.counts.moved += usize::from(run.log.iter().any(|it| it.moves_votes));
+        self.counts.raced += usize::from(run.races_a_move());
         if !run.faults.is_empty() {
             self.found.push(Counterexample {
                 schedule: schedule.clone(),
@@ -269,6 +312,9 @@ impl Counts {
         for (mine, theirs) in mine.zip(theirs) {
             (mine.0, mine.1) = (mine.0 + theirs.0, mine.1 + theirs.1);
         }
+        self.aimed += other.aimed;
+        self.moved += other.moved;
+        self.raced += other.raced;
         self.same += other.same;
         self.refusals += other.refusals;
     }
@@ -276,8 +322,15 @@ impl Counts {
     pub(crate) fn summary(&self) -> String {
         let of = |(all, run): &(usize, usize)| format!("{run} of {all}");
         let list = |counts: &[(usize, usize)]| counts.iter().map(of).collect::<Vec<_>>().join(", ");
+        let votes = match self.moved {
+            0 => String::new(),
+            moved => format!(
+                "; votes moved in {moved} runs, at a switch in {}",
+                self.raced
+            ),
+        };
         format!(
-            "{} pairs; schedules run with 0, 1, 2, 3 switches: {}; within looks and series: {}; late deliveries: {}, within: {}; {} runs, {} the same as others, {} commands refused or given up",
+            "{} pairs; schedules run with 0, 1, 2, 3 switches: {}; within looks and series: {}; late deliveries: {}, within: {}; {} runs, {} the same as others, {} commands refused or given up{votes}",
             self.pairs,
             list(&self.switches),
             list(&self.torn[1..]),
@@ -291,6 +344,6 @@ impl Counts {
 
     pub(crate) fn runs(&self) -> usize {
         let all = self.switches.iter().chain(&self.torn).chain(&self.late);
-        all.map(|(_, run)| run).sum()
+        all.map(|(_, run)| run).sum::<usize>() + self.aimed
     }
 }

@@ -8,6 +8,7 @@ use crate::search::model_sync::HELPER;
 use crate::search::model_sync::all;
 use crate::search::model_sync::one;
 use crate::search::model_sync::uid;
+use crate::search::old_servers::is_old;
 use crate::search::world::World;
 
 /// Returns the violations after both commands have ended and the cluster has settled.
@@ -70,15 +71,22 @@ pub(crate) fn adoption_phase(world: &World) -> Option<String> {
     record["phase"].as_str().map(str::to_owned)
 }
 
+/// Whether an intent was created after an undo had deleted the first one.
+pub(crate) fn was_undone_and_begun_again(world: &World) -> bool {
+    let mut texts = world.log.iter().map(|it| &it.text);
+    texts.any(|it| it.starts_with("delete configmaps/zk ") && it.ends_with("200"))
+        && texts.any(|it| it.starts_with("create configmaps/zk ") && it.ends_with("201"))
+}
+
 /// Whether the Service of an adoption's source has left the old servers.
 pub(crate) fn has_inherited_clients(world: &World) -> bool {
     one(&world.store, "services", "old").is_some_and(|it| it["spec"]["selector"]["app"] != "old")
 }
 
-/// Whether any StatefulSet or server pod exists. A helper pod that was created late is not a
-/// server.
+/// Whether the ensemble has any StatefulSet or server pod. A helper pod that was created late is not
+/// a server.
 fn is_there(world: &World) -> bool {
-    let of = |resource| all(&world.store, resource).any(|(name, _)| name != HELPER);
+    let of = |resource| all(&world.store, resource).any(|(name, it)| name != HELPER && !is_old(it));
     of("statefulsets") || of("pods")
 }
 

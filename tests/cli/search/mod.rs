@@ -6,13 +6,16 @@ mod actor;
 mod data;
 mod ensemble_model;
 mod events;
+mod exec_connection;
 mod explore;
 mod footprint;
+mod handover;
 mod helper_connection;
 mod helper_pod;
 mod invariants;
 mod member_list;
 mod model_sync;
+mod old_servers;
 mod request_gate;
 mod response_cache;
 mod runner;
@@ -28,6 +31,7 @@ use crate::search::explore::Explorer;
 use crate::search::explore::Strides;
 use crate::search::runner::adoption_pairs;
 use crate::search::runner::format_run;
+use crate::search::runner::handover_pairs;
 use crate::search::runner::pairs;
 use crate::search::runner::print_report;
 use crate::search::runner::recovery_pairs;
@@ -41,6 +45,7 @@ const FEW: Strides = Strides {
     switches: [1, 4, 60, 600],
     torn: [1, 100, 1000, 10_000],
     late: [100, 1000],
+    moves: 1,
 };
 
 /// The same for commands that send hundreds of requests.
@@ -48,6 +53,23 @@ const SPARSE: Strides = Strides {
     switches: [1, 12, 600, 6000],
     torn: [1, 300, 10_000, 100_000],
     late: [1000, 10_000],
+    moves: 1,
+};
+
+/// For whole adoptions: one move of the votes, and hardly anything else.
+const AIMED: Strides = Strides {
+    switches: [1, 600, 6000, 60_000],
+    torn: [1, 5000, 100_000, 1_000_000],
+    late: [50_000, 500_000],
+    moves: usize::MAX,
+};
+
+/// For whole adoptions: every move of the votes, and some dozen other schedules.
+const WIDER: Strides = Strides {
+    switches: [1, 30, 1000, 10_000],
+    torn: [1, 300, 10_000, 100_000],
+    late: [2000, 20_000],
+    moves: 1,
 };
 
 /// A sample that takes some minutes.
@@ -55,6 +77,7 @@ const MANY: Strides = Strides {
     switches: [1, 3, 80, 800],
     torn: [1, 60, 2000, 20_000],
     late: [120, 1200],
+    moves: 1,
 };
 
 /// A denser sample for pairs in which both verbs affect disks.
@@ -62,6 +85,7 @@ const KEEN: Strides = Strides {
     switches: [1, 1, 1, 100],
     torn: [1, 10, 200, 2000],
     late: [4, 40],
+    moves: 1,
 };
 
 /// The verbs that release or delete disks.
@@ -79,18 +103,38 @@ const MORE: Strides = Strides {
     switches: [1, 1, 4, 40],
     torn: [1, 4, 100, 1000],
     late: [6, 60],
+    moves: 1,
 };
 
 /// `PLAN_SEED`, 1 if not given.
 fn seed() -> u64 {
-    let seed = env::var("PLAN_SEED").ok();
-    seed.and_then(|seed| seed.parse().ok()).unwrap_or(1)
+    env::var("PLAN_SEED").map_or(1, |it| it.parse().expect("PLAN_SEED is a number"))
 }
 
 /// Samples one pair in `of`.
 fn some(of: usize, seed: u64) -> Vec<Schedule> {
-    let first = usize::try_from(seed).unwrap_or_default() % of;
+    let first = usize::try_from(seed).unwrap() % of;
     pairs().into_iter().skip(first).step_by(of).collect()
+}
+
+/// The pairs of `few`, and one more of `all` that the seed selects.
+fn with_one_more(few: &[&str], mut all: Vec<Schedule>, seed: u64) -> Vec<Schedule> {
+    let mut pairs: Vec<Schedule> = few.iter().map(|it| it.parse().unwrap()).collect();
+    all.retain(|it| !pairs.contains(it));
+    pairs.push(all.swap_remove(usize::try_from(seed).unwrap() % all.len()));
+    pairs
+}
+
+#[test]
+fn consecutive_seeds_sample_every_pair() {
+    let seeds = |count| (0..=u64::from(u32::MAX)).rev().take(count);
+    let sampled: Vec<Schedule> = seeds(83).flat_map(|seed| some(83, seed)).collect();
+    assert!(pairs().iter().all(|it| sampled.contains(it)));
+    for all in [recovery_pairs(), adoption_pairs(), handover_pairs()] {
+        let sample = |seed| with_one_more(&[], all.clone(), seed);
+        let sampled: Vec<Schedule> = seeds(all.len()).flat_map(sample).collect();
+        assert!(all.iter().all(|it| sampled.contains(it)));
+    }
 }
 
 /// Exhaustive up to two switches for two disk verbs on three servers; a sample otherwise.
@@ -112,11 +156,8 @@ fn all() {
     match env::var("SEARCH").as_deref() {
         Ok("all") => search("all", &pairs(), seed, many),
         Ok("more") => search("more", &pairs(), seed, |_| MORE),
-        _ => {
-            let seed = seed + 1;
-            search("some", &some(97, seed), seed, |_| FEW);
-        }
-    }
+        _ => search("some", &some(97, seed + 1), seed, |_| FEW),
+    };
 }
 
 /// The pairs with `restore` or `repair --quorum`: all of them with `SEARCH=all` or `SEARCH=more`, otherwise a few.
@@ -132,12 +173,12 @@ fn all_recoveries() {
     let (pairs, strides) = match env::var("SEARCH").as_deref() {
         Ok("all") => (recovery_pairs(), MANY),
         Ok("more") => (recovery_pairs(), MORE),
-        _ => (few.map(|pair| pair.parse().unwrap()).to_vec(), FEW),
+        _ => (with_one_more(&few, recovery_pairs(), seed()), FEW),
     };
     search("recoveries", &pairs, seed(), |_| strides);
 }
 
-/// The pairs with `adopt`: all of them with `SEARCH=all` or `SEARCH=more`, otherwise a few.
+/// The pairs with `adopt` after the old servers have stopped: all of them with `SEARCH=all` or `SEARCH=more`, otherwise a few.
 #[test]
 fn all_adoptions() {
     let few = [
@@ -151,9 +192,136 @@ fn all_adoptions() {
     let (pairs, strides) = match env::var("SEARCH").as_deref() {
         Ok("all") => (adoption_pairs(), FEW),
         Ok("more") => (adoption_pairs(), MANY),
-        _ => (few.map(|pair| pair.parse().unwrap()).to_vec(), SPARSE),
+        _ => (with_one_more(&few, adoption_pairs(), seed()), SPARSE),
     };
     search("adoptions", &pairs, seed(), |_| strides);
+}
+
+/// The same for adoptions that begin while the old servers have all votes.
+#[test]
+fn all_adoptions_that_move_the_votes() {
+    let few = [
+        "1; swap; swap;",
+        "3; seats; seats;",
+        "3; swap; adopt-undo;",
+        "3; seats; delete;",
+    ];
+    // Other verbs are refused until the adoption is done, so most of their schedules are alike.
+    let denser = |pair: &Schedule| match pair.names() {
+        [first, second] if first == second => WIDER,
+        ["adopt-undo" | "delete-data", _] | [_, "adopt-undo" | "delete-data"] => WIDER,
+        _ => AIMED,
+    };
+    let (pairs, strides): (_, fn(&Schedule) -> Strides) = match env::var("SEARCH").as_deref() {
+        Ok("all") => (handover_pairs(), denser),
+        Ok("more") => (handover_pairs(), |_| SPARSE),
+        _ => (with_one_more(&few, handover_pairs(), seed()), |_| AIMED),
+    };
+    let counts = search("handovers", &pairs, seed(), strides);
+    // An adoption that begins first is raced at least once, and three times more by another adoption.
+    let races = |pair: &Schedule| match pair.names() {
+        [first, second] if first == second => 4,
+        ["swap" | "seats", _] => 1,
+        _ => 0,
+    };
+    let least: usize = pairs.iter().map(races).sum();
+    assert!(0 < least && least <= counts.raced, "{least}: {counts:?}");
+}
+
+/// The first adoption stalls before it applies an object, and continues when the second has finished.
+#[test]
+fn a_stalled_adoption_brings_back_no_object_of_an_earlier_phase() {
+    let starts = Starts::new();
+    let mut schedule: Schedule = "3; seats; seats;; hour".parse().unwrap();
+    let alone = schedule.run(&starts);
+    let mut faults = Vec::new();
+    for object in [
+        "statefulsets/zk-server-3",
+        "services/zk-peer-3",
+        "endpointslices/old-headless-kubectl-zk",
+    ] {
+        let apply = format!("patch {object} fieldManager=kubectl-zk fieldValidation");
+        // The request would have created the object, or changed it.
+        for code in ["201", "200"] {
+            let at = alone
+                .of(0)
+                .position(|it| it.text.starts_with(&apply) && it.text.ends_with(code));
+            schedule.switches = vec![at.unwrap()];
+            let found = schedule.run(&starts).faults;
+            faults.extend(
+                found
+                    .iter()
+                    .map(|it| format!("SCHEDULE='{schedule}': {it}")),
+            );
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+/// The first adoption creates a Service just before the second would, and notices that it was
+/// preempted only when the Service's server has the vote.
+#[test]
+fn a_stalled_adoption_rolls_back_no_service_of_a_voter() {
+    let starts = Starts::new();
+    let mut schedule: Schedule = "1; swap; swap;; hour".parse().unwrap();
+    let creation = |run: Run, actor| {
+        let creates =
+            |text: &str| text.starts_with("patch services/zk-peer-91 ") && text.ends_with("201");
+        run.of(actor).position(|it| creates(&it.text)).unwrap()
+    };
+    let first = creation(schedule.run(&starts), 0);
+    schedule.switches = vec![first];
+    schedule.switches = vec![first, creation(schedule.run(&starts), 1), first + 1];
+    schedule
+        .switches
+        .push(schedule.run(&starts).moves(1)[0] + 1);
+    let run = schedule.run(&starts);
+    assert!(run.faults.is_empty(), "{}", format_run(&schedule, &run));
+}
+
+/// Stalls `adopt --undo` before it records the undo, and wakes it when an adoption has
+/// moved the first vote. Returns the faults.
+fn faults_of_a_stalled_undo(text: &str) -> Vec<String> {
+    let starts = Starts::new();
+    let mut schedule: Schedule = text.parse().unwrap();
+    let alone = schedule.run(&starts);
+    let writes = alone
+        .of(0)
+        .enumerate()
+        .filter(|(_, it)| it.text.starts_with("patch configmaps/zk "));
+    let (record, _) = writes.last().unwrap();
+    schedule.switches = vec![record];
+    schedule
+        .switches
+        .push(schedule.run(&starts).moves(1)[0] + 1);
+    let run = schedule.run(&starts);
+    print_report(&format_run(&schedule, &run));
+    assert!(run.races_a_move());
+    run.faults
+}
+
+#[test]
+fn a_stalled_undo_takes_no_vote_back() {
+    for pair in ["1; adopt-undo; swap;; hour", "3; adopt-undo; seats;; hour"] {
+        assert_eq!(faults_of_a_stalled_undo(pair), [""; 0]);
+    }
+}
+
+#[test]
+fn without_compare_and_set_a_stalled_undo_deletes_the_voters() {
+    let faults = faults_of_a_stalled_undo("1; adopt-undo; swap;; hour; no-cas");
+    for fault in ["the record allows an undo", "the quorum was lost"] {
+        assert!(faults.iter().any(|it| it.ends_with(fault)), "{faults:?}");
+    }
+}
+
+#[test]
+fn without_the_slot_a_deletion_stops_the_servers_that_took_the_votes() {
+    let faults = faults_found("1; swap; delete;; no-slot", AIMED);
+    assert!(
+        faults.iter().any(|it| it == "votes: the quorum was lost"),
+        "{faults:?}"
+    );
 }
 
 /// Stalls the first command for an hour before each request with the words `before`, and wakes it after each request of the second
@@ -224,43 +392,69 @@ fn a_stalled_adoption_leaves_no_server_behind_its_undo() {
 }
 
 /// Replays one schedule and prints its requests: `SCHEDULE='3; replace-1; one; late 18 killed 99'`.
+/// Without `SCHEDULE`, it takes one of each form. The line that a report prints must lead to the same requests again.
 #[test]
 fn replayed() {
-    let Ok(text) = env::var("SCHEDULE") else {
-        return;
-    };
-    let schedule: Schedule = text.parse().unwrap();
-    let run = schedule.run(&Starts::new());
-    print_report(&format_run(&schedule, &run));
-    assert!(run.faults.is_empty(), "{:?}", run.faults);
+    let given = env::var("SCHEDULE");
+    let examples = vec![
+        "3; replace-1; replace-2; 23 30; hour",
+        "3; replace-1; one; late 18 killed 99",
+        "1; up; restart; late 18 unheard 9",
+        "1; restart; memory; 5; no-slot; no-fence; no-cas",
+        "1; swap; swap; 200 100; hour",
+    ];
+    let starts = Starts::new();
+    let requests =
+        |run: Run| -> Vec<_> { run.log.into_iter().map(|it| (it.actor, it.text)).collect() };
+    for text in given.as_deref().map_or(examples, |text| vec![text]) {
+        let schedule: Schedule = text.parse().unwrap();
+        let run = schedule.run(&starts);
+        let report = format_run(&schedule, &run);
+        print_report(&report);
+        assert!(run.faults.is_empty(), "{:?}", run.faults);
+        let printed = report.split('\'').nth(1).unwrap();
+        assert!(given.is_ok() || printed == text, "{printed}");
+        let again = printed.parse::<Schedule>().unwrap().run(&starts);
+        assert_eq!(requests(run), requests(again), "{text}");
+    }
 }
 
 /// Runs all schedules of `PAIR='3; replace-1; one;'` with at most `DEPTH` switches (default 2).
+/// Without `PAIR`, it takes two short commands.
 #[test]
 fn of_a_pair() {
-    let Ok(text) = env::var("PAIR") else {
-        return;
-    };
+    let text = env::var("PAIR").unwrap_or_else(|_| "1; repair; restart;".to_owned());
     let deep = env::var("DEPTH").is_ok_and(|depth| depth == "3");
     let strides = Strides {
         switches: [1, 1, 1, if deep { 1 } else { u64::MAX }],
         torn: [1, 1, 1, if deep { 1 } else { u64::MAX }],
         late: [1, 1],
+        moves: 1,
     };
-    search(&text, &[text.parse().unwrap()], seed(), |_| strides);
+    let counts = search(&text, &[text.parse().unwrap()], seed(), |_| strides);
+    let kinds = [&counts.switches[..3], &counts.torn[..3], &counts.late].concat();
+    assert!(
+        kinds.iter().all(|(possible, run)| possible == run),
+        "{counts:?}"
+    );
+    assert!(1 < counts.runs(), "the commands never conflict");
 }
 
-/// Counts the failing schedules of a pair with a safeguard disabled.
-fn bad_ends(text: &str, strides: Strides) -> usize {
+/// Searches a pair with a safeguard disabled. The seed is fixed, because another sample may miss the fault.
+fn faults_found(text: &str, strides: Strides) -> Vec<String> {
     let starts = Starts::new();
-    let mut explorer = Explorer::new(&starts, seed());
+    let mut explorer = Explorer::new(&starts, 1);
     explorer.pair(&text.parse().unwrap(), strides);
     let first = explorer.found.first();
     if let Some(first) = first {
         print_report(&format_run(&first.schedule, &first.schedule.run(&starts)));
     }
     print_report(&format!("{text}: {}", explorer.counts.summary()));
-    explorer.found.len()
+    explorer
+        .found
+        .into_iter()
+        .flat_map(|it| it.faults)
+        .collect()
 }
 
 /// Each command must fence all disks and observe before the other deletes one. That takes three
@@ -285,6 +479,7 @@ fn without_the_fence_a_late_deletion_destroys_it() {
         switches: [1, 1, 20, 500],
         torn: [1, 100, 1000, 10_000],
         late: [1, 100],
+        moves: 1,
     };
-    assert!(0 < bad_ends("3; replace-1; one;; no-fence", strides));
+    assert!(!faults_found("3; replace-1; one;; no-fence", strides).is_empty());
 }

@@ -10,6 +10,8 @@ use crate::search::ensemble_model::Disk;
 use crate::search::ensemble_model::EnsembleModel;
 use crate::search::ensemble_model::Process;
 use crate::search::member_list::MemberList;
+use crate::search::old_servers::is_old;
+use crate::search::old_servers::with_pod_names;
 
 /// The name of the pod that fills, reads or swaps a disk.
 pub(crate) const HELPER: &str = "zk-restore";
@@ -108,12 +110,24 @@ impl EnsembleModel {
 fn process(store: &Store, name: &str, pod: &Value) -> Process {
     let claim = one(store, "persistentvolumeclaims", &format!("data-{name}"));
     let id = pod["metadata"]["labels"]["server"].as_str();
+    let (is_old, is_static) = (is_old(pod), variable(pod, "ZK_STATIC").is_some());
+    // An old server has no start script, and always has a list to bootstrap with.
+    let founds = is_old.then(|| {
+        let list = MemberList::of(founders(pod).into_iter());
+        if is_static {
+            list
+        } else {
+            with_pod_names(list)
+        }
+    });
     Process {
         id: id.and_then(|id| id.parse().ok()).unwrap_or_default(),
         pod: name.to_owned(),
         claim: claim.map(uid).unwrap_or_default(),
-        founds: None,
-        began: false,
+        is_old,
+        is_static,
+        founds,
+        began: is_old,
         refused: false,
         looks: 0,
         synced: false,

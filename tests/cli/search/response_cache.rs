@@ -18,6 +18,7 @@ use crate::fake::objects::Store;
 use crate::fake::objects::is_selected;
 use crate::fake::server::Server;
 use crate::fake::server_responses;
+use crate::search::old_servers::is_old;
 use crate::search::safeguards::CHANGE;
 
 /// Cached responses by request, each with its resource's change count at the time.
@@ -131,6 +132,7 @@ pub(crate) fn shape(object: &Value) -> u64 {
 /// Drops the fields that the plugin discards after reading.
 fn slim(resource: &str, mut item: Value) -> Value {
     match resource {
+        _ if is_old(&item) => {}
         "pods" => {
             let container = &item["spec"]["containers"][0];
             let container = json!({"name": container["name"], "image": container["image"]});

@@ -16,6 +16,7 @@ use crate::search::explore::Counts;
 use crate::search::explore::Explorer;
 use crate::search::explore::Strides;
 use crate::search::scenarios::ADOPTIONS;
+use crate::search::scenarios::HANDOVERS;
 use crate::search::scenarios::RECOVERIES;
 use crate::search::scenarios::SIZES;
 use crate::search::scenarios::Starts;
@@ -79,6 +80,20 @@ pub(crate) fn adoption_pairs() -> Vec<Schedule> {
         .collect()
 }
 
+/// The same pairs for each kind of source whose servers still vote.
+pub(crate) fn handover_pairs() -> Vec<Schedule> {
+    let pairs = adoption_pairs()
+        .into_iter()
+        .filter(|it| it.names().contains(&"adopt"));
+    let pairs = pairs.flat_map(|pair| {
+        HANDOVERS.map(|(verb, _)| {
+            let verbs = pair.names().map(|it| if it == "adopt" { verb } else { it });
+            Schedule::new(pair.size, verbs)
+        })
+    });
+    pairs.filter(Schedule::is_possible).collect()
+}
+
 /// Searches these pairs, and panics with any violations.
 #[track_caller]
 pub(crate) fn search(
@@ -86,7 +101,8 @@ pub(crate) fn search(
     pairs: &[Schedule],
     seed: u64,
     strides: impl Fn(&Schedule) -> Strides + Sync,
-) {
+) -> Counts {
+    print_report(&format!("{name}: PLAN_SEED={seed}"));
     // `tracing` caches the first thread's callsite interest for all threads.
     trace::on();
     let began = Instant::now();
@@ -99,7 +115,12 @@ pub(crate) fn search(
         let _quiet = tracing::subscriber::set_default(NoSubscriber::default());
         let mut explorer = Explorer::new(&starts, seed);
         while let Some(pair) = pairs.get(next.fetch_add(1, Ordering::Relaxed)) {
+            let known = explorer.found.len();
             explorer.pair(pair, strides(pair));
+            // A long search may be cut off before its report.
+            for it in explorer.found[known..].iter().take(TOLD) {
+                print_report(&format!("SCHEDULE='{}': {:?}", it.schedule, it.faults));
+            }
         }
         let mut all = all.lock().unwrap();
         all.0.add(&explorer.counts);
@@ -115,12 +136,12 @@ pub(crate) fn search(
     found.sort_by_key(|found| found.schedule.to_string());
     let took = began.elapsed();
     print_report(&format!(
-        "{name}: {} in {took:.1?} on {threads} threads, {:?} a run, seed {}",
+        "{name}: {} in {took:.1?} on {threads} threads, {:?} a run",
         counts.summary(),
         took * u32::try_from(threads).unwrap() / u32::try_from(counts.runs().max(1)).unwrap(),
-        seed,
     ));
     assert!(found.is_empty(), "{}", told(&starts, &found));
+    counts
 }
 
 /// Prints a message that `--nocapture` shows even if the test passes.

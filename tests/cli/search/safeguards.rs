@@ -1,5 +1,5 @@
-//! Disables the change lease or the disk fences in the fake API server, to show that each is
-//! needed.
+//! Disables the change lease, the disk fences or compare-and-set in the fake API server, to show
+//! that each is needed.
 
 use std::collections::BTreeMap;
 
@@ -18,6 +18,8 @@ pub(crate) struct Safeguards {
     pub(crate) slot: bool,
     /// Fence annotations are written, and deletions honour their version preconditions.
     pub(crate) fence: bool,
+    /// A patch conflicts unless the object still has the version that the patch names.
+    pub(crate) compare_and_set: bool,
 }
 
 impl Default for Safeguards {
@@ -25,6 +27,7 @@ impl Default for Safeguards {
         Self {
             slot: true,
             fence: true,
+            compare_and_set: true,
         }
     }
 }

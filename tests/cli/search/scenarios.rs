@@ -2,16 +2,22 @@
 //! which both have work to do.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::sync::Mutex;
+use std::sync::OnceLock;
 
 use serde_json::json;
 
 use crate::fake::objects::Key;
 use crate::search::actor::Actor;
 use crate::search::data::BACKUPS;
+use crate::search::handover::Handover;
 use crate::search::helper_pod::Helper;
 use crate::search::model_sync::all;
 use crate::search::model_sync::one;
 use crate::search::model_sync::uid;
+use crate::search::old_servers;
+use crate::search::old_servers::Method;
 use crate::search::safeguards::Safeguards;
 use crate::search::world::Shared;
 use crate::search::world::World;
@@ -49,8 +55,12 @@ pub(crate) const RECOVERIES: [&str; 5] = [
     "quorum-lost",
 ];
 
-/// The verbs that continue an adoption. Its preflight and the old servers are outside the model.
+/// The verbs that continue an adoption whose old servers have stopped.
 pub(crate) const ADOPTIONS: [&str; 2] = ["adopt", "adopt-undo"];
+
+/// The short names of `adopt` for a source whose servers still have all votes.
+pub(crate) const HANDOVERS: [(&str, Method); 2] =
+    [("swap", Method::Swap), ("seats", Method::Seats)];
 
 /// The state before both commands start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -73,7 +83,13 @@ pub(crate) enum Start {
     Stopped,
     /// An adoption was killed after it had stopped the old servers.
     Adopting,
+    /// Only the source of an adoption exists.
+    Source(Method),
+    /// `adopt --observe` has joined servers without votes to the source.
+    Joined(Method),
 }
+
+const ADOPT: &str = "adopt old --name zk --no-backup --dns-delay 1s";
 
 const REPAIR: &str = "repair zk --quorum --confirm zk --save-to FOLDER";
 
@@ -109,6 +125,9 @@ pub(crate) fn line(verb: &str, size: u8) -> Option<String> {
         }
         "restore-undo" => "restore zk --undo".to_owned(),
         "adopt" => "adopt old --no-backup".to_owned(),
+        // Two servers lose their quorum at every restart, and a single one has no seat to spare.
+        "swap" if size != 2 => ADOPT.to_owned(),
+        "seats" if 2 < size => ADOPT.to_owned(),
         "adopt-undo" => "adopt old --undo".to_owned(),
         "quorum" => REPAIR.to_owned(),
         "quorum-lost" if 1 < size => {
@@ -122,6 +141,13 @@ pub(crate) fn line(verb: &str, size: u8) -> Option<String> {
 /// The initial state for two verbs, or `None` if no state suits both.
 pub(crate) fn start(verbs: [&str; 2]) -> Option<Start> {
     let has = |verb| verbs.contains(&verb);
+    if let Some((verb, method)) = HANDOVERS.into_iter().find(|(verb, _)| has(*verb)) {
+        return Some(if verbs == [verb; 2] {
+            Start::Source(method)
+        } else {
+            Start::Joined(method)
+        });
+    }
     match () {
         () if ADOPTIONS.into_iter().any(has) => Some(Start::Adopting),
         () if has("create-new") && has("create-kept") => None,
@@ -137,34 +163,61 @@ pub(crate) fn start(verbs: [&str; 2]) -> Option<Start> {
     }
 }
 
-/// The prepared initial states.
-pub(crate) struct Starts(BTreeMap<(u8, Start), World>);
+/// An initial state that is prepared on first use.
+type Prepared = Arc<OnceLock<World>>;
+
+/// The initial states, by size.
+pub(crate) struct Starts(Mutex<BTreeMap<(u8, Start), Prepared>>);
 
 impl Starts {
     pub(crate) fn new() -> Self {
-        let mut worlds = BTreeMap::new();
-        for size in SIZES {
-            let create = format!("create zk --replicas {size} -q");
-            let serves = after(&World::default(), &create);
-            worlds.insert((size, Start::Kept), after(&serves, "delete zk --yes -q"));
-            let updated = after(&serves, "update zk --memory 3Gi -q");
-            worlds.insert((size, Start::Restoring), restoring(&updated, size));
-            worlds.insert((size, Start::Emptied), emptied(&updated, size));
-            worlds.insert((size, Start::Stopped), stopped(&updated, size));
-            worlds.insert((size, Start::Updated), updated);
-            worlds.insert((size, Start::Adopting), adopting(&serves, size));
-            let mut drifted = serves.copy(Safeguards::default());
-            drift(&mut drifted, size);
-            worlds.insert((size, Start::Drifted), drifted);
-            worlds.insert((size, Start::Serves), serves);
-            worlds.insert((size, Start::Nothing), World::default());
-        }
-        Self(worlds)
+        Self(Mutex::default())
     }
 
-    pub(crate) fn of(&self, size: u8, start: Start) -> &World {
-        &self.0[&(size, start)]
+    /// Returns a copy of an initial state.
+    pub(crate) fn of(&self, size: u8, start: Start, knobs: Safeguards) -> World {
+        let prepared = Arc::clone(self.0.lock().unwrap().entry((size, start)).or_default());
+        prepared
+            .get_or_init(|| self.prepare(size, start))
+            .copy(knobs)
     }
+
+    fn prepare(&self, size: u8, start: Start) -> World {
+        let of = |start| self.of(size, start, Safeguards::default());
+        match start {
+            Start::Nothing => World::default(),
+            Start::Serves => after(
+                &of(Start::Nothing),
+                &format!("create zk --replicas {size} -q"),
+            ),
+            Start::Kept => after(&of(Start::Serves), "delete zk --yes -q"),
+            Start::Updated => after(&of(Start::Serves), "update zk --memory 3Gi -q"),
+            Start::Drifted => {
+                let mut world = of(Start::Serves);
+                drift(&mut world, size);
+                world
+            }
+            Start::Restoring => restoring(&of(Start::Updated), size),
+            Start::Emptied => emptied(&of(Start::Updated), size),
+            Start::Stopped => stopped(&of(Start::Updated), size),
+            Start::Adopting => adopting(&of(Start::Serves), size),
+            Start::Source(method) => source(size, method),
+            Start::Joined(method) => {
+                after(&of(Start::Source(method)), &format!("{ADOPT} --observe -q"))
+            }
+        }
+    }
+}
+
+fn source(size: u8, method: Method) -> World {
+    let mut world = World::default();
+    world.prepare(|store| old_servers::install(store, size, method));
+    for _ in 0..4 {
+        world.disks.tick();
+    }
+    assert!(world.disks.has_leader());
+    world.handover = Some(Handover::new(size));
+    world
 }
 
 /// The world after a command.

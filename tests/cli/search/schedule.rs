@@ -11,6 +11,7 @@ use crate::search::invariants;
 use crate::search::model_sync::all;
 use crate::search::request_gate::Gate;
 use crate::search::safeguards::Safeguards;
+use crate::search::scenarios::HANDOVERS;
 use crate::search::scenarios::RECOVERIES;
 use crate::search::scenarios::Start;
 use crate::search::scenarios::Starts;
@@ -79,7 +80,7 @@ impl Schedule {
 
     pub(crate) fn run(&self, starts: &Starts) -> Run {
         let begins = start(self.names()).unwrap();
-        let world = Shared::new(starts.of(self.size, begins).copy(self.knobs));
+        let world = Shared::new(starts.of(self.size, begins, self.knobs));
         world.lock().disks.served.clear();
         let lines = self.names().map(|verb| line(verb, self.size).unwrap());
         let mut actors = [0, 1].map(|number| Actor::new(&world, number, &lines[number]));
@@ -89,9 +90,12 @@ impl Schedule {
             None => self.switched(&world, &mut actors, &mut turns),
         }
         let mut ended = actors.map(|mut actor| actor.ended.take());
-        let adoption_faults =
-            (begins == Start::Adopting).then(|| self.finish_adoption(&world, &ended));
-        let faults = if let Some(faults) = adoption_faults.flatten() {
+        let adopts = matches!(
+            begins,
+            Start::Adopting | Start::Source(_) | Start::Joined(_)
+        );
+        let adoption_faults = adopts.then(|| self.finish_adoption(&world, &ended));
+        let mut faults = if let Some(faults) = adoption_faults.flatten() {
             faults
         } else if self.names().iter().any(|verb| RECOVERIES.contains(verb)) {
             self.finish_recovery(&world, &lines, &ended)
@@ -99,6 +103,9 @@ impl Schedule {
             self.finish(&world, &lines[0], &mut ended)
         };
         let mut world = world.lock();
+        if let Some(handover) = &world.handover {
+            faults.extend(handover.violations.iter().map(ToString::to_string));
+        }
         Run {
             log: std::mem::take(&mut world.log),
             turns,
@@ -113,6 +120,10 @@ impl Schedule {
     fn finish_adoption(&self, world: &Shared, ended: &[Option<Ended>; 2]) -> Option<Vec<String>> {
         let phase = || invariants::adoption_phase(&world.lock());
         let change = world.lock().change();
+        let mut handovers = HANDOVERS.iter().map(|(verb, _)| *verb);
+        let adopt = handovers
+            .find(|it| self.names().contains(it))
+            .unwrap_or("adopt");
         let verb = match phase().as_deref() {
             None | Some("done") => None,
             _ if change["deleteData"] == true => Some("delete-data"),
@@ -120,7 +131,7 @@ impl Schedule {
                 return Some(vec![format!("unannounced adoption: {change}")]);
             }
             Some("undoing") => Some("adopt-undo"),
-            Some(_) => Some("adopt"),
+            Some(_) => Some(adopt),
         };
         if let Some(verb) = verb {
             let ended = again(world, &line(verb, self.size).unwrap()).unwrap_or_default();
@@ -134,19 +145,22 @@ impl Schedule {
             })
         };
         let has_clients = invariants::has_inherited_clients(&world.lock());
-        let untrue = if has_clients { "adopt-undo" } else { "adopt" };
-        if succeeded(untrue) {
+        let untrue = if has_clients { "adopt-undo" } else { adopt };
+        // A source that still serves may be adopted anew after an undo.
+        let is_anew = has_clients && invariants::was_undone_and_begun_again(&world.lock());
+        if succeeded(untrue) && !is_anew {
             return Some(vec![format!("false success: {untrue}")]);
         }
         if has_clients || phase().is_some() {
             return None;
         }
         // No client has used the copy, so an undo may delete it.
-        Some(invariants::faults_except_data(
-            &world.lock(),
-            self.names(),
-            ended,
-        ))
+        let world = world.lock();
+        let mut faults = invariants::faults_except_data(&world, self.names(), ended);
+        if world.handover.is_some() {
+            faults.extend(world.disks.violations.iter().cloned());
+        }
+        Some(faults)
     }
 
     /// Does what the owner would do after a restore or a repair, and returns the faults. However the two commands ended, the
@@ -305,6 +319,20 @@ fn again(world: &Shared, line: &str) -> Option<Ended> {
 }
 
 impl Run {
+    /// The numbers of the requests by which an actor moved an adoption's votes.
+    pub(crate) fn moves(&self, actor: usize) -> Vec<usize> {
+        let numbered = self.of(actor).enumerate();
+        numbered
+            .filter_map(|(at, it)| it.moves_votes.then_some(at))
+            .collect()
+    }
+
+    /// Whether one command moved votes directly before or after a request of the other.
+    pub(crate) fn races_a_move(&self) -> bool {
+        let mut neighbours = self.log.windows(2);
+        neighbours.any(|it| it[0].actor != it[1].actor && it.iter().any(|event| event.moves_votes))
+    }
+
     /// The requests of one actor.
     pub(crate) fn of(&self, actor: usize) -> impl Iterator<Item = &Event> {
         self.log.iter().filter(move |event| event.actor == actor)
@@ -323,11 +351,16 @@ impl fmt::Display for Schedule {
         for until in &self.switches {
             write!(f, " {until}")?;
         }
-        let Safeguards { slot, fence } = self.knobs;
+        let Safeguards {
+            slot,
+            fence,
+            compare_and_set,
+        } = self.knobs;
         let words = [
             (self.hour, "hour"),
             (!slot, "no-slot"),
             (!fence, "no-fence"),
+            (!compare_and_set, "no-cas"),
         ];
         for (_, word) in words.iter().filter(|(is_so, _)| *is_so) {
             write!(f, "; {word}")?;
@@ -363,6 +396,7 @@ impl FromStr for Schedule {
         schedule.hour = words.contains(&"hour");
         schedule.knobs.slot = !words.contains(&"no-slot");
         schedule.knobs.fence = !words.contains(&"no-fence");
+        schedule.knobs.compare_and_set = !words.contains(&"no-cas");
         Ok(schedule)
     }
 }

@@ -63,6 +63,16 @@ impl Dial for ModelDialer {
             }
         })
     }
+
+    /// The model has no servers outside the cluster, and the default would open a real connection.
+    fn dial_address<'a>(
+        &'a self,
+        _: &'a str,
+        _: u16,
+        _: Duration,
+    ) -> BoxFuture<'a, Result<Box<dyn Stream>, Unreachable>> {
+        Box::pin(async { Err(Unreachable::NoPod) })
+    }
 }
 
 impl ModelDialer {

@@ -18,6 +18,7 @@ use crate::fake::api_request::ApiRequest;
 use crate::fake::objects::Key;
 use crate::fake::objects::Store;
 use crate::fake::operations::Client;
+use crate::fake::preconditions::without_preconditions;
 use crate::fake::request::Request;
 use crate::fake::session;
 use crate::fake::tree::Tree;
@@ -28,9 +29,11 @@ use crate::search::events::all_of_kind;
 use crate::search::events::question;
 use crate::search::events::read_by_containers;
 use crate::search::events::reads;
+use crate::search::handover::Handover;
 use crate::search::helper_pod::Helper;
 use crate::search::model_sync::HELPER;
 use crate::search::model_sync::one;
+use crate::search::old_servers;
 use crate::search::request_gate::Gate;
 use crate::search::request_gate::Waiting;
 use crate::search::response_cache::ResponseCache;
@@ -43,6 +46,8 @@ use crate::search::safeguards::Safeguards;
 pub(crate) struct World {
     pub(crate) store: Store,
     pub(crate) disks: EnsembleModel,
+    /// The votes of an adoption whose old servers are in the model.
+    pub(crate) handover: Option<Handover>,
     pub(crate) knobs: Safeguards,
     pub(crate) gates: [Gate; 2],
     pub(crate) log: Vec<Event>,
@@ -92,6 +97,7 @@ impl World {
         Self {
             store: self.store.clone(),
             disks: self.disks.clone(),
+            handover: self.handover.clone(),
             tree: self.tree.clone(),
             answers: self.answers.clone(),
             knobs,
@@ -126,6 +132,9 @@ impl World {
 
     /// Executes an API request and returns the response.
     pub(crate) fn api(&mut self, actor: usize, mut asked: ApiRequest) -> (u16, Bytes) {
+        if let Some(output) = self.exec(actor, &asked) {
+            return (200, output.into());
+        }
         let text = asked.to_string();
         let question = question(&asked, &text);
         let known = self
@@ -165,6 +174,28 @@ impl World {
             self.slot.hide(actor, &mut body);
         }
         (code, self.answers.keep(&asked, &question, code, body))
+    }
+
+    /// Returns the output if the request runs one of the scripts by which `adopt` inspects a pod.
+    fn exec(&mut self, actor: usize, asked: &ApiRequest) -> Option<String> {
+        let name = asked.name.as_deref()?.strip_suffix("/exec")?;
+        let (pod, list) = (
+            one(&self.store, "pods", name)?,
+            self.disks.list_of(self.disks.process(name)?),
+        );
+        let output = old_servers::script_output(pod, &list, asked.parameter("command")?)?;
+        self.looked(actor, asked, &format!("exec pods/{name}"), 200);
+        Some(output)
+    }
+
+    /// Checks what the last request has done to an adoption's votes.
+    fn follow_votes(&mut self) {
+        if let Some(mut handover) = self.handover.take() {
+            handover.is_given_up |=
+                self.change()["verb"] == "delete" && self.change()["deleteData"] == true;
+            self.log.last_mut().unwrap().moves_votes = handover.observe(&self.store, &self.disks);
+            self.handover = Some(handover);
+        }
     }
 
     fn helper_changed(&mut self, actor: usize, verb: &str) {
@@ -219,7 +250,11 @@ impl World {
 
     /// Records which objects changed, and updates the model to match.
     fn changed(&mut self, before: &BTreeMap<Key, u64>) {
+        if let Some(handover) = &self.handover {
+            old_servers::reconcile(&mut self.store, handover.size);
+        }
         self.disks.sync_with_store(&self.store);
+        self.follow_votes();
         Helper::start(&mut self.store, &mut self.disks);
         let now = self.shapes();
         let differs = |key: &&Key| before.get(*key) != now.get(*key);
@@ -240,6 +275,9 @@ impl World {
     }
 
     fn answer(&mut self, actor: usize, asked: &mut ApiRequest) -> (u16, Value) {
+        if !self.knobs.compare_and_set && asked.verb == "patch" {
+            asked.body = without_preconditions(&asked.body);
+        }
         if !self.knobs.fence {
             if safeguards::only_marks(asked) {
                 let name = asked.name.clone().unwrap_or_default();
@@ -291,6 +329,7 @@ impl World {
             all,
         );
         if change.is_some() && code == 0 {
+            self.follow_votes();
             self.wrote(all_of_kind("servers"));
         }
         self.disks.write();
@@ -348,6 +387,7 @@ impl World {
             } else {
                 !text.starts_with("list pods")
             },
+            moves_votes: false,
             reads,
             writes: BTreeSet::new(),
         });
