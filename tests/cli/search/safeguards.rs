@@ -117,12 +117,25 @@ pub(crate) fn without_version(asked: &mut ApiRequest) {
 
 /// Ages the announcement's last renewal by an hour.
 pub(crate) fn aged(intent: &mut Value) -> bool {
+    set_renewal(intent, 0)
+}
+
+/// Dates a written announcement into the future. Leases follow the real clock, so on a slow machine
+/// a renewal would otherwise shift the numbers of all later requests.
+pub(crate) fn postdate(intent: &mut Value) {
+    set_renewal(intent, u32::MAX);
+}
+
+fn set_renewal(intent: &mut Value, seconds: u32) -> bool {
     let text = intent["metadata"]["annotations"][CHANGE].as_str();
     let change = text.and_then(|text| serde_json::from_str::<Value>(text).ok());
     let Some(mut change) = change.filter(Value::is_object) else {
         return false;
     };
-    change["seen"] = json!(0);
+    // An announcement that has aged stays so until its command renews it.
+    if change["seen"] != 0 {
+        change["seen"] = json!(seconds);
+    }
     intent["metadata"]["annotations"][CHANGE] = change.to_string().into();
     true
 }

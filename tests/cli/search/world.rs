@@ -275,6 +275,7 @@ impl World {
     }
 
     fn answer(&mut self, actor: usize, asked: &mut ApiRequest) -> (u16, Value) {
+        safeguards::postdate(&mut asked.body);
         if !self.knobs.compare_and_set && asked.verb == "patch" {
             asked.body = without_preconditions(&asked.body);
         }
