@@ -73,7 +73,11 @@ pub(super) async fn run(
             };
             apply_schedule(context, &schedule, image, verb, args).await
         }
-        (_, None, Some(JobImage::Release(_))) => Err(usage("--schedule needs --to")),
+        (_, None, Some(_)) => Err(usage("--schedule needs --to")),
+        (_, Some(_), None) => Err(usage(
+            "--schedule needs --image, because only a released binary has a default image",
+        )
+        .hint("build one as image/plugin/README.md describes, and add --image IMAGE")),
         _ => Err(usage("--schedule needs --to and --image")),
     };
     done.map(|()| Exit::Success)

@@ -117,7 +117,7 @@ async fn what_makes_no_schedule() {
     error: invalid argument "B" for "--claim" flag: an object name may contain only lower-case letters, digits, '-' and '.'
     error: "IMAGE" is not a valid image name
     error: invalid argument "0" for "--keep" flag: expected a number, 1 or more
-    error: --schedule needs --to and --image
+    error: --schedule needs --image, because only a released binary has a default image
     error: invalid argument "backups" for "--to" flag: expected pvc/CLAIM or s3://BUCKET/FOLDER/
     error: --s3-endpoint and --s3-secret need --to s3://BUCKET/FOLDER/
     error: --schedule none takes neither --to nor --image
