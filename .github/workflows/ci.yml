@@ -154,5 +154,6 @@ jobs:
           cache: false
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
       - run: .ci/run
-      - run: .ci/run test-full
+        if: ${{ !inputs.full }}
+      - run: .ci/run lint test-full
         if: inputs.full

@@ -33,6 +33,14 @@ env:
   SEED: ${{ inputs.seed }}
 
 jobs:
+  runner:
+    name: report the missing runner
+    if: vars.BED_RUNNER == ''
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - run: echo "::error::No live test ran, because the repository variable BED_RUNNER is not set." && false
+
   full:
     name: full test tier
     if: vars.BED_RUNNER != '' && (github.event.schedule == '17 1 * * *' || inputs.tier == 'test-full')

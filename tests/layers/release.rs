@@ -219,7 +219,7 @@ fn binaries_are_published_after_the_full_tier_and_the_image() {
         assert_eq!(jobs[pair[1]]["needs"], pair[0]);
     }
     assert_eq!(jobs["ci"]["with"]["full"], true);
-    assert!(commands(&workflow("ci.yml")["jobs"]["bed"]).contains(&".ci/run test-full"));
+    assert!(commands(&workflow("ci.yml")["jobs"]["bed"]).contains(&".ci/run lint test-full"));
     assert_eq!(commands(&jobs["image"]), ["hack/release-push dist"]);
     assert_eq!(jobs["image"]["permissions"]["packages"], "write");
 }
