@@ -10,7 +10,7 @@ suites := $(filter-out live parity start,$(suites))
 # Only the soak's searches run for long enough to repay the time that optimising this package takes.
 optimised := --config profile.dev.package.kubectl-zk.opt-level=2
 
-# The gate always uses the seed 1. The slower tiers take a new one, unless SEED repeats an earlier run.
+# The gate uses fixed seeds. The slower tiers take a new one, unless SEED repeats an earlier run.
 seed := $(or $(SEED),$(shell echo $$((RANDOM * 32768 + RANDOM))))
 seeded := $(addsuffix =$(seed),SEED PLAN_SEED ZNODE_SEED DAMAGE_SEED LIVE_SEED PROPTEST_RNG_SEED)
 

@@ -440,6 +440,22 @@ async fn backups_of_2efd1db_restore_whole() {
     );
 }
 
+#[test]
+fn the_backup_of_f68acf43_keeps_its_data_and_acls() {
+    let znodes = tree("tests/releases/f68acf43/backup.tgz").unwrap();
+    assert_eq!(znodes.len(), 6);
+    for (path, data, schemes) in [
+        ("/before-adoption", "inherited", "world"),
+        ("/kafka", "private to kafka", "digest sasl x509"),
+        ("/solr", "private to solr", "digest sasl x509"),
+    ] {
+        let (znode, acl) = &znodes[path];
+        assert_eq!(znode.data.as_deref(), Some(data.as_bytes()));
+        let found: Vec<&str> = acl.iter().map(|it| it.scheme.as_str()).collect();
+        assert_eq!(found.join(" "), schemes);
+    }
+}
+
 #[tokio::test(start_paused = true)]
 async fn the_last_resort_for_a_wrong_checksum_works() {
     let scratch = Scratch::new(

@@ -12,7 +12,9 @@ fn read(path: &str) -> String {
 }
 
 async fn all_rules() -> Vec<Value> {
-    rules(&printed(&created("--tls").await, "prometheus-rules").await)
+    let rules = rules(&printed(&created("--tls").await, "prometheus-rules").await);
+    assert!(rules.iter().any(|it| it["alert"] == "ZooKeeperNoQuorum"));
+    rules
 }
 
 #[tokio::test(start_paused = true)]
