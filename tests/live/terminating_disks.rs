@@ -176,7 +176,7 @@ fn a_limit_that_is_too_small() {
         let all = status["findings"].as_array().cloned().unwrap_or_default();
         let fixes = all.iter().filter_map(|it| it["fix"].as_str());
         let found = fixes.into_iter().find(|fix| fix.contains("jute.maxbuffer"));
-        fix = found.unwrap_or_default().to_owned();
+        found.unwrap_or_default().clone_into(&mut fix);
         !fix.is_empty()
     });
     typed(&fix).ok();
