@@ -48,6 +48,7 @@ fn of_the_chart_of_bitnami() {
         name: "bn-zookeeper",
         made_by: "Helm release bn (chart zookeeper-13.8.8)",
         service: ("bn-zookeeper", 2181),
+        backs_up: true,
         found: &["unsafe-rollout", "anonymous-login", "exposed-admin"],
         ..USUAL
     };
