@@ -21,19 +21,19 @@ use crate::harness::subprocess::PATIENCE;
 use crate::harness::subprocess::poll_until;
 
 /// Kafka creates its chroot.
-#[live_test(tier = full, area = clients, minutes = 6)]
+#[live_test(tier = full, area = clients, minutes = 4)]
 fn kafka_loses_nothing() {
     loses_nothing(&KAFKA, &[]);
 }
 
 /// Solr does not create its chroot.
-#[live_test(tier = soak, area = clients, minutes = 6)]
+#[live_test(tier = soak, area = clients, minutes = 5)]
 fn solr_loses_nothing() {
     loses_nothing(&SOLR, &["--create-chroot"]);
 }
 
 /// Patroni takes the chroot as its namespace, and creates it.
-#[live_test(tier = soak, area = clients, minutes = 6)]
+#[live_test(tier = soak, area = clients, minutes = 4)]
 fn patroni_loses_nothing() {
     loses_nothing(&PATRONI, &[]);
 }

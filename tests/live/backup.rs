@@ -91,7 +91,7 @@ pub(crate) fn assert_restores(namespace: &Namespace, backup: &Path, flags: &[&st
     assert_eq!(namespace.zk(&["backup", "diff", file, "copy"]).ok(), "");
 }
 
-#[live_test(tier = gate, area = backup, minutes = 6)]
+#[live_test(tier = gate, area = backup, minutes = 4)]
 fn exact_while_clients_write() {
     let namespace = Namespace::new("backup");
     let zk = namespace.create("zk", &[]);

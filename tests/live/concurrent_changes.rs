@@ -59,7 +59,7 @@ pub(crate) fn two_replacements(zk: &Ensemble<'_>) {
 }
 
 /// The request to delete the disk of server 1 arrives when that has become the only one.
-#[live_test(tier = gate, area = disks, minutes = 3)]
+#[live_test(tier = gate, area = disks, minutes = 2)]
 fn a_disk_is_deleted_late() {
     let namespace = Namespace::new("late-delete");
     let zk = namespace.create("zk", &[]);
@@ -89,7 +89,7 @@ fn a_disk_is_deleted_late() {
 }
 
 /// In each pair, one command waits for the change lease or is refused.
-#[live_test(tier = full, area = rolling, minutes = 5)]
+#[live_test(tier = full, area = rolling, minutes = 3)]
 fn three_pairs_under_writers() {
     let namespace = Namespace::new("three-pairs");
     let zk = namespace.create("zk", &[]);
@@ -111,7 +111,7 @@ fn three_pairs_under_writers() {
 }
 
 /// The ensemble is either gone or recreated completely.
-#[live_test(tier = full, area = disks, minutes = 2)]
+#[live_test(tier = full, area = disks, minutes = 1)]
 fn deleted_beside_what_is_changed() {
     let namespace = Namespace::new("deleted-beside");
     let zk = namespace.create("zk", &[]);

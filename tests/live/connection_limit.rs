@@ -19,7 +19,7 @@ const KEPT: &str = "nio.sessionlessCnxnTimeout=600000";
 /// The pause between attempts to take a freed connection.
 const PAUSE: &str = "sleep 0.25";
 
-#[live_test(tier = full, area = status, minutes = 3)]
+#[live_test(tier = full, area = status, minutes = 1)]
 fn no_answer_is_no_word_against_the_quorum() {
     let namespace = Namespace::new("silence");
     let zk = namespace.create("zk", &["--config", MOST, "--config", KEPT]);

@@ -36,7 +36,7 @@ fn string(run: Run) -> String {
     string.to_owned()
 }
 
-#[live_test(tier = gate, area = clients, minutes = 3)]
+#[live_test(tier = gate, area = clients, minutes = 2)]
 fn what_is_printed_answers() {
     let namespace = Namespace::new("connection");
     namespace.create("zk", &[]);

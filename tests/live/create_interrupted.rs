@@ -18,7 +18,7 @@ const MOMENTS: [&str; 10] = [
     "0.05", "0.06", "0.07", "0.08", "0.09", "0.10", "0.12", "0.15", "0.5", "3",
 ];
 
-#[live_test(tier = gate, area = create, minutes = 2)]
+#[live_test(tier = gate, area = create, minutes = 1)]
 fn killed_at_ten_moments_then_run_again() {
     let namespace = Namespace::new("killed");
     let zk = namespace.ensemble("zk");
@@ -42,7 +42,7 @@ fn killed_at_ten_moments_then_run_again() {
     all_services_deleted_and_made_again(&zk, &is_whole(&zk));
 }
 
-#[live_test(tier = full, area = create, minutes = 2)]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn two_at_once_make_one_ensemble() {
     let namespace = Namespace::new("two");
     let arguments = create("zk", &[APART]);

@@ -71,7 +71,7 @@ impl Connections {
     }
 }
 
-#[live_test(tier = soak, area = rolling, minutes = 12)]
+#[live_test(tier = soak, area = rolling, minutes = 6)]
 fn ten_restarts_and_every_other_way_to_stop_a_server() {
     let namespace = Namespace::new("endpoints");
     let zk = namespace.create("zk", &[]);

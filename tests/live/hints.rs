@@ -214,7 +214,7 @@ const TROUBLES: [Trouble<'_>; 28] = [
     },
 ];
 
-#[live_test(tier = full, area = status, minutes = 5)]
+#[live_test(tier = full, area = status, minutes = 4)]
 fn each_is_healed_by_what_is_printed() {
     let namespace = Namespace::new("hints");
     let zk = namespace.create("zk", &[]);

@@ -48,7 +48,7 @@ pub(crate) fn a_follower_that_accepted_a_later_epoch(zk: &Ensemble<'_>) {
     zk.await_healthy();
 }
 
-#[live_test(tier = full, area = status, minutes = 3)]
+#[live_test(tier = full, area = status, minutes = 2)]
 fn a_later_epoch_and_a_session_that_is_too_large_to_close() {
     let namespace = Namespace::new("joining");
     let zk = namespace.create("zk", &[]);
@@ -62,7 +62,7 @@ fn a_later_epoch_and_a_session_that_is_too_large_to_close() {
     zk.verify(&written);
 }
 
-#[live_test(tier = full, area = status, minutes = 3)]
+#[live_test(tier = full, area = status, minutes = 2)]
 fn a_single_server_with_a_cut_log_or_an_old_epoch() {
     let namespace = Namespace::new("single");
     for (name, damage, exception) in [

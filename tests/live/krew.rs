@@ -49,7 +49,7 @@ fn command_listing(archive: &Path) -> Command {
     tar
 }
 
-#[live_test(tier = gate, area = install, minutes = 1)]
+#[live_test(tier = gate, area = install, minutes = 2)]
 fn installed_used_upgraded_and_gone() {
     let shop = KrewIndex::open();
     shop.publish("v0.1.0");

@@ -21,7 +21,7 @@ fn without(namespace: &Namespace, name: &str, team: &str) -> String {
         .ok()
 }
 
-#[live_test(tier = full, area = rolling, minutes = 2)]
+#[live_test(tier = full, area = rolling, minutes = 1)]
 fn what_kubectl_applied_is_changed_without_force() {
     let namespace = Namespace::new("pipelines");
     let folder = tempfile::tempdir().unwrap();

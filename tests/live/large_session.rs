@@ -11,7 +11,7 @@ use crate::harness::subprocess::await_until;
 use crate::harness::testbed;
 
 /// `check` warns while the session lives. After the command that it prints, the session can end and the server starts again.
-#[live_test(tier = full, area = status, minutes = 2)]
+#[live_test(tier = full, area = status, minutes = 1)]
 fn check_warns_in_time_and_its_command_cures_it() {
     let namespace = Namespace::new("large-session");
     let zk = namespace.create("zk", &["--replicas", "1"]);

@@ -27,7 +27,7 @@ fn a_pod_and_its_disk_deleted(zk: &Ensemble<'_>, written: &Written) {
 
 /// Only server 1 still has the last writes: server 2 is wiped, and server 3 was down at the time.
 /// Without server 1, those two must not form a quorum.
-#[live_test(tier = gate, area = disks, minutes = 3)]
+#[live_test(tier = gate, area = disks, minutes = 2)]
 fn a_disk_wiped_under_a_pod_while_the_one_with_the_data_is_away() {
     let namespace = Namespace::new("wiped");
     let zk = namespace.create("zk", &[]);

@@ -32,7 +32,7 @@ fn pod(zk: &Ensemble<'_>, id: u8) -> String {
     zk.server(id)["pod"].as_str().unwrap().to_owned()
 }
 
-#[live_test(tier = gate, area = third_party, minutes = 2)]
+#[live_test(tier = gate, area = third_party, minutes = 1)]
 fn the_example_is_read_and_left_alone() {
     let namespace = Namespace::new("by-hand");
     let zk = example(&namespace);

@@ -93,7 +93,7 @@ fn findings(status: &Value) -> Vec<&str> {
     ids.filter(|id| *id != "co-located").collect()
 }
 
-#[live_test(tier = full, area = third_party, minutes = 2)]
+#[live_test(tier = full, area = third_party, minutes = 1)]
 fn several_shapes_beside_one_of_ours() {
     let namespace = Namespace::new("by-hand-shapes");
     testbed::load_image();

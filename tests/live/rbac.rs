@@ -117,7 +117,7 @@ fn named(need: &Need) -> String {
     }
 }
 
-#[live_test(tier = gate, area = rbac, minutes = 3)]
+#[live_test(tier = gate, area = rbac, minutes = 2)]
 fn of_the_verbs_that_change_it() {
     let namespace = Namespace::new("rbac-change");
     let tried = |name| Tried::new(&namespace, name);

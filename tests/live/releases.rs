@@ -22,13 +22,13 @@ const OF_2EFD1DB: &str = include_str!("releases/2efd1db.yaml");
 /// What `create` wrote once it had seen a quorum.
 const SEAL: &str = "This ensemble has had a quorum. Never delete this: without it a server that lost its disk would vote with an empty memory.\n";
 
-#[live_test(tier = full, area = releases, minutes = 4)]
+#[live_test(tier = full, area = releases, minutes = 3)]
 fn of_b31775b() {
     let namespace = Namespace::new("release");
     run_verbs(&made(&namespace, OF_B31775B), &["service-links"]);
 }
 
-#[live_test(tier = full, area = releases, minutes = 4)]
+#[live_test(tier = gate, area = releases, minutes = 3)]
 fn of_2efd1db() {
     let namespace = Namespace::new("release-2efd1db");
     run_verbs(&made(&namespace, OF_2EFD1DB), &[]);
@@ -75,12 +75,12 @@ fn disks_deleted_with_their_servers(zk: &Ensemble<'_>) {
     assert_eq!(uids(), before);
 }
 
-#[live_test(tier = full, area = releases, minutes = 2)]
+#[live_test(tier = full, area = releases, minutes = 1)]
 fn of_b31775b_deleted_and_created_again() {
     delete_and_create(&Namespace::new("release-again"), OF_B31775B);
 }
 
-#[live_test(tier = gate, area = releases, minutes = 2)]
+#[live_test(tier = gate, area = releases, minutes = 1)]
 fn of_2efd1db_deleted_and_created_again() {
     delete_and_create(&Namespace::new("release-2efd1db-again"), OF_2EFD1DB);
 }

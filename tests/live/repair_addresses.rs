@@ -7,7 +7,7 @@ use crate::harness::namespace::Namespace;
 use crate::harness::scaling::findings;
 use crate::harness::subprocess::await_until;
 
-#[live_test(tier = full, area = rolling, minutes = 3)]
+#[live_test(tier = full, area = rolling, minutes = 2)]
 fn a_followers_service_and_the_leaders_made_again() {
     let namespace = Namespace::new("addresses");
     let zk = namespace.create("zk", &[]);
@@ -53,7 +53,7 @@ pub(crate) fn with_a_new_secret(zk: &Ensemble<'_>, id: u8) {
 
 /// A joining server would learn the old address from the member list, and could not reach the
 /// leader.
-#[live_test(tier = full, area = rolling, minutes = 2)]
+#[live_test(tier = full, area = rolling, minutes = 1)]
 fn the_leaders_service_made_again_and_nobody_restarted() {
     let namespace = Namespace::new("address");
     let zk = namespace.create("zk", &[]);

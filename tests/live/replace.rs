@@ -11,7 +11,7 @@ use crate::join_failures::a_follower_that_accepted_a_later_epoch;
 /// `ZooKeeper` refuses an epoch that is older than its last transaction.
 const DAMAGE: &str = "echo 0 >/data/version-2/currentEpoch; pkill -KILL java";
 
-#[live_test(tier = gate, area = rolling, minutes = 3)]
+#[live_test(tier = gate, area = rolling, minutes = 4)]
 fn damaged_data_and_a_server_that_serves() {
     let namespace = Namespace::new("replace");
     let zk = namespace.create("zk", &[]);

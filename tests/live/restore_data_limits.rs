@@ -13,7 +13,7 @@ const RELEASED: &str = concat!(
     "/tests/releases/2efd1db/backup.tgz"
 );
 
-#[live_test(tier = full, area = backup, minutes = 4)]
+#[live_test(tier = full, area = backup, minutes = 2)]
 fn a_large_znode_on_a_snappy_disk() {
     let namespace = Namespace::new("data-fit");
     let folder = tempfile::tempdir().unwrap();
@@ -100,7 +100,7 @@ fn break_and_repair(zk: &Ensemble<'_>) {
         .stderr_contains("cut short in its header");
 }
 
-#[live_test(tier = soak, area = backup, minutes = 10)]
+#[live_test(tier = soak, area = backup, minutes = 12)]
 fn every_setting_that_changes_the_disk() {
     let namespace = Namespace::new("disk-settings");
     for settings in [

@@ -5,7 +5,7 @@
 use crate::harness::ensemble::Ensemble;
 use crate::harness::namespace::Namespace;
 
-#[live_test(tier = full, area = scale, minutes = 5)]
+#[live_test(tier = full, area = scale, minutes = 3)]
 fn up_and_down_through_all_sizes() {
     let namespace = Namespace::new("scale");
     let zk = namespace.create("zk", &["--replicas", "1"]);

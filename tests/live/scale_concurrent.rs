@@ -7,7 +7,7 @@ use crate::harness::subprocess::Run;
 use crate::harness::subprocess::Running;
 use crate::harness::subprocess::await_until;
 
-#[live_test(tier = full, area = scale, minutes = 3)]
+#[live_test(tier = full, area = scale, minutes = 2)]
 fn two_goals_at_once() {
     let namespace = Namespace::new("two-goals");
     let zk = namespace.create("zk", &[]);
@@ -22,7 +22,7 @@ fn two_goals_at_once() {
 }
 
 /// The second begins when the first has set its goal.
-#[live_test(tier = full, area = scale, minutes = 3)]
+#[live_test(tier = full, area = scale, minutes = 2)]
 fn one_goal_after_another() {
     let namespace = Namespace::new("next-goal");
     let zk = namespace.create("zk", &[]);

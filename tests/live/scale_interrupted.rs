@@ -19,7 +19,7 @@ use crate::harness::writers::Writers;
 /// The target of the killed scale, and that of the next: the same, or the old size.
 const KILLS: [[u8; 2]; 4] = [[5, 5], [3, 5], [3, 3], [5, 3]];
 
-#[live_test(tier = full, area = scale, minutes = 5)]
+#[live_test(tier = full, area = scale, minutes = 4)]
 fn killed_on_the_way_up_and_down() {
     let namespace = Namespace::new("cut");
     let zk = namespace.create("zk", &[]);

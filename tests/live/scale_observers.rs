@@ -24,7 +24,7 @@ fn observers_come_vote_and_go() {
 }
 
 /// Two observers are needed for the majority of three: they leave the list before they vote.
-#[live_test(tier = full, area = scale, minutes = 2)]
+#[live_test(tier = full, area = scale, minutes = 1)]
 fn observers_become_most_of_the_voters() {
     let namespace = Namespace::new("most");
     let zk = namespace.create("zk", &["--replicas", "1", "--observers", "2"]);

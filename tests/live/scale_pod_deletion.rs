@@ -14,7 +14,7 @@ use crate::scale_refusals::refused_or_warned_and_nothing_changed;
 /// How many pods are deleted in one scale.
 const DELETIONS: usize = 3;
 
-#[live_test(tier = full, area = scale, minutes = 5)]
+#[live_test(tier = full, area = scale, minutes = 2)]
 fn pods_deleted_at_random() {
     let namespace = Namespace::new("storm");
     let zk = namespace.create("zk", &[]);
@@ -26,7 +26,7 @@ fn pods_deleted_at_random() {
     writers.stop("3→5→3 in storms");
 }
 
-#[live_test(tier = full, area = scale, minutes = 3)]
+#[live_test(tier = gate, area = scale, minutes = 2)]
 fn the_pods_of_removed_servers_deleted() {
     let namespace = Namespace::new("removed");
     let zk = namespace.create("zk", &[]);

@@ -36,7 +36,7 @@ pub(crate) fn assert_valid(schema: &str, json: &str) -> Value {
     view
 }
 
-#[live_test(tier = full, area = status, minutes = 2)]
+#[live_test(tier = full, area = status, minutes = 1)]
 fn what_is_printed_is_as_the_schemas_say() {
     let namespace = Namespace::new("schemas");
     let holds = |schema: &str, line: &str| holds(&namespace, schema, line);

@@ -29,7 +29,7 @@ fn a_volume_that_takes_45_seconds() {
     is_sealed(&namespace);
 }
 
-#[live_test(tier = soak, area = disks, minutes = 7)]
+#[live_test(tier = soak, area = disks, minutes = 4)]
 fn restore_clone_scale_and_replace() {
     let namespace = Namespace::new("slow-verbs");
     let first = namespace.create("first", &["--replicas=1"]);

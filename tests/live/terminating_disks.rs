@@ -42,7 +42,7 @@ fn typed(line: &str) -> Run {
 }
 
 /// The only disk is terminating. Its server is not restarted until other servers have all its data.
-#[live_test(tier = gate, area = disks, minutes = 2)]
+#[live_test(tier = gate, area = disks, minutes = 1)]
 fn the_only_disk() {
     let namespace = Namespace::new("only-disk");
     let zk = namespace.create("one", &["--replicas", "1"]);
@@ -84,7 +84,7 @@ fn the_only_disk() {
 }
 
 /// Two of three disks are terminating. None of the three servers is restarted.
-#[live_test(tier = gate, area = disks, minutes = 2)]
+#[live_test(tier = gate, area = disks, minutes = 1)]
 fn two_of_three() {
     let namespace = Namespace::new("two-disks");
     let zk = namespace.create("zk", &[]);
@@ -150,7 +150,7 @@ pub(crate) fn relabelled(zk: &Ensemble<'_>) {
 
 /// A `jute.maxbuffer` below an existing znode's size is not disk damage. The first hint raises it,
 /// and no disk is replaced.
-#[live_test(tier = full, area = disks, minutes = 2)]
+#[live_test(tier = gate, area = disks, minutes = 2)]
 fn a_limit_that_is_too_small() {
     let namespace = Namespace::new("max-buffer");
     let zk = namespace.create("zk", &[]);

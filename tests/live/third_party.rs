@@ -13,7 +13,7 @@ use crate::third_party::scenarios::goes_through_its_states;
 use crate::third_party::scenarios::moves;
 use crate::third_party::scenarios::wants_sasl;
 
-#[live_test(tier = full, area = third_party, minutes = 3)]
+#[live_test(tier = full, area = third_party, minutes = 4)]
 fn of_cp_helm_charts() {
     goes_through_its_states(Layout {
         manifest: include_str!("third_party/cp-helm.yaml"),
@@ -55,7 +55,7 @@ fn of_the_chart_of_bitnami() {
     moves(layout, "/bitnami/zookeeper/data");
 }
 
-#[live_test(tier = full, area = third_party, minutes = 3)]
+#[live_test(tier = full, area = third_party, minutes = 5)]
 fn of_the_operator_of_pravega() {
     goes_through_its_states(Layout {
         manifest: include_str!("third_party/pravega.yaml"),
@@ -67,7 +67,7 @@ fn of_the_operator_of_pravega() {
     });
 }
 
-#[live_test(tier = full, area = third_party, minutes = 3)]
+#[live_test(tier = full, area = third_party, minutes = 2)]
 fn of_the_operator_of_stackable() {
     goes_through_its_states(Layout {
         manifest: include_str!("third_party/stackable.yaml"),
@@ -93,7 +93,7 @@ fn of_strimzi() {
     });
 }
 
-#[live_test(tier = full, area = third_party, minutes = 3)]
+#[live_test(tier = full, area = third_party, minutes = 4)]
 fn of_the_tutorial_of_kubernetes() {
     goes_through_its_states(TUTORIAL);
 }
@@ -106,7 +106,7 @@ const TUTORIAL: Layout = Layout {
     ..USUAL
 };
 
-#[live_test(tier = full, area = third_party, minutes = 3)]
+#[live_test(tier = full, area = third_party, minutes = 2)]
 fn of_altinity() {
     goes_through_its_states(Layout {
         manifest: include_str!("third_party/altinity.yaml"),
@@ -128,7 +128,7 @@ pub(crate) fn like_the_tutorial(but: &[(&str, &str)]) -> &'static str {
 }
 
 /// Ids from 7, other labels, and clients that need a certificate. The port for plain text is declared nowhere.
-#[live_test(tier = full, area = third_party, minutes = 3)]
+#[live_test(tier = full, area = third_party, minutes = 4)]
 fn of_nobody_with_tls() {
     let secure = "clientPort 4712 secureClientPort 5281 serverCnxnFactory org.apache.zookeeper.server.NettyServerCnxnFactory \
         ssl.keyStore.location /tls/store.pem ssl.trustStore.location /tls/store.pem ssl.hostnameVerification false";
@@ -165,7 +165,7 @@ fn of_nobody_with_tls() {
     });
 }
 
-#[live_test(tier = full, area = third_party, minutes = 3)]
+#[live_test(tier = full, area = third_party, minutes = 1)]
 fn of_nobody_with_sasl() {
     let sasl = "whitelist srvr,mntr,ruok sessionRequireClientSASLAuth true authProvider.1 org.apache.zookeeper.server.auth.SASLAuthenticationProvider";
     wants_sasl(Layout {
@@ -175,7 +175,7 @@ fn of_nobody_with_sasl() {
 }
 
 /// Names, ports and ids that no tool uses.
-#[live_test(tier = full, area = third_party, minutes = 3)]
+#[live_test(tier = full, area = third_party, minutes = 4)]
 fn of_nobody() {
     let other = [
         ("name: zk}", "name: depot}"),

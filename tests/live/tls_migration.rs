@@ -19,7 +19,7 @@ use crate::tls_migration::commands::Kills;
 use crate::tls_migration::library_writers::LibraryWriters;
 use crate::tls_migration::library_writers::assert_handshake_fails;
 
-#[live_test(tier = gate, area = tls, minutes = 6)]
+#[live_test(tier = gate, area = tls, minutes = 5)]
 fn from_off_to_both() {
     let namespace = Namespace::new("tls-on");
     let (zk, plaintext, mut writers) = create_with_writers(&namespace, &[]);
@@ -37,17 +37,17 @@ fn from_off_to_both() {
     zk.await_no_findings();
 }
 
-#[live_test(tier = full, area = tls, minutes = 20)]
+#[live_test(tier = full, area = tls, minutes = 16)]
 fn there_and_back_killed_at_every_step() {
     there_and_back(&[], Kills::AtEveryStep);
 }
 
-#[live_test(tier = soak, area = tls, minutes = 20)]
+#[live_test(tier = soak, area = tls, minutes = 22)]
 fn on_3_8() {
     there_and_back(&["--image=zookeeper:3.8.6"], Kills::AtEveryStep);
 }
 
-#[live_test(tier = soak, area = tls, minutes = 12)]
+#[live_test(tier = soak, area = tls, minutes = 14)]
 fn on_the_newest_3_9_without_kills() {
     let mut releases = include_str!("../../testbed/image/releases").lines();
     let newest = releases.find(|it| it.starts_with("3.9.")).unwrap();

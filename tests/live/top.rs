@@ -14,7 +14,7 @@ use crate::schemas::assert_valid;
 use crate::top::paced_client::BYTES;
 use crate::top::paced_client::PacedClient;
 
-#[live_test(tier = gate, area = monitoring, minutes = 2)]
+#[live_test(tier = gate, area = monitoring, minutes = 1)]
 fn names_the_busiest_pods_and_paths() {
     let namespace = Namespace::new("top");
     let other = namespace.beside("top-clients");

@@ -41,12 +41,12 @@ const LIFE: [&str; 15] = [
     "docs/commands/delete.md",
 ];
 
-#[live_test(tier = gate, area = docs, minutes = 4)]
+#[live_test(tier = gate, area = docs, minutes = 3)]
 fn of_the_tour() {
     type_again("tour", &["docs/tour.md"]);
 }
 
-#[live_test(tier = full, area = docs, minutes = 11)]
+#[live_test(tier = full, area = docs, minutes = 9)]
 fn of_the_verbs() {
     type_again("verbs", &LIFE);
 }

@@ -24,7 +24,7 @@ spec:
 /// A value that Java's properties, Kubernetes or a shell would change if it were not escaped.
 const TEXT: &str = r"größe€😀\t\\$(ZK_ENSEMBLE_NAME)$$x$y$$(z)\";
 
-#[live_test(tier = full, area = rolling, minutes = 5)]
+#[live_test(tier = full, area = rolling, minutes = 4)]
 fn releases_there_and_back_with_all_else_that_changes() {
     let namespace = Namespace::new("update");
     let flags = ["--image", "zookeeper:3.9.4", "--storage-class=expandable"];

@@ -10,7 +10,7 @@ use crate::harness::subprocess::killed_after;
 use crate::harness::subprocess::run;
 use crate::harness::testbed;
 
-#[live_test(tier = full, area = rolling, minutes = 4)]
+#[live_test(tier = full, area = rolling, minutes = 3)]
 fn killed_and_run_again() {
     let namespace = Namespace::new("update-cut");
     let zk = namespace.create("zk", &[]);

@@ -23,7 +23,7 @@ use crate::security::client::NO_AUTH;
 
 const CHROOT: &str = "/kafka";
 
-#[live_test(tier = gate, area = adopt, minutes = 5)]
+#[live_test(tier = gate, area = adopt, minutes = 3)]
 fn a_swap_and_then_helm_uninstall() {
     let namespace = Namespace::new("adopt");
     let source = helm::install(&namespace, 3, &["reconfig=true"]);
@@ -33,7 +33,7 @@ fn a_swap_and_then_helm_uninstall() {
     adoption.verify("a Helm release with reconfiguration", "swap");
 }
 
-#[live_test(tier = full, area = adopt, minutes = 9)]
+#[live_test(tier = full, area = adopt, minutes = 4)]
 fn seat_by_seat_under_kafka() {
     ADOPTED_KAFKA.fetch();
     let namespace = &Namespace::new("adopt-helm");
@@ -122,7 +122,7 @@ fn assert_kafka_lost_nothing(mut kafka: Application, zk: &Ensemble<'_>, file: &P
     );
 }
 
-#[live_test(tier = full, area = adopt, minutes = 3)]
+#[live_test(tier = gate, area = adopt, minutes = 1)]
 fn standalone() {
     let namespace = Namespace::new("adopt-standalone");
     let source = helm::install(&namespace, 1, &[]);
@@ -137,7 +137,7 @@ fn standalone() {
     adoption.verify("a standalone server", "copy");
 }
 
-#[live_test(tier = full, area = adopt, minutes = 12)]
+#[live_test(tier = full, area = adopt, minutes = 9)]
 fn client_and_quorum_sasl() {
     let namespace = Namespace::new("adopt-sasl");
     let source = helm::install(

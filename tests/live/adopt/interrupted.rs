@@ -13,7 +13,7 @@ use crate::harness::subprocess::await_until;
 /// The first words of one step in each phase, and for each seat, in which old servers still run.
 const STEPS_WITH_OLD_SERVERS: [&str; 3] = ["take a backup", "detach ", "stop old "];
 
-#[live_test(tier = full, area = adopt, minutes = 9)]
+#[live_test(tier = full, area = adopt, minutes = 5)]
 fn a_swap_undone_and_then_killed_at_every_step() {
     let namespace = Namespace::new("adopt-swap");
     let source = helm::install(&namespace, 3, &["reconfig=true"]);
@@ -31,7 +31,7 @@ fn a_swap_undone_and_then_killed_at_every_step() {
     );
 }
 
-#[live_test(tier = soak, area = adopt, minutes = 10)]
+#[live_test(tier = soak, area = adopt, minutes = 7)]
 fn seats_killed_at_every_step_while_old_servers_die_and_return() {
     let namespace = Namespace::new("adopt-seats");
     let source = helm::install(&namespace, 3, &[]);

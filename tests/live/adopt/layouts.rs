@@ -19,7 +19,7 @@ fn start<'a>(source: &'a Source<'a>, manifest: &str) -> Adoption<'a> {
 }
 
 /// A ConfigMap stands in for the custom resource, whose definition would outlive the namespace.
-#[live_test(tier = soak, area = adopt, minutes = 6)]
+#[live_test(tier = soak, area = adopt, minutes = 5)]
 fn pravega() {
     let namespace = Namespace::new("adopt-pravega");
     namespace.kubectl(&["create", "configmap", "owner"]).ok();
@@ -44,7 +44,7 @@ fn pravega() {
 }
 
 /// The jars reach the pods in two ConfigMaps, each below the limit of 1 MiB.
-#[live_test(tier = soak, area = adopt, minutes = 6)]
+#[live_test(tier = soak, area = adopt, minutes = 5)]
 fn tutorial_with_zookeeper_3_4() {
     let jars = testbed::jars("3.4.10");
     let namespace = Namespace::new("adopt-tutorial");
@@ -84,7 +84,7 @@ fn tutorial_with_zookeeper_3_4() {
     adoption.verify("the tutorial with ZooKeeper 3.4.10", "seats");
 }
 
-#[live_test(tier = soak, area = adopt, minutes = 6)]
+#[live_test(tier = soak, area = adopt, minutes = 4)]
 fn cp_helm() {
     let namespace = Namespace::new("adopt-cp");
     let source = Source::stateful_set(
@@ -98,7 +98,7 @@ fn cp_helm() {
     adoption.verify("cp-helm", "seats");
 }
 
-#[live_test(tier = soak, area = adopt, minutes = 6)]
+#[live_test(tier = soak, area = adopt, minutes = 4)]
 fn cloudpirates() {
     let namespace = Namespace::new("adopt-clp");
     let source = Source::stateful_set(
@@ -113,7 +113,7 @@ fn cloudpirates() {
     assert_eq!(namespace.ensemble("zk").ids(), [1, 2, 3]);
 }
 
-#[live_test(tier = soak, area = adopt, minutes = 6)]
+#[live_test(tier = soak, area = adopt, minutes = 3)]
 fn manually_created() {
     let namespace = Namespace::new("adopt-by-hand");
     testbed::load_image();
@@ -128,7 +128,7 @@ fn manually_created() {
     adoption.verify("examples/by-hand.yaml", "swap");
 }
 
-#[live_test(tier = soak, area = adopt, minutes = 6)]
+#[live_test(tier = soak, area = adopt, minutes = 3)]
 fn pinot() {
     let namespace = Namespace::new("adopt-pinot");
     let source = Source::stateful_set(
@@ -145,7 +145,7 @@ fn pinot() {
 }
 
 /// The three nodes must have room for a temporary fourth server, despite the required anti-affinity.
-#[live_test(tier = soak, area = adopt, minutes = 6)]
+#[live_test(tier = soak, area = adopt, minutes = 3)]
 fn pulsar() {
     let namespace = Namespace::new("adopt-pulsar");
     let source = Source::stateful_set(&namespace, "pulsar-zookeeper", ["pulsar-zookeeper"; 2], 3);

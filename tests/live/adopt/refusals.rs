@@ -24,7 +24,7 @@ fn assert_refused(namespace: &Namespace, manifest: &str, name: &str, reason: &st
         .hinted()
 }
 
-#[live_test(tier = full, area = adopt, minutes = 2)]
+#[live_test(tier = full, area = adopt, minutes = 1)]
 fn altinity_migrates_by_the_printed_commands() {
     let namespace = Namespace::new("adopt-altinity");
     let commands = assert_refused(
@@ -44,7 +44,7 @@ fn altinity_migrates_by_the_printed_commands() {
     namespace.ensemble("zk").verify(&written);
 }
 
-#[live_test(tier = full, area = adopt, minutes = 2)]
+#[live_test(tier = full, area = adopt, minutes = 1)]
 fn strimzi() {
     let namespace = Namespace::new("adopt-strimzi");
     assert_refused(
@@ -55,7 +55,7 @@ fn strimzi() {
     );
 }
 
-#[live_test(tier = full, area = adopt, minutes = 2)]
+#[live_test(tier = full, area = adopt, minutes = 1)]
 fn stackable() {
     let namespace = Namespace::new("adopt-stackable");
     assert_refused(

@@ -9,7 +9,7 @@ use crate::harness::subprocess::Run;
 use crate::harness::subprocess::run;
 use crate::harness::testbed;
 
-#[live_test(tier = full, area = users, minutes = 3)]
+#[live_test(tier = full, area = users, minutes = 2)]
 fn kafka_sets_acls_over_tls_and_sasl() {
     SECURE_KAFKA.fetch();
     let namespace = Namespace::new("secure-kafka");

@@ -23,7 +23,7 @@ const TITLE: &str = r#"<fieldType name="text" class="solr.TextField"><analyzer>
   </analyzer></fieldType>
   <field name="title" type="text"/>"#;
 
-#[live_test(tier = soak, area = znode, minutes = 2)]
+#[live_test(tier = soak, area = znode, minutes = 1)]
 fn solr_loads_an_uploaded_config_set() {
     CONFIGURED_SOLR.fetch();
     let namespace = Namespace::new("solr-config");

@@ -16,7 +16,7 @@ use crate::harness::testbed;
 /// The size of each of the 400 znodes.
 const NODE: u64 = 500_000;
 
-#[live_test(tier = full, area = backup, minutes = 2)]
+#[live_test(tier = full, area = backup, minutes = 3)]
 fn the_leader_and_the_api_server_killed_in_the_middle() {
     let namespace = Namespace::exclusive("large");
     // A server keeps its last 500 transactions in memory, too.

@@ -103,7 +103,7 @@ fn is_forgotten(namespace: &Namespace) {
     });
 }
 
-#[live_test(tier = full, area = status, minutes = 3)]
+#[live_test(tier = full, area = status, minutes = 6)]
 fn the_api_server_away_in_the_middle_of_each_verb() {
     let namespace = Namespace::exclusive("away");
     for (away, begun, half_gone) in [

@@ -33,7 +33,7 @@ pub(super) fn a_node_crashes_in_the_middle_of_a_restart(zk: &Ensemble<'_>) {
     writers.stop("a node crashed in a restart");
 }
 
-#[live_test(tier = full, area = rolling, minutes = 3)]
+#[live_test(tier = full, area = rolling, minutes = 2)]
 fn a_node_lost_with_the_disk_that_is_bound_to_it() {
     let namespace = Namespace::exclusive("replace-node");
     let zk = namespace.create("zk", &["--storage-class", "local"]);

@@ -23,7 +23,7 @@ impl Drop for Cordoned<'_> {
     }
 }
 
-#[live_test(tier = full, area = scale, minutes = 2)]
+#[live_test(tier = full, area = scale, minutes = 3)]
 fn the_joiners_node_cut_off() {
     let namespace = Namespace::exclusive("joiner-node");
     let cordoned = Cordoned::new(&namespace, &["n3"]);

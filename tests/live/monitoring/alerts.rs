@@ -21,7 +21,7 @@ use crate::monitoring::queries::await_first_row;
 const OLD_IMAGE: &str = "--image=zookeeper:3.8.6";
 
 /// The three parts mostly wait, so they run at the same time.
-#[live_test(tier = soak, area = monitoring, minutes = 22)]
+#[live_test(tier = soak, area = monitoring, minutes = 17)]
 fn faults_fire_and_planned_changes_do_not() {
     let namespace = Namespace::new("alerts");
     std::thread::scope(|scope| {

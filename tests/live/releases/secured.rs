@@ -17,7 +17,7 @@ use crate::security::fixture::password;
 use crate::security::fixture::plugin;
 use crate::security::fixture::secret;
 
-#[live_test(tier = gate, area = releases, minutes = 2)]
+#[live_test(tier = gate, area = releases, minutes = 1)]
 fn of_f68acf43() {
     let namespace = Namespace::new("release-f68acf43");
     let (zk, clients) = open(&namespace);
@@ -25,7 +25,7 @@ fn of_f68acf43() {
     clients.assert_served(&zk);
 }
 
-#[live_test(tier = full, area = releases, minutes = 7)]
+#[live_test(tier = full, area = releases, minutes = 4)]
 fn of_f68acf43_under_the_changing_verbs() {
     let namespace = Namespace::new("release-f68acf43-verbs");
     let (zk, clients) = open(&namespace);

@@ -16,7 +16,7 @@ use crate::security::fixture::await_fix;
 use crate::security::fixture::plugin;
 use crate::security::quorum_ports;
 
-#[live_test(tier = full, area = tls, minutes = 5)]
+#[live_test(tier = full, area = tls, minutes = 4)]
 fn protect_the_ports_and_are_healed_by_the_printed_commands() {
     let namespace = Namespace::new("certificates");
     let zk = &namespace.create("zk", &["--replicas=1", "--tls"]);

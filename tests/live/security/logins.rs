@@ -13,7 +13,7 @@ use crate::security::fixture;
 use crate::security::fixture::plugin;
 use crate::security::quorum_ports;
 
-#[live_test(tier = gate, area = users, minutes = 3)]
+#[live_test(tier = gate, area = users, minutes = 2)]
 fn digest_sasl_and_the_superuser() {
     let namespace = Namespace::new("logins");
     // From 3.9.6, servers refuse DIGEST-MD5 by default.

@@ -15,7 +15,7 @@ const TEMPLATE: &str = "spec:
   containers: [{name: zookeeper, volumeMounts: [{name: jaas, mountPath: /jaas}]}]
 ";
 
-#[live_test(tier = full, area = users, minutes = 2)]
+#[live_test(tier = full, area = users, minutes = 1)]
 fn still_updates_and_scales() {
     let namespace = Namespace::new("manual-sasl");
     namespace.apply(&json!({"apiVersion": "v1", "kind": "Secret",

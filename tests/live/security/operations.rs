@@ -23,22 +23,22 @@ use crate::security::fixture::await_fix;
 use crate::security::fixture::plugin;
 use crate::security::leak_search::LeakSearch;
 
-#[live_test(tier = full, area = tls, minutes = 10)]
+#[live_test(tier = full, area = tls, minutes = 9)]
 fn with_tls_only_and_sasl() {
     every_verb("only", "sasl", "3.9.5");
 }
 
-#[live_test(tier = soak, area = tls, minutes = 10)]
+#[live_test(tier = soak, area = tls, minutes = 6)]
 fn with_tls_only_and_x509() {
     every_verb("only", "x509", "3.8.6");
 }
 
-#[live_test(tier = soak, area = tls, minutes = 10)]
+#[live_test(tier = soak, area = tls, minutes = 9)]
 fn with_tls_both_and_sasl() {
     every_verb("both", "sasl", "3.8.6");
 }
 
-#[live_test(tier = full, area = tls, minutes = 10)]
+#[live_test(tier = full, area = tls, minutes = 8)]
 fn with_tls_both_and_x509() {
     every_verb("both", "x509", "3.9.5");
 }

@@ -19,14 +19,14 @@ use crate::harness::namespace::Namespace;
 use crate::znode::fixture::Fixture;
 use crate::znode::watching::Watches;
 
-#[live_test(tier = gate, area = znode, minutes = 3)]
+#[live_test(tier = gate, area = znode, minutes = 2)]
 fn agrees_with_the_java_client() {
     let namespace = Namespace::new("znode");
     let test = Fixture::new(&namespace, &["--config=extendedTypesEnabled=true"]);
     every_subcommand(&test, 60);
 }
 
-#[live_test(tier = soak, area = znode, minutes = 5)]
+#[live_test(tier = soak, area = znode, minutes = 12)]
 fn agrees_with_the_java_client_on_3_8() {
     let namespace = Namespace::new("znode");
     let test = Fixture::new(&namespace, &["--image=zookeeper:3.8.6"]);
