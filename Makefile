@@ -43,7 +43,7 @@ lint: ## check formatting, clippy, documentation, shell scripts, workflows, lice
 
 test-fast: test-code test-scripts ## run the tests that need no test bed
 
-test: test-suites ## run the gate: all tests without a cluster, and one live test per capability
+test: test-suites ## run the gate: the suites that need no cluster, and one test per capability on the test bed
 	AREA= LIVE_SEED=$(or $(LIVE_SEED),1) hack/live gate
 
 test-full: ## run the gate and the full tier with a new seed; AREA=tls runs only that area's live tests [SEED=N]

@@ -39,7 +39,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
-      - run: echo "::error::No live test ran, because the repository variable BED_RUNNER is not set." && false
+      - run: echo "::error::No live test ran, because the repository variable BED_RUNNER is not set. See CONTRIBUTING.md." && false
 
   full:
     name: full test tier
