@@ -135,10 +135,14 @@ async fn an_intent_of_somebody_else() {
     assert!(outcome.stderr.contains("^[[2J"), "{outcome}");
     world.api.store(|store| {
         store.change("configmaps", "zk", |map| {
-            map["data"]["ensemble.json"] = json!({EVIL: 1}).to_string().into();
+            let text = map["data"]["ensemble.json"].as_str().unwrap();
+            let mut intent: Value = serde_json::from_str(text).unwrap();
+            intent[EVIL] = 1.into();
+            map["data"]["ensemble.json"] = intent.to_string().into();
         });
     });
     let outcome = check(&world, "create zk").await;
+    assert!(outcome.stderr.contains("unknown field"), "{outcome}");
     assert!(outcome.stderr.contains("^[[2J"), "{outcome}");
     check_status(&world).await;
 }

@@ -171,11 +171,18 @@ fn a_volume_of_another_user_is_refused_with_a_sentence() {
     let pod = Pod::new();
     fs::set_permissions(pod.root(), Permissions::from_mode(0o777)).unwrap();
     fs::set_permissions(pod.path(""), Permissions::from_mode(0o555)).unwrap();
+    // That user may be unable to read the checkout, so it runs a copy of the script.
+    let script = pod.root().join("start.sh");
+    fs::copy(crate::pod::SCRIPT, &script).unwrap();
     let nobody: &[&str] = &[
         "setpriv",
         "--reuid=65534",
         "--regid=65534",
         "--clear-groups",
+        "bash",
+        "-c",
+        r#"exec bash "$0" "${@:3}""#,
+        script.to_str().unwrap(),
     ];
     let end = pod
         .start_by(if is_root() { nobody } else { &[] }, ENDS)
