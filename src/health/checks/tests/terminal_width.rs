@@ -19,7 +19,5 @@ pub(super) fn fits_80_columns(seen: &Observed) {
     let health = assess(seen);
     let status = EnsembleStatus::new(seen, &health).text(look);
     let both = status + &CheckView::new(seen, &health.summary, &review(seen)).text(look);
-    let fits = both.lines().all(|it| it.chars().count() <= 80);
-    // Commands are not wrapped on Windows, whose shells lack line continuations.
-    assert!(fits || cfg!(windows), "{both}");
+    assert!(both.lines().all(|it| it.chars().count() <= 80), "{both}");
 }
