@@ -9,6 +9,7 @@ use futures::join;
 
 use crate::cluster::observe::identity_secret::UneditedIdentities;
 use crate::cluster::observe::lists::Scope;
+use crate::cluster::observe::security_state::PrefetchedTls;
 use crate::cluster::server::probe_options::Depth as ProbeDepth;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
@@ -61,6 +62,7 @@ enum Prefetched {
     Named {
         identity: Fact<Option<Identity>>,
         backups: Option<Fact<Option<Backups>>>,
+        tls: Option<Box<PrefetchedTls>>,
     },
     /// The identities in a scope, if they were listed.
     Listed(Option<UneditedIdentities>),
@@ -75,14 +77,18 @@ pub(crate) async fn observe(
     let cluster = context.cluster;
     let backups = (depth >= Depth::Diagnostics).then(|| cluster.backups(&cluster.namespace, name));
     let (seen, identity, backups) = join!(
-        cluster.observe_any(name, depth.probe_options()),
+        cluster.observe_and_prefetch_tls(name, depth.probe_options()),
         cluster.identity(&cluster.namespace, name),
         OptionFuture::from(backups)
     );
-    let Some(mut seen) = seen? else {
+    let (Some(mut seen), tls) = seen? else {
         return Err(not_found(context, name).await);
     };
-    let prefetched = Prefetched::Named { identity, backups };
+    let prefetched = Prefetched::Named {
+        identity,
+        backups,
+        tls: tls.map(Box::new),
+    };
     fill(context, slice::from_mut(&mut seen), depth, prefetched).await;
     Ok(seen)
 }
@@ -119,15 +125,20 @@ pub(crate) async fn add_details(context: &Context<'_>, seen: &mut Observed, dept
 
 async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetched: Prefetched) {
     let cluster = context.cluster;
-    if let Prefetched::Listed(identities) = &prefetched {
-        cluster.add_restricted_facts(all, identities.as_ref()).await;
-    }
+    let tls = match &prefetched {
+        Prefetched::Named { tls, .. } => tls.as_deref(),
+        Prefetched::Listed(identities) => {
+            cluster.add_restricted_facts(all, identities.as_ref()).await;
+            None
+        }
+    };
     cluster.add_stalled(all).await;
     let each =
         futures::stream::iter(all.iter_mut()).for_each_concurrent(CONCURRENCY, |seen| async move {
             Box::pin(cluster.add_old_members(seen)).await;
             Box::pin(cluster.add_inherited_routes(seen)).await;
-            let state = Box::pin(cluster.security_state(seen, depth >= Depth::Diagnostics)).await;
+            let state =
+                Box::pin(cluster.security_state(seen, depth >= Depth::Diagnostics, tls)).await;
             if state.is_some() {
                 seen.extension_mut().security = state;
             }
@@ -136,7 +147,13 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
     if depth >= Depth::Status {
         cluster.add_exceptions(all).await;
     }
-    if let (Prefetched::Named { identity, backups }, [seen]) = (prefetched, &mut *all) {
+    if let (
+        Prefetched::Named {
+            identity, backups, ..
+        },
+        [seen],
+    ) = (prefetched, &mut *all)
+    {
         if !seen.is_third_party() {
             if seen.has_backup_schedule() {
                 seen.backups = cluster.backups(&seen.namespace, &seen.name).await;

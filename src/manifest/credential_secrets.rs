@@ -103,12 +103,13 @@ pub(crate) fn user(ensemble: &Ensemble, user: &str, password: &str, revision: u3
     )
 }
 
-/// Returns the names by which clients can reach the servers. `services` are the ensemble's existing
-/// Services. A Java client that dials an address checks the address's reverse DNS name.
+/// Returns the names by which clients can reach the servers. `addresses` are those of the
+/// ensemble's existing Services, by name. A Java client that dials an address checks the address's
+/// reverse DNS name.
 pub(crate) fn required_names(
     ensemble: &Ensemble,
     namespace: &str,
-    services: &[Service],
+    addresses: &[(&str, &[String])],
 ) -> BTreeSet<String> {
     let name = &ensemble.name;
     let mut names = ensemble.security.tls_names.clone();
@@ -118,16 +119,15 @@ pub(crate) fn required_names(
             ["", ".svc", ".svc.cluster.local"]
                 .map(|suffix| format!("{service}.{namespace}{suffix}")),
         );
-        let existing = services
-            .iter()
-            .filter(|it| it.metadata.name.as_ref() == Some(&service));
-        names.extend(existing.flat_map(addresses));
+        let existing = addresses.iter().filter(|(name, _)| *name == service);
+        names.extend(existing.flat_map(|(_, all)| all.iter().cloned()));
         names.insert(service);
     }
     names
 }
 
-fn addresses(service: &Service) -> impl Iterator<Item = String> {
+/// Returns every IP address and host name at which clients can reach a Service.
+pub(crate) fn service_addresses(service: &Service) -> impl Iterator<Item = String> {
     let assigned = service.spec.iter().flat_map(|it| {
         it.cluster_ip
             .iter()

@@ -139,7 +139,7 @@ pub(crate) async fn run(context: &Context<'_>, args: TlsArgs) -> Result<Exit, Er
     );
     match &args.command {
         TlsCommand::Status(args) => {
-            seen.extension_mut().security = context.cluster.security_state(&seen, true).await;
+            seen.extension_mut().security = context.cluster.security_state(&seen, true, None).await;
             let findings: Vec<Finding> = security::GROUP
                 .rules
                 .iter()

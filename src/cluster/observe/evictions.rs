@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 
 use k8s_openapi::api::core::v1::Event;
+use kube::Api;
+use kube::api::ListParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::observe::lists;
@@ -18,21 +20,33 @@ const RECENT: i64 = 600;
 const FIRST_POD_WINDOW: i64 = 10;
 
 impl Cluster {
-    /// Returns each server's recent eviction messages, newest last. Events are fetched only for
-    /// recently recreated pods.
+    /// Returns each server's recent eviction messages, newest last. One list serves all pods, and
+    /// it is fetched only if a pod was recently recreated.
     pub(crate) async fn evictions(&self, seen: &Observed) -> Fact<BTreeMap<ServerId, Vec<String>>> {
         let since = (seen.now - RECENT).max(seen.created.unwrap_or(0) + FIRST_POD_WINDOW);
-        let mut all = BTreeMap::new();
-        for member in seen.members.values() {
-            if let Some(pod) = member.pod.as_ref().filter(|it| Some(since) < it.created) {
-                let events = lists::events(&self.client, &seen.namespace, "Pod", &pod.name).await;
-                let Some(events) = events else {
-                    return Fact::Unknown;
-                };
-                all.insert(member.id, eviction_messages(events, since));
-            }
+        let recreated: Vec<(ServerId, &String)> = seen
+            .members
+            .values()
+            .filter_map(|member| {
+                let pod = member.pod.as_ref().filter(|it| Some(since) < it.created)?;
+                Some((member.id, &pod.name))
+            })
+            .collect();
+        if recreated.is_empty() {
+            return Fact::Known(BTreeMap::new());
         }
-        Fact::Known(all)
+        let api: Api<Event> = Api::namespaced(self.client.clone(), &seen.namespace);
+        let evicted = ListParams::default().fields("involvedObject.kind=Pod,reason=Evicted");
+        let Ok(events) = lists::list(&api, &evicted).await else {
+            return Fact::Unknown;
+        };
+        let messages = recreated.into_iter().map(|(id, pod)| {
+            let own = events
+                .iter()
+                .filter(|it| it.involved_object.name.as_ref() == Some(pod));
+            (id, eviction_messages(own.cloned().collect(), since))
+        });
+        Fact::Known(messages.collect())
     }
 }
 

@@ -53,6 +53,7 @@ use crate::cluster::observe::object_summary::Pod;
 use crate::cluster::observe::object_summary::Summary;
 use crate::cluster::observe::probe_all::probe_all;
 use crate::cluster::observe::relabelled::with_original_labels;
+use crate::cluster::observe::security_state::PrefetchedTls;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::probe::probe_at;
 use crate::cluster::server::probe_options::ProbeOptions;
@@ -90,6 +91,36 @@ impl Cluster {
         probe_options: ProbeOptions,
     ) -> Result<Option<Observed>, Fault> {
         let pods = self.pods(&self.scope_of(name)).await?;
+        self.observe_any_with(name, pods, probe_options).await
+    }
+
+    /// Like `observe_any`. If a pod has TLS, also gets the TLS Secrets while the servers are probed.
+    pub(crate) async fn observe_and_prefetch_tls(
+        &self,
+        name: &EnsembleName,
+        probe_options: ProbeOptions,
+    ) -> Result<(Option<Observed>, Option<PrefetchedTls>), Fault> {
+        let ours = self.scope_of(name);
+        let pods = self.pods(&ours).await?;
+        if !pods.iter().any(|it| it.fact.facts.security.tls.is_on()) {
+            let seen = self.observe_any_with(name, pods, probe_options).await?;
+            return Ok((seen, None));
+        }
+        let ((listed, probes), secrets) = futures::try_join!(
+            self.list_and_probe_with(&ours, pods, probe_options),
+            Box::pin(async { Ok(self.own_tls_secrets(name).await.ok()) })
+        )?;
+        let prefetched = PrefetchedTls::new(secrets, &listed);
+        let seen = self.assemble_named(name, listed, &probes, probe_options);
+        Ok((seen.await?, Some(prefetched)))
+    }
+
+    async fn observe_any_with(
+        &self,
+        name: &EnsembleName,
+        pods: Vec<Summary<Pod>>,
+        probe_options: ProbeOptions,
+    ) -> Result<Option<Observed>, Fault> {
         let other = if pods.is_empty() {
             Box::pin(self.observe_third_party(name, probe_options)).await?
         } else {
@@ -112,8 +143,20 @@ impl Cluster {
     ) -> Result<Option<Observed>, Fault> {
         let ours = self.scope_of(name);
         let (listed, probes) = self.list_and_probe_with(&ours, pods, probe_options).await?;
+        self.assemble_named(name, listed, &probes, probe_options)
+            .await
+    }
+
+    /// Assembles one ensemble, and searches the whole namespace if the lists lack any of its objects.
+    async fn assemble_named(
+        &self,
+        name: &EnsembleName,
+        listed: ObjectLists,
+        probes: &BTreeMap<String, Probe>,
+        probe_options: ProbeOptions,
+    ) -> Result<Option<Observed>, Fault> {
         let found = self
-            .assemble_ensembles(listed, &probes, probe_options, |_, found| {
+            .assemble_ensembles(listed, probes, probe_options, |_, found| {
                 found == name.as_str()
             })
             .await
@@ -124,7 +167,7 @@ impl Cluster {
         // The ensemble may be manually created, or its labels may have been edited.
         let all = Scope {
             instance: None,
-            ..ours
+            ..self.scope_of(name)
         };
         let whole = self.observe_matching(&all, probe_options, |_, found| found == name.as_str());
         Ok(whole.await?.pop().or(found))

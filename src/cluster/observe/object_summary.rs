@@ -34,6 +34,7 @@ use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::security;
 use crate::manifest::config_maps;
+use crate::manifest::credential_secrets;
 use crate::manifest::peer_address_config_map;
 use crate::manifest::scheduled_backup_objects;
 
@@ -102,6 +103,8 @@ pub(crate) struct Claim {
 pub(crate) struct Service {
     /// The cluster IP.
     pub address: Option<String>,
+    /// The cluster IPs, the external IPs and the load balancer's addresses.
+    pub all_addresses: Box<[String]>,
     /// The ensemble and server id, if the Service is named like a peer Service.
     pub peer: Option<(String, ServerId)>,
     pub selector: Labels,
@@ -230,6 +233,7 @@ impl Fact for Service {
         let peer = object_facts::peer_service(service);
         Self {
             address: object_facts::cluster_ip(service),
+            all_addresses: credential_secrets::service_addresses(service).collect(),
             peer: peer.map(|(name, id)| (name.to_owned(), id)),
             selector: spec.and_then(|it| it.selector.clone()).unwrap_or_default(),
             ports: ports().map(|port| port.port).collect(),

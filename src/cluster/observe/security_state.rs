@@ -14,10 +14,14 @@ use kube::api::ListParams;
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists;
+use crate::cluster::observe::lists::ObjectLists;
+use crate::cluster::observe::object_summary;
+use crate::cluster::observe::object_summary::Summary;
 use crate::cluster::server::access::Access;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::Permission;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Fact;
@@ -37,7 +41,38 @@ pub(crate) struct TlsSecrets {
     pub(crate) required_names: BTreeSet<String>,
 }
 
+/// The plugin's own TLS Secrets and the Services of an ensemble, as fetched during its observation.
+/// Each is `None` if it could not be read.
+pub(crate) struct PrefetchedTls {
+    secrets: Option<BTreeMap<String, Secret>>,
+    services: Option<Vec<Summary<object_summary::Service>>>,
+}
+
+impl PrefetchedTls {
+    pub(super) fn new(secrets: Option<BTreeMap<String, Secret>>, listed: &ObjectLists) -> Self {
+        let right = Permission::new("list", "services");
+        let services = (!listed.missing_rights.contains(&right)).then(|| listed.services.clone());
+        Self { secrets, services }
+    }
+}
+
 impl TlsSecrets {
+    fn new(
+        ensemble: &Ensemble,
+        namespace: &str,
+        by_name: BTreeMap<String, Secret>,
+        services: &[Summary<object_summary::Service>],
+    ) -> Self {
+        let addresses: Vec<(&str, &[String])> = services
+            .iter()
+            .map(|it| (it.meta.name.as_str(), &*it.fact.all_addresses))
+            .collect();
+        Self {
+            by_name,
+            required_names: credential_secrets::required_names(ensemble, namespace, &addresses),
+        }
+    }
+
     pub(crate) fn certificates(&self, ensemble: &Ensemble) -> StoredCertificates {
         let parse = |name: &String| self.by_name.get(name).map(credential_secrets::certificates);
         let domain = |it: TrustDomain, required_names: BTreeSet<String>| DomainSecrets {
@@ -113,13 +148,44 @@ impl Cluster {
         let names =
             TrustDomain::all_secrets(&ensemble.name).chain(ensemble.security.tls_secret.clone());
         let services: Api<Service> = Api::namespaced(self.client.clone(), namespace);
-        let own = ListParams::default().labels(&labels::query(&labels::common(&ensemble.name)));
-        let (by_name, services) =
-            futures::try_join!(self.secrets(namespace, names), lists::list(&services, &own))?;
-        Ok(TlsSecrets {
-            by_name,
-            required_names: credential_secrets::required_names(ensemble, namespace, &services),
-        })
+        // An observation selects the same Services, so a rotation adds every name that it misses.
+        let mut own = labels::common(&ensemble.name);
+        own.remove(labels::APPLICATION);
+        let own = ListParams::default().labels(&labels::query(&own));
+        let (by_name, services) = futures::try_join!(
+            self.secrets(namespace, names),
+            lists::list_summaries(&services, &own)
+        )?;
+        Ok(TlsSecrets::new(ensemble, namespace, by_name, &services))
+    }
+
+    /// Gets the plugin's own TLS Secrets one after the other. Each concurrent request would need its
+    /// own connection to the API server, whose handshake costs more than the request.
+    pub(super) async fn own_tls_secrets(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<BTreeMap<String, Secret>, Fault> {
+        let mut by_name = BTreeMap::new();
+        for secret in TrustDomain::all_secrets(name) {
+            by_name.extend(self.secrets(&self.namespace, [secret]).await?);
+        }
+        Ok(by_name)
+    }
+
+    /// Like `tls_secrets`, but requests only what was not prefetched.
+    async fn readable_tls_secrets(
+        &self,
+        namespace: &str,
+        ensemble: &Ensemble,
+        prefetched: Option<&PrefetchedTls>,
+    ) -> Option<TlsSecrets> {
+        let Some(PrefetchedTls { secrets, services }) = prefetched else {
+            return self.tls_secrets(namespace, ensemble).await.ok();
+        };
+        let (mut by_name, services) = (secrets.clone()?, services.as_ref()?);
+        let external = self.secrets(namespace, ensemble.security.tls_secret.clone());
+        by_name.extend(external.await.ok()?);
+        Some(TlsSecrets::new(ensemble, namespace, by_name, services))
     }
 
     /// Performs a handshake in each domain with every running server that has TLS.
@@ -147,16 +213,16 @@ impl Cluster {
         &self,
         seen: &Observed,
         always_handshake: bool,
+        prefetched: Option<&PrefetchedTls>,
     ) -> Option<SecurityState> {
         let ensemble = seen.ensemble().filter(|it| it.security.needs_secrets())?;
         let has_tls = ensemble.security.tls.is_on();
+        let secrets = || self.readable_tls_secrets(&seen.namespace, ensemble, prefetched);
         let (secrets, revisions) = futures::join!(
-            OptionFuture::from(has_tls.then(|| self.tls_secrets(&seen.namespace, ensemble))),
+            OptionFuture::from(has_tls.then(secrets)),
             self.password_revisions(&seen.namespace, ensemble)
         );
-        let certificates = secrets
-            .and_then(Result::ok)
-            .map(|it| it.certificates(ensemble));
+        let certificates = secrets.flatten().map(|it| it.certificates(ensemble));
         let with_revision = |matches: fn(Option<u32>, u32) -> bool| {
             let users = ensemble.security.sasl_users.iter();
             let stored = revisions.as_ref().ok()?;

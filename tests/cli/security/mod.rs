@@ -4,6 +4,7 @@ mod certificates;
 mod migration;
 mod objects;
 mod refusals;
+mod request_counts;
 mod users;
 
 use std::collections::BTreeMap;
