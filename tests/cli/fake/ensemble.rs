@@ -253,6 +253,10 @@ impl FakeServers {
     }
 
     async fn talk_tls(self, pod: String, acceptor: TlsAcceptor, stream: DuplexStream) {
+        let delay = self.0.lock().unwrap().tls.begin_handshake(&pod);
+        if let Some(delay) = delay {
+            tokio::time::sleep(delay).await;
+        }
         if let Ok(mut secured) = acceptor.accept(stream).await {
             let (mut near, far) = tokio::io::duplex(1 << 20);
             tokio::spawn(self.talk(pod, 2181, far));

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::Duration;
 
 use base64::prelude::*;
 use rustls::RootCertStore;
@@ -24,6 +25,10 @@ pub(crate) struct TlsState {
     pub(crate) secrets: BTreeMap<String, Value>,
     /// A server whose kubelet does not update its volumes, and the Secrets that it still has.
     pub(crate) stale: Option<(u8, BTreeMap<String, Value>)>,
+    /// The pod of each handshake that a client began, and the stages at that time.
+    pub(crate) handshakes: Vec<String>,
+    /// How long a server waits before it answers a handshake.
+    pub(crate) handshake_delay: Option<Duration>,
 }
 
 impl TlsState {
@@ -49,6 +54,12 @@ impl TlsState {
             self.conflicts.push(format!("{:?}", self.stages));
         }
         stage
+    }
+
+    /// Records a handshake, and returns its delay.
+    pub(crate) fn begin_handshake(&mut self, pod: &str) -> Option<Duration> {
+        self.handshakes.push(format!("{pod} {:?}", self.stages));
+        self.handshake_delay
     }
 
     /// Returns `None` unless the port has TLS and a usable certificate.

@@ -6,6 +6,7 @@ mod objects;
 mod refusals;
 mod request_counts;
 mod users;
+mod warm_up;
 
 use std::collections::BTreeMap;
 
