@@ -26,7 +26,9 @@ pass_stalls() {
     servers=$(of_peers)
     [[ -z $files ]] || servers=${servers//:2181/:2182}
     : >"$journal"
-    exec {commands}> >(testbed/testbed in "$clients/kazoo-writer" write "$servers" 10 ${files:+"$files"} >>"$journal" 2>"$scratch/writer")
+    # kazoo parses the system's CA bundle before every attempt to connect, which would add about 50 ms of CPU time to each.
+    exec {commands}> >(testbed/testbed in env ${files:+"SSL_CERT_FILE=$files/ca.crt"} \
+        "$clients/kazoo-writer" write "$servers" 10 ${files:+"$files"} >>"$journal" 2>"$scratch/writer")
     writer=$!
     await_writes "$journal"
     "$@" 2>&1 </dev/null | tee "$scratch/output" | mark_passes >>"$journal" || die "failed: $* $(<"$scratch/output")"
@@ -49,7 +51,8 @@ median_stall() {
     median "${all[@]}"
 }
 
-# The servers of both ensembles have just started, so neither JVM is warmer.
+# The servers of both ensembles have just started, so neither JVM is warmer. Only the pods with TLS are replacements, for
+# which `status` sends one more request to find evictions.
 bench_tls_status() {
     local i secure=() plain=() relation=() ratio
     took "$plugin" create plain --namespace "$space" --replicas 3 --storage 1Gi --memory 1Gi --jvm-flags "$classes" >/dev/null
@@ -64,8 +67,22 @@ bench_tls_status() {
         "without TLS: $(scaled "$(median "${plain[@]}")" 1000 0) ms" "$(scaled "$ratio" 1 2) times it" "≤ 1.3" "$ratio" "<=" 1.3
 }
 
+# stall_rows PASS...: compares the stall of each pass with that of a plain restart.
+stall_rows() {
+    local pass plain stall ratio
+    say "stalls in ms, where off is a plain restart: $(paste --serial --delimiters , "$scratch/stalls")"
+    plain=$(median_stall off)
+    for pass; do
+        stall=$(median_stall "$pass")
+        [[ -n $stall ]] || die "the plugin announced no pass $pass"
+        ratio=$(scaled "$stall" "$plain" 3)
+        row "longest stall of writes, TLS pass ${pass/→/ → }" "$(scaled "$stall" 1000 2) s" \
+            "\`restart\` without TLS: $(scaled "$plain" 1000 2) s" "$(scaled "$ratio" 1 2) times it" "≤ 1.5" "$ratio" "<=" 1.5
+    done
+}
+
 bench_tls() {
-    local round clients scratch pass plain stall ratio
+    local round clients scratch
     clients=$(testbed/testbed clients)
     clients=${clients% *} scratch=$(mktemp --directory)
     took remove_plain >/dev/null
@@ -85,16 +102,31 @@ bench_tls() {
             pass_stalls off "" restart
         } >>"$scratch/stalls"
     done
-    say "stalls in ms, where off is a plain restart: $(paste --serial --delimiters , "$scratch/stalls")"
-    plain=$(median_stall off)
-    for pass in off→accepting accepting→connecting connecting→both both→only only→both both→connecting connecting→accepting accepting→off; do
-        stall=$(median_stall "$pass")
-        [[ -n $stall ]] || die "the plugin announced no pass $pass"
-        ratio=$(scaled "$stall" "$plain" 3)
-        row "longest stall of writes, TLS pass ${pass/→/ → }" "$(scaled "$stall" 1000 2) s" \
-            "\`restart\` without TLS: $(scaled "$plain" 1000 2) s" "$(scaled "$ratio" 1 2) times it" "≤ 1.5" "$ratio" "<=" 1.5
-    done
+    stall_rows off→accepting accepting→connecting connecting→both both→only only→both both→connecting connecting→accepting accepting→off
     rm -r "$scratch"
     # The other parts measure an ensemble that never had TLS.
+    took remove >/dev/null
+}
+
+# The part of bench_tls that involves `--tls=only`. The ensemble is created with TLS, which saves six passes.
+bench_tls_only() {
+    local round clients scratch
+    clients=$(testbed/testbed clients)
+    clients=${clients% *} scratch=$(mktemp --directory)
+    took remove_plain >/dev/null
+    for ((round = 1; round <= 3; round++)); do
+        pass_stalls off "" restart
+    done >"$scratch/stalls"
+    took remove >/dev/null
+    took create --tls=both >/dev/null
+    took "$plugin" tls client bench writer --namespace "$space" --output "$scratch/files" >/dev/null
+    for ((round = 1; round <= ${TLS_ROUNDS:-1}; round++)); do
+        say "to and from --tls=only, $round of ${TLS_ROUNDS:-1}"
+        pass_stalls both "$scratch/files" set_tls only >>"$scratch/stalls"
+        ((round > 1)) || bench_tls_status
+        pass_stalls only "$scratch/files" set_tls both >>"$scratch/stalls"
+    done
+    stall_rows both→only only→both
+    rm -r "$scratch"
     took remove >/dev/null
 }
