@@ -12,6 +12,7 @@ use futures::join;
 use tokio::time::Instant;
 use tokio::time::timeout;
 
+use crate::cluster::observe::load_sampler::LoadSampler;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::admin_report::properties;
@@ -25,6 +26,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::network_policy::Ingress;
+use crate::ensemble::load_sample::Breakdown;
 use crate::ensemble::max_buffer_errors::encoded_size;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::ManagedBy;
@@ -33,6 +35,7 @@ use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Unseen;
 use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::inspection::Znodes;
+use crate::ensemble::observed::server_metrics::ServerMetrics;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::zookeeper::acl_audit::allows_anyone;
 use crate::zookeeper::error::SessionError;
@@ -57,6 +60,9 @@ const MEASURED_CHILD_COUNTS: RangeInclusive<u64> = 100..=100_000;
 /// The maximum scan depth. The root's children are at depth 1.
 const MAX_DEPTH: usize = 2;
 
+/// The time between the two samples that give the current latencies.
+const SAMPLE_INTERVAL: Duration = Duration::from_secs(1);
+
 /// Adds diagnostics about the ensemble's data, clients and environment to an observation.
 pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) {
     let pods = seen.members.values_mut().filter_map(|it| it.pod.as_mut());
@@ -64,20 +70,23 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
         pod.admin_port = context.cluster.admin_port_of(&seen.namespace, pod).await;
     });
     join_all(ports).await;
-    let (znodes, admins, managed_by, zones, policies) = join!(
+    let (znodes, admins, managed_by, metrics, policies) = join!(
         znodes(context, seen),
         query_serving(context, seen, async |server, said| admin_report(
             server, said, seen
         )
         .await),
         third_party_details(context, seen),
-        context.cluster.zones(seen),
+        Box::pin(query_serving(context, seen, async |server, _| metrics(
+            server, seen
+        )
+        .await)),
         policies(context, seen)
     );
     seen.znodes = znodes;
     seen.admins = Fact::Known(with_client_pod_names(context, admins).await);
     seen.maker = managed_by;
-    seen.zones = zones;
+    seen.extension_mut().metrics = metrics;
     if let Some((blocking, ingress)) = policies {
         seen.barriers = Fact::Known(blocking);
         seen.ingress = Fact::Known(ingress);
@@ -95,6 +104,20 @@ async fn admin_report(
         report.max_buffer = running_max_buffer(server).await;
     }
     Some(report)
+}
+
+/// Reads all metrics, if a rule needs them. The built-in provider has only totals, so it is
+/// sampled twice.
+async fn metrics(server: &Access<'_>, seen: &Observed) -> Option<ServerMetrics> {
+    let mut sampler = LoadSampler::new();
+    let mut sample = async || sampler.sample(server, Breakdown::Path).await.ok()?.ok();
+    if seen.has_prometheus_provider() {
+        return Some(ServerMetrics::new(&sample().await?, None));
+    }
+    seen.ensemble()?;
+    let first = sample().await?;
+    tokio::time::sleep(SAMPLE_INTERVAL).await;
+    Some(ServerMetrics::new(&first, sample().await.as_ref()))
 }
 
 /// Adds volume usage if `always` is set or the file sizes suggest that a disk is half full.

@@ -9,6 +9,8 @@ use futures::join;
 
 use crate::cluster::observe::identity_secret::UneditedIdentities;
 use crate::cluster::observe::lists::Scope;
+use crate::cluster::observe::room::NodeLabels;
+use crate::cluster::observe::room::zones;
 use crate::cluster::observe::security_state::PrefetchedTls;
 use crate::cluster::server::probe_options::Depth as ProbeDepth;
 use crate::cluster::server::probe_options::ProbeOptions;
@@ -21,7 +23,14 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::identity::Identity;
+use crate::ensemble::observed::room::Room;
 use crate::error::Error;
+use crate::health::assess;
+use crate::health::checks::disk_forecast;
+use crate::health::failure_domains::Domain;
+use crate::health::failure_domains::has_majority_without;
+use crate::health::spreading;
+use crate::health::verdict::Verdict;
 
 /// The maximum number of ensembles whose certificates are observed concurrently.
 const CONCURRENCY: usize = 16;
@@ -36,7 +45,7 @@ pub(crate) enum Depth {
     Status,
     /// The metrics of every server.
     Metrics,
-    /// Znodes, AdminServer reports, zones, network policies and third-party details.
+    /// Znodes, AdminServer reports, all metrics, network policies and third-party details.
     Diagnostics,
     /// Volume usage, if `always` is set or a disk looks half full.
     Volumes { always: bool },
@@ -68,7 +77,7 @@ enum Prefetched {
     Listed(Option<UneditedIdentities>),
 }
 
-/// Observes one ensemble of any origin.
+/// Observes one ensemble of any origin, including its zones.
 pub(crate) async fn observe(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -89,8 +98,41 @@ pub(crate) async fn observe(
         backups,
         tls: tls.map(Box::new),
     };
-    fill(context, slice::from_mut(&mut seen), depth, prefetched).await;
+    let basic = seen.clone();
+    let ((), nodes) = join!(
+        Box::pin(fill(context, slice::from_mut(&mut seen), depth, prefetched)),
+        Box::pin(cluster.node_labels(&basic))
+    );
+    if let Ok(nodes) = &nodes {
+        seen.zones = Fact::Known(zones(&seen, nodes));
+    }
+    if let Some(room) = Box::pin(room_to_spread(context, &seen, nodes)).await {
+        seen.extension_mut().room = Some(room);
+    }
     Ok(seen)
+}
+
+/// Looks for room only if servers should move, and if no other finding could block that.
+async fn room_to_spread(
+    context: &Context<'_>,
+    seen: &Observed,
+    nodes: Result<NodeLabels, String>,
+) -> Option<Result<Room, String>> {
+    let ensemble = seen
+        .ensemble()
+        .filter(|_| spreading::can_move_servers(seen))?;
+    let zones = Domain::Zone.servers(seen);
+    let shares_node = Domain::Node.servers(seen).values().any(|it| 1 < it.len());
+    let needs_zone = zones.values().any(|it| !has_majority_without(seen, it));
+    if !(shares_node || needs_zone) || assess(seen).summary.verdict != Verdict::Healthy {
+        return None;
+    }
+    // With fewer than three zones, one of them always has half of the voters.
+    let zones: Vec<&str> = zones.into_keys().collect();
+    if !shares_node && zones.len() < 3 && context.cluster.has_only_zones(&zones).await {
+        return None;
+    }
+    Some(async { context.cluster.room(seen, ensemble, nodes?).await }.await)
 }
 
 /// Observes the ensembles of any origin in a scope, sorted by namespace and name.
@@ -174,6 +216,9 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
         }
         if let Depth::Volumes { always } = depth {
             add_volume_usage(context, seen, always).await;
+        }
+        if disk_forecast::needs_larger_disks(seen) {
+            seen.extension_mut().can_expand_disks = Box::pin(cluster.can_expand_disks(seen)).await;
         }
     }
 }

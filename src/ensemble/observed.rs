@@ -14,7 +14,9 @@ pub(crate) mod manual_peer_service;
 mod pod;
 pub mod probe;
 pub mod quorum;
+pub(crate) mod room;
 pub(crate) mod security_state;
+pub(crate) mod server_metrics;
 pub mod server_stage;
 pub mod service_routing;
 pub mod third_party;
@@ -53,6 +55,7 @@ pub(crate) use crate::ensemble::observed::probe::Monitor;
 pub(crate) use crate::ensemble::observed::probe::Probe;
 pub use crate::ensemble::observed::probe::ProbeResponse;
 use crate::ensemble::observed::security_state::SecurityState;
+use crate::ensemble::observed::server_metrics::ServerMetrics;
 pub(crate) use crate::ensemble::observed::service_routing::Route;
 pub(crate) use crate::ensemble::observed::third_party::ManagedBy;
 
@@ -114,7 +117,7 @@ pub struct Observed {
     /// The disk usage in each server's pod, or `None` if `df` was not run. Observed only by
     /// `check`.
     pub volumes: Option<BTreeMap<ServerId, Volumes>>,
-    /// The zone of each server's node, if it has one. Observed only by `check`.
+    /// The zone of each server's node, if it has one. Observed only by `status NAME` and `check`.
     pub zones: Fact<BTreeMap<ServerId, String>>,
     /// The network policies that block traffic between the servers. Observed only by `check`.
     pub barriers: Fact<BTreeSet<String>>,
@@ -191,6 +194,10 @@ impl Member {
         }
     }
 
+    pub(crate) fn node(&self) -> Option<&str> {
+        self.pod.as_ref()?.node.as_deref()
+    }
+
     /// Whether the pod's revision differs from the current template of its StatefulSet.
     pub(crate) fn has_outdated_pod(&self) -> bool {
         let wanted = self.workload.as_ref().and_then(|it| it.revision.as_ref());
@@ -250,6 +257,10 @@ pub struct Workload {
 }
 
 impl Observed {
+    pub(crate) fn extension(&self) -> Option<&ObservedExtension> {
+        self.security.as_deref()
+    }
+
     pub(crate) fn extension_mut(&mut self) -> &mut ObservedExtension {
         self.security.get_or_insert_default()
     }
@@ -257,6 +268,22 @@ impl Observed {
     /// The certificates and logins, if the ensemble has TLS or SASL and they were observed.
     pub(crate) fn security_state(&self) -> Option<&SecurityState> {
         self.security.as_ref()?.security.as_ref()
+    }
+
+    pub(crate) fn metrics_of(&self, id: ServerId) -> Option<&ServerMetrics> {
+        self.extension()?.metrics.get(&id)
+    }
+
+    /// Whether the servers run the Prometheus provider. Without an intent, its quantiles show that.
+    pub(crate) fn has_prometheus_provider(&self) -> bool {
+        match self.ensemble() {
+            Some(ensemble) => ensemble.exports_metrics(),
+            None => self.serving().any(|(_, it)| {
+                it.monitor
+                    .as_ref()
+                    .is_some_and(|it| it.slow_write.is_some())
+            }),
+        }
     }
 
     /// Whether the ConfigMap that records scheduled backups exists.

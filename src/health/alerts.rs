@@ -8,6 +8,9 @@ use crate::ensemble::certificate::RENEWAL_SECONDS;
 use crate::health::checks::admin_server::CROWDED_ADDRESS;
 use crate::health::checks::backups::LATE_BACKUP;
 use crate::health::checks::backups::MAX_BACKUP_SECONDS;
+use crate::health::checks::heap::BYTES_PER_SUMMARY;
+use crate::health::checks::heap::GROWING_METRICS;
+use crate::health::checks::heap::METRICS_PERCENT;
 use crate::health::checks::load::FILLING_HEAP;
 use crate::health::checks::load::HEAP_PER_DATA;
 use crate::health::checks::load::SLOW_DISK;
@@ -67,11 +70,15 @@ pub(crate) struct AlertTarget<'a> {
 }
 
 impl AlertTarget<'_> {
-    /// Replaces the placeholders. `@OWN` selects the ensemble's series. `@HEAP`, `@MEDIAN` and `@P99` select some of them.
+    /// Replaces the placeholders. `@OWN` selects the ensemble's series. The other selectors narrow that down.
     pub(crate) fn expand(&self, text: &str) -> String {
         let selectors = [
             ("@OWN", ""),
             ("@HEAP", r#",area="heap""#),
+            (
+                "@PER_NAME",
+                r#",__name__=~"(read|write)_per_namespace_sum""#,
+            ),
             ("@MEDIAN", r#",quantile="0.5""#),
             ("@P99", r#",quantile="0.99""#),
         ];
@@ -263,6 +270,20 @@ const ALERTS: &[Alert] = &[
             )
         },
         summary: "Server {{ $labels.server }} uses {{ $value | humanize }} % of its heap despite garbage collections",
+        command: "check @NAME",
+    },
+    // The scrape configuration keeps only the sum of each summary.
+    Alert {
+        name: "ZooKeeperMetricsGrowing",
+        finding: &GROWING_METRICS,
+        severity: Severity::Warning,
+        minutes: 0,
+        condition: || {
+            format!(
+                "max(100 * {BYTES_PER_SUMMARY} * count without (key) (@PER_NAME) / ignoring (area) jvm_memory_bytes_max@HEAP) >= {METRICS_PERCENT}"
+            )
+        },
+        summary: "The metrics of top-level znodes take about {{ $value | humanize }} % of the heap; give clients a chroot and restart the servers, or update with --metrics=false",
         command: "check @NAME",
     },
     // Quantiles cover ten minutes, so one burst cannot fire these two.

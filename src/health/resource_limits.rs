@@ -1,8 +1,10 @@
 //! Detects memory and CPU limits that are too low, and builds the commands that raise them.
 
+use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
+use crate::ensemble::ServerId;
 use crate::ensemble::intent::heap;
 use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::Pod;
@@ -21,6 +23,40 @@ pub(super) fn low_limit_clause(member: &Member, seen: &Observed) -> Option<Strin
     let limit = out_of_memory(member)?.memory_limit.as_ref()?;
     let desired = &seen.ensemble()?.memory;
     (limit < desired).then(|| format!("; its pod has {limit}, not the ensemble's {desired}"))
+}
+
+/// Returns a message suffix that names the metrics as a possible cause of a full heap.
+pub(super) fn full_heap_clause(member: &Member, seen: &Observed) -> &'static str {
+    let pod = member
+        .pod
+        .as_ref()
+        .filter(|it| !it.running || member.answer().is_some());
+    let end = pod.and_then(|it| it.last_end.as_ref());
+    if end.is_some_and(ContainerExit::is_out_of_heap) && seen.has_prometheus_provider() {
+        "; if the data is small, the Prometheus metrics of many top-level znodes may have filled the heap: give clients a chroot, or turn the metrics off"
+    } else {
+        ""
+    }
+}
+
+/// Returns the servers whose memory limit is too low for the ensemble's heap, with that limit.
+/// During an update, a pod may have another heap.
+pub(super) fn limits_below_heap(seen: &Observed) -> Vec<(ServerId, &Quantity)> {
+    let Some(ensemble) = seen.ensemble().filter(|_| !seen.updating) else {
+        return Vec::new();
+    };
+    let is_too_low = |limit: &Quantity| {
+        let admitted = Ensemble {
+            memory: limit.clone(),
+            ..ensemble.clone()
+        };
+        *limit < ensemble.memory && admitted.heap_limit() < ensemble.effective_heap_mebibytes()
+    };
+    let limits = seen
+        .members
+        .values()
+        .filter_map(|it| Some((it.id, it.pod.as_ref()?.memory_limit.as_ref()?)));
+    limits.filter(|(_, limit)| is_too_low(limit)).collect()
 }
 
 /// Returns the command that raises the limit keeping a server down. Returns `None` if `trouble` has
@@ -56,9 +92,10 @@ pub(super) fn oom_fix(pod: &Pod, seen: &Observed) -> Option<String> {
 }
 
 /// Returns the command that doubles the heap and the highest memory limit. Returns `None` during an
-/// unfinished update, or if JVM flags set the heap.
+/// unfinished update, if JVM flags set the heap, or if admission already withholds memory.
 pub(super) fn raise_memory_command(seen: &Observed) -> Option<String> {
-    let ensemble = seen.ensemble()?;
+    let is_granted = limits_below_heap(seen).is_empty() || has_resource_drift(seen);
+    let ensemble = seen.ensemble().filter(|_| is_granted)?;
     let pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     let limits = pods.filter_map(|pod| pod.memory_limit.as_ref());
     let most = limits.fold(&ensemble.memory, Ord::max);
@@ -76,7 +113,7 @@ pub(super) fn update_command(seen: &Observed, flags: &str) -> Option<String> {
     (!seen.updating).then(|| in_namespace(seen, &format!("kubectl zk update {name}{flags}{force}")))
 }
 
-fn has_resource_drift(seen: &Observed) -> bool {
+pub(super) fn has_resource_drift(seen: &Observed) -> bool {
     let mut parts = seen.foreign.iter().flat_map(|it| it.field.split('.'));
     parts.any(|part| part == "resources")
 }

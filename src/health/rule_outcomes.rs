@@ -135,7 +135,7 @@ fn unavailable_reason(source: Source, seen: &Observed) -> Option<String> {
         Source::Members if !seen.knows_voters() => {
             Some("no server tells the member list".to_owned())
         }
-        Source::Latencies => silent(&has_no_latencies, "did not report it"),
+        Source::Latencies => silent(&|it| has_no_latencies(seen, it), "did not report it"),
         Source::Znodes => match &seen.znodes {
             Fact::Unknown => Some("the znodes could not be looked at".to_owned()),
             Fact::Known(znodes) => incomplete_scan_reason(znodes),
@@ -225,16 +225,22 @@ fn has_unlisted_paths(report: &AdminReport) -> bool {
         .any(|it| matches!(it, LargestSession::Unlisted(_)))
 }
 
-fn has_no_latencies(member: &Member) -> bool {
+fn has_no_latencies(seen: &Observed, member: &Member) -> bool {
     let monitor = member.answer().and_then(|answer| answer.monitor.as_ref());
     monitor.is_none_or(|monitor| monitor.slow_write.is_none())
+        && seen
+            .metrics_of(member.id)
+            .is_none_or(|it| it.write_latency.is_none())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ensemble::Ensemble;
+    use crate::ensemble::observed::Claim;
     use crate::ensemble::observed::fixture;
     use crate::ensemble::observed::identity::Identity;
+    use crate::ensemble::observed::server_metrics::ServerMetrics;
 
     /// Counts the outcomes: fine, found, unknown, skipped.
     fn counts(seen: &Observed) -> [usize; 4] {
@@ -262,8 +268,20 @@ mod tests {
         (seen.sealed, seen.identity) = (Fact::Known(true), Fact::Known(Some(Identity::default())));
         for member in seen.members.values_mut() {
             let monitor = &mut fixture::response_mut(member).monitor;
-            monitor.get_or_insert_default().slow_write = Some(0);
+            let monitor = monitor.get_or_insert_default();
+            (monitor.slow_write, monitor.data_size, monitor.uptime) = (Some(0), Some(0), Some(0));
+            member.claim = Some(Claim {
+                size: "8Gi".to_owned(),
+                marked: true,
+                ..Claim::default()
+            });
         }
+        seen.extension_mut().metrics = seen
+            .members
+            .keys()
+            .map(|id| (*id, ServerMetrics::default()))
+            .collect();
+        *fixture::intent_mut(&mut seen) = Ensemble::recommended(seen.name.clone());
         seen
     }
 

@@ -7,6 +7,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::health::checks::passed_rule_values::measurement;
 use crate::health::checks::servers::SERVER_DOWN;
+use crate::health::failure_domains::summary_line;
 use crate::health::finding::Finding;
 use crate::health::finding::Severity;
 use crate::health::rule_outcomes::Outcome;
@@ -87,7 +88,7 @@ impl CheckView {
             name: seen.name.to_string(),
             namespace: seen.namespace.clone(),
             verdict: summary.verdict.as_str(),
-            summary: summary.line(),
+            summary: summary_line(summary, seen),
             last_backup: LastBackupView::of(seen),
             checks: reviewed
                 .iter()
@@ -239,7 +240,7 @@ impl CheckedView {
         let figure = self.measurement.as_ref().map(|it| format!(" ({it})"));
         let message = self.message.clone() + &figure.unwrap_or_default();
         let message = wrap::prose(&indent, &indent, &message, look.width);
-        let below = finding_details(&indent, self.fix.as_deref(), &self.log, look.width);
+        let below = finding_details(&indent, self.fix.as_deref(), &self.log, look);
         format!("  {result}  {}{below}", &message[indent.len()..])
     }
 }

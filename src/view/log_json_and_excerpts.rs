@@ -7,6 +7,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::ensemble::ServerId;
+use crate::ui::TextOptions;
 use crate::ui::format::wrap;
 use crate::view::API_VERSION;
 
@@ -66,12 +67,12 @@ pub(crate) fn finding_details(
     indent: &str,
     fix: Option<&str>,
     log: &[String],
-    width: Option<usize>,
+    look: TextOptions,
 ) -> String {
-    let fix = fix.map(|fix| wrap::command(indent, fix, width));
+    let fix = fix.map(|fix| wrap::command_for(look.platform, indent, fix, look.width));
     let (first, next) = (format!("{indent}| "), format!("{indent}|   "));
     let log = log
         .iter()
-        .map(|line| wrap::prose(&first, &next, line, width));
+        .map(|line| wrap::prose(&first, &next, line, look.width));
     fix.into_iter().chain(log).collect()
 }

@@ -8,6 +8,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::Version;
 use crate::health::Health;
 use crate::health::checks::servers::SERVER_DOWN;
+use crate::health::failure_domains::summary_line;
 use crate::health::finding::Finding;
 use crate::health::finding::Severity;
 use crate::health::verdict::Verdict;
@@ -124,7 +125,7 @@ impl EnsembleStatus {
             name: seen.name.to_string(),
             namespace: seen.namespace.clone(),
             verdict: summary.verdict.as_str(),
-            summary: summary.line(),
+            summary: summary_line(summary, seen),
             leader: summary.leader.map(ServerId::get),
             voters: summary.voters,
             in_sync: summary.in_sync,
@@ -226,10 +227,10 @@ impl FindingView {
     }
 
     /// Renders the message, the fix and the log excerpt.
-    pub(super) fn lines(&self, width: Option<usize>) -> String {
+    pub(super) fn lines(&self, look: TextOptions) -> String {
         let label = format!("{}: ", self.severity);
-        let what = wrap::prose(&label, &" ".repeat(label.len()), &self.message, width);
-        what + &finding_details("  ", self.fix.as_deref(), &self.log, width)
+        let what = wrap::prose(&label, &" ".repeat(label.len()), &self.message, look.width);
+        what + &finding_details("  ", self.fix.as_deref(), &self.log, look)
     }
 }
 
@@ -270,11 +271,7 @@ impl View for EnsembleStatus {
             .verdict_tone()
             .paint(line(&self.summary).trim_end(), look.color);
         let notes: String = self.notes(look).map(|it| line(&it)).collect();
-        let findings: String = self
-            .findings
-            .iter()
-            .map(|it| it.lines(look.width))
-            .collect();
+        let findings: String = self.findings.iter().map(|it| it.lines(look)).collect();
         let gap = if findings.is_empty() { "" } else { "\n" };
         format!("{verdict}\n{notes}\n{}{gap}{findings}", self.tables(look))
     }

@@ -228,12 +228,7 @@ impl View for TlsStatus {
             ));
         }
         parts.push(errors);
-        parts.push(
-            self.findings
-                .iter()
-                .map(|it| it.lines(look.width))
-                .collect(),
-        );
+        parts.push(self.findings.iter().map(|it| it.lines(look)).collect());
         parts.retain(|it| !it.is_empty());
         parts.join("\n")
     }

@@ -1,5 +1,6 @@
 //! `check`. The individual rules have unit tests of their own.
 
+mod resources;
 mod summary;
 
 use serde_json::Value;
@@ -89,6 +90,7 @@ async fn a_healthy_ensemble() {
     Capacity and settings
       ok        no server's data nearly fills its claim (64Mi of 8Gi on server 3, 0 %; limit 80 %)
       skipped   every file system has room: add --df to measure it
+      ok        the snapshots and logs between two purges fit on the disks (about 64Mi of 8192Mi: 4 snapshots of 0Mi and 64Mi of logs; limit 80 %)
       ok        no server is near its limit of open files (64 of 20000 on server 2, 0 %; limit 80 %)
       ok        no server has many requests waiting (0 requests; limit 500)
       unknown   recent writes were fast: servers 1, 2 and 3 did not report it
@@ -103,10 +105,14 @@ async fn a_healthy_ensemble() {
       ok        old snapshots and transaction logs are removed
       ok        the AdminServers listen inside their pods only
       ok        nothing is unwise about the other settings
+      ok        every server requests CPU
+      ok        the ensemble has the current default settings, or its own
       ok        the data outlives the pods
 
     Load and surroundings
+      ok        the heap fits into every pod's memory limit
       ok        the data takes less than a third of the heap (about 0Mi of 614Mi; limit 204Mi)
+      ok        the metrics of top-level znodes take less than a quarter of the heap (about 0Mi of a heap of 614Mi for 0 top-level names; limit 25 %)
       unknown   the disks synced recent writes fast: servers 1, 2 and 3 did not report it
       ok        no server's last snapshot is far behind (at most 4 transactions in this epoch; limit 1000000)
       unknown   no session has very many watches or ephemeral znodes: servers 1, 2 and 3 did not report it
@@ -117,7 +123,7 @@ async fn a_healthy_ensemble() {
       ok        no policy of the ensemble contradicts those of its namespace
       ok        every server has a readiness probe
 
-    74 ok, 7 unknown, 6 skipped
+    79 ok, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -182,6 +188,7 @@ async fn what_is_wrong_and_what_is_unknown() {
     Capacity and settings
       unknown   no server's data nearly fills its claim: server 2 could not be asked
       skipped   every file system has room: add --df to measure it
+      unknown   the snapshots and logs between two purges fit on the disks: server 2 could not be asked
       unknown   no server is near its limit of open files: server 2 could not be asked
       unknown   no server has many requests waiting: server 2 could not be asked
       unknown   recent writes were fast: server 2 could not be asked
@@ -195,13 +202,14 @@ async fn what_is_wrong_and_what_is_unknown() {
 
     Load and surroundings
       unknown   the data takes less than a third of the heap: server 2 could not be asked
+      unknown   the metrics of top-level znodes take less than a quarter of the heap: server 2 could not be asked
       unknown   the disks synced recent writes fast: server 2 could not be asked
       unknown   no server's last snapshot is far behind: server 2 could not be asked
       unknown   no session has very many watches or ephemeral znodes: server 2 could not be asked
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    40 ok, 1 warning, 1 info, 39 unknown, 6 skipped
+    43 ok, 1 warning, 1 info, 41 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

@@ -212,6 +212,11 @@ fn add_pods(
             continue;
         }
         record_creation_time(seen, &pod.meta);
+        if !pod.fact.requests_cpu {
+            seen.extension_mut()
+                .pods_without_cpu
+                .insert(facts.name.clone());
+        }
         let own = seen.name.pod(id);
         let rank = |pod: &observed::Pod| (pod.name == own, rank(pod, &prefix));
         let probe = probes.get(&facts.uid);

@@ -4,7 +4,6 @@
 mod log_exceptions;
 mod missing_references;
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use k8s_openapi::api::core;
@@ -22,11 +21,9 @@ use crate::cluster::observe::object_facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
-use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed::Claim;
-use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::trouble::error_patterns;
@@ -37,9 +34,6 @@ const AUTOSCALER_REASONS: [&str; 3] = ["TriggeredScaleUp", "NotTriggerScaleUp", 
 
 /// The provisioner's grace period, in seconds, before a missing volume is reported.
 const PROVISIONING_GRACE: i64 = 2;
-
-/// Kubernetes' well-known zone label for nodes.
-const ZONE: &str = "topology.kubernetes.io/zone";
 
 impl Cluster {
     /// Adds the known causes to each server that is not serving.
@@ -108,7 +102,7 @@ impl Cluster {
 
     /// Records the latest warning about a pending claim. Any later event shows that a missing
     /// StorageClass has since been created.
-    async fn explain_claim(&self, namespace: &str, claim: &mut Claim) {
+    pub(crate) async fn explain_claim(&self, namespace: &str, claim: &mut Claim) {
         if claim.phase != "Pending" {
             return;
         }
@@ -190,19 +184,6 @@ impl Cluster {
             let node = nodes.get(node).await.ok();
             pod.node_trouble = node.as_ref().and_then(object_facts::node_trouble);
         }
-    }
-
-    /// Returns the zone of each server whose node has one. Unknown without permission to get nodes.
-    pub async fn zones(&self, seen: &Observed) -> Fact<BTreeMap<ServerId, String>> {
-        let (nodes, mut zones) = (Api::<Node>::all(self.client.clone()), BTreeMap::new());
-        let members = seen.members.values();
-        for (id, node) in members.filter_map(|it| Some((it.id, it.pod.as_ref()?.node.as_ref()?))) {
-            let Ok(node) = nodes.get_metadata_opt(node).await else {
-                return Fact::Unknown;
-            };
-            zones.extend(node.and_then(|it| Some((id, it.metadata.labels?.remove(ZONE)?))));
-        }
-        Fact::Known(zones)
     }
 
     /// Returns the pod's latest event, if it is a warning that the pod status does not already

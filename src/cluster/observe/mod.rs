@@ -26,6 +26,7 @@ pub mod preflight;
 pub(crate) mod probe_all;
 pub(crate) mod prometheus_selectors;
 pub(crate) mod relabelled;
+pub(crate) mod room;
 pub(crate) mod security_state;
 pub(crate) mod service_routes;
 pub(crate) mod stalled_leader;

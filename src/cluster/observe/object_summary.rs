@@ -23,6 +23,7 @@ use crate::cluster::observe::object_facts;
 use crate::cluster::observe::object_facts::externally_edited_fields::editor;
 use crate::cluster::observe::object_facts::externally_edited_fields::external_fields;
 use crate::cluster::observe::object_facts::qualified_name;
+use crate::cluster::observe::object_facts::scheduling::requests_cpu;
 use crate::cluster::observe::object_facts::stateful_set::workload;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
@@ -88,6 +89,7 @@ pub(crate) trait Fact: Clone + Debug {
 pub(crate) struct Pod {
     /// Needed to evaluate Service selectors.
     pub labels: Labels,
+    pub requests_cpu: bool,
     pub facts: observed::Pod,
 }
 
@@ -159,6 +161,7 @@ impl Fact for Pod {
     fn of(pod: &v1::Pod) -> Self {
         Self {
             labels: pod.labels().clone(),
+            requests_cpu: requests_cpu(pod),
             facts: object_facts::pod(pod),
         }
     }

@@ -2,10 +2,25 @@
 //! breaking programs that construct them, so new facts belong in the opaque type of
 //! `Observed::security`. A fact about each server is a map by server id.
 
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use crate::ensemble::ServerId;
+use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::security_state::SecurityState;
+use crate::ensemble::observed::server_metrics::ServerMetrics;
 
 /// The facts that have no public field in `Observed`. The default means that none was observed.
 #[derive(Clone, Debug, Default)]
 pub struct ObservedExtension {
     pub(crate) security: Option<SecurityState>,
+    /// The names of the pods whose server requests no CPU.
+    pub(crate) pods_without_cpu: BTreeSet<String>,
+    /// The room for moving servers, or the reason why it is unknown. Observed only if the servers of
+    /// a healthy ensemble share a node, or a zone that the quorum needs.
+    pub(crate) room: Option<Result<Room, String>>,
+    /// All metrics of the servers that reported them. Observed only by `check`.
+    pub(crate) metrics: BTreeMap<ServerId, ServerMetrics>,
+    /// Whether the StorageClass allows expansion. Observed only if the disks are too small.
+    pub(crate) can_expand_disks: Option<bool>,
 }

@@ -148,6 +148,14 @@ fn probe_response(leads: bool, config: &Membership, followers: u64) -> ProbeResp
     }
 }
 
+/// Panics unless the intent is known.
+pub(crate) fn intent_mut(seen: &mut Observed) -> &mut Ensemble {
+    match &mut seen.intent {
+        Intent::Known(ensemble) => ensemble,
+        other => panic!("{other:?}"),
+    }
+}
+
 /// Panics unless the server is serving.
 pub(crate) fn response_mut(member: &mut Member) -> &mut ProbeResponse {
     match &mut member.probe {

@@ -4,8 +4,11 @@
 pub(crate) mod admin_server;
 mod adoption;
 pub(super) mod backups;
+mod defaults;
+pub(crate) mod disk_forecast;
 mod disruption_budget;
 pub(crate) mod drift;
+pub(super) mod heap;
 mod identity;
 pub(super) mod load;
 mod manual_ensemble;
@@ -27,7 +30,7 @@ mod tests;
 mod third_party;
 pub(super) mod volumes;
 pub(super) mod znodes;
-mod zones_network_and_probes;
+pub(super) mod zones_network_and_probes;
 
 use crate::health::rule::Group;
 use crate::health::rule::Preconditions;
@@ -142,6 +145,7 @@ pub const GROUPS: &[Group] = &[
         rules: &[
             saturation::FILLING_DISK,
             volumes::FILLING_VOLUME,
+            disk_forecast::DISK_PEAK,
             saturation::OPEN_FILES,
             saturation::WAITING_REQUESTS,
             saturation::SLOW_WRITES,
@@ -156,6 +160,8 @@ pub const GROUPS: &[Group] = &[
             settings::NO_PURGE,
             settings::OPEN_ADMIN,
             settings::UNWISE_SETTINGS,
+            defaults::NO_CPU_REQUEST,
+            defaults::OLD_DEFAULTS,
             volumes::DATA_IN_PODS,
         ],
     },
@@ -164,7 +170,9 @@ pub const GROUPS: &[Group] = &[
         is_of_status: false,
         is_of_hand_made: false,
         rules: &[
+            heap::HEAP_OVER_LIMIT,
             load::FILLING_HEAP,
+            heap::GROWING_METRICS,
             load::SLOW_DISK,
             load::OLD_SNAPSHOT,
             load::LARGE_SESSION,
@@ -193,7 +201,12 @@ pub const GROUPS: &[Group] = &[
     },
 ];
 
-const PRECONDITIONS: &[Preconditions] = &[security::PRECONDITIONS];
+const PRECONDITIONS: &[Preconditions] = &[
+    security::PRECONDITIONS,
+    defaults::PRECONDITIONS,
+    disk_forecast::PRECONDITIONS,
+    heap::PRECONDITIONS,
+];
 
 pub(super) fn preconditions(rule: &Rule) -> Option<&'static Preconditions> {
     let has_rule = |it: &&Preconditions| it.rules.iter().any(|it| it.id == rule.id);

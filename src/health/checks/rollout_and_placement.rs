@@ -1,8 +1,5 @@
 //! Rules that compare the Kubernetes objects with the desired state.
 
-use std::collections::BTreeMap;
-use std::collections::BTreeSet;
-
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -10,16 +7,18 @@ use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::join;
 use crate::ensemble::formatting::servers;
-use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::permission::listed;
 use crate::ensemble::permission::sorted_unique;
+use crate::health::failure_domains::Domain;
+use crate::health::failure_domains::has_majority_without;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::health::spreading;
 
 pub(super) const UNSEALED: Rule = Rule {
     id: "unsealed",
@@ -209,12 +208,7 @@ pub(super) const CO_LOCATED: Rule = Rule {
 
 /// Reports servers that share a node. This is unavoidable in a cluster with too few nodes.
 fn co_located(seen: &Observed) -> Vec<Case> {
-    let mut nodes: BTreeMap<&str, Vec<ServerId>> = BTreeMap::new();
-    for member in seen.members.values() {
-        if let Some(node) = member.pod.as_ref().and_then(|pod| pod.node.as_deref()) {
-            nodes.entry(node).or_default().push(member.id);
-        }
-    }
+    let nodes = Domain::Node.servers(seen);
     let shared = nodes.into_iter().filter(|(_, ids)| 1 < ids.len());
     shared
         .map(|(node, ids)| {
@@ -227,25 +221,9 @@ fn co_located(seen: &Observed) -> Vec<Case> {
                 "servers {} are on the same node {node}: they would fail together{lost}",
                 join(ids.iter().copied())
             );
-            Case::new(what).about(ids)
+            spreading::with_advice(Case::new(what).about(ids), Domain::Node, seen)
         })
         .collect()
-}
-
-/// Returns whether the voters other than `ids` form a majority.
-pub(super) fn has_majority_without(seen: &Observed, ids: &[ServerId]) -> bool {
-    let voters: BTreeSet<ServerId> = match seen.committed() {
-        Some(list) => list.voters().map(|(id, _)| id).collect(),
-        None => seen.members.keys().copied().collect(),
-    };
-    let left = &voters - &ids.iter().copied().collect();
-    match seen
-        .committed()
-        .filter(|list| !list.votes.is_simple_majority())
-    {
-        Some(list) => list.votes.survive(&left).is_some(),
-        None => quorum(voters.len()) <= left.len(),
-    }
 }
 
 pub(super) const RIGHTS: Rule = Rule {

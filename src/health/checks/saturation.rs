@@ -9,6 +9,7 @@ use crate::ensemble::formatting::count;
 use crate::ensemble::observed::Monitor;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
+use crate::health::mean_latency;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -142,7 +143,8 @@ fn slow_writes(seen: &Observed) -> Vec<Case> {
                 .with_fix(in_namespace(seen, &fix)),
         )
     };
-    monitored(seen).filter_map(case).collect()
+    let means = mean_latency::cases(seen, |it| it.write_latency, "writes", SLOW_WRITE_MS);
+    monitored(seen).filter_map(case).chain(means).collect()
 }
 
 pub(crate) const RECENT_ELECTION: Rule = Rule {

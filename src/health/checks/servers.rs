@@ -47,7 +47,8 @@ fn not_serving(seen: &Observed) -> Vec<Case> {
             Severity::Warning
         };
         let limit = resource_limits::low_limit_clause(member, seen).unwrap_or_default();
-        let what = format!("server {}: {}{limit}", member.id, trouble.what);
+        let cause = resource_limits::full_heap_clause(member, seen);
+        let what = format!("server {}: {}{limit}{cause}", member.id, trouble.what);
         let raise = resource_limits::raise_command(member, &trouble, seen);
         let fix = raise.or_else(|| Some(in_namespace(seen, &trouble.fix?)));
         // The stalled leader prevents the server from joining, so its own fix would not help.
@@ -260,11 +261,12 @@ fn restarted(seen: &Observed) -> Vec<Case> {
         let pod = member.pod.as_ref()?;
         let end = pod.last_end.as_ref().filter(|_| 0 < pod.restarts)?;
         let what = format!(
-            "server {} was restarted {}, most recently after exit code {}: {}",
+            "server {} was restarted {}, most recently after exit code {}: {}{}",
             member.id,
             times(pod.restarts),
             end.code,
-            end.why()
+            end.why(),
+            resource_limits::full_heap_clause(member, seen)
         );
         let fix = resource_limits::oom_fix(pod, seen).filter(|_| end.is_out_of_memory());
         let fix = fix.unwrap_or_else(|| in_namespace(seen, &pod.crash_logs_command()));

@@ -8,6 +8,7 @@ use crate::ui::format::serialize::json;
 use crate::ui::format::serialize::yaml;
 use crate::ui::format::table::Table;
 use crate::ui::format::table::TableStyle;
+use crate::ui::format::wrap::Platform;
 use crate::ui::terminal::escape;
 
 /// Options for human-readable output.
@@ -20,6 +21,7 @@ pub(crate) struct TextOptions {
     pub color: bool,
     /// The terminal width, if the output is a terminal.
     pub width: Option<usize>,
+    pub platform: Platform,
 }
 
 impl TextOptions {
@@ -61,6 +63,7 @@ pub(crate) fn render(
         headers,
         color,
         width,
+        platform: Platform::CURRENT,
     };
     Ok(match format {
         Format::Table => view.text(look(false)),

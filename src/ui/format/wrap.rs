@@ -20,10 +20,36 @@ pub(crate) fn prose(first: &str, next: &str, text: &str, width: Option<usize>) -
     format!("{lines}{lead}{rest}\n")
 }
 
-/// Escapes and wraps a command, using the line continuations of POSIX shells and fish. Does not
-/// wrap on Windows, whose shells lack them.
+/// The family of shells into which a command is pasted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Platform {
+    /// POSIX shells and fish continue a line after a backslash.
+    Unix,
+    /// cmd and PowerShell have no common line continuation, so a command stays on one line.
+    Windows,
+}
+
+impl Platform {
+    pub(crate) const CURRENT: Self = if cfg!(unix) {
+        Self::Unix
+    } else {
+        Self::Windows
+    };
+}
+
+/// Escapes a command, and wraps it if the shells of this machine can continue a line.
 pub fn command(indent: &str, text: &str, width: Option<usize>) -> String {
-    let width = width.filter(|_| cfg!(unix));
+    command_for(Platform::CURRENT, indent, text, width)
+}
+
+/// Like `command`, for the shells of `platform`.
+pub(crate) fn command_for(
+    platform: Platform,
+    indent: &str,
+    text: &str,
+    width: Option<usize>,
+) -> String {
+    let width = width.filter(|_| platform == Platform::Unix);
     let (mut lines, mut rest, mut lead) = (String::new(), escape::line(text), indent.to_owned());
     while overflow(&rest, &lead, width).is_some() {
         let cut = LineBreak::within(&rest, available_width(&lead, width) - 2);

@@ -24,7 +24,7 @@ async fn groups_that_passed_take_one_line_each() {
 
     Load and surroundings
 
-    74 ok, 7 unknown, 6 skipped; -o wide lists them all
+    79 ok, 7 unknown, 6 skipped; -o wide lists them all
     ");
     // A group that did not pass entirely is listed in full.
     let wide = world.zk("check zk -o wide").await.stdout;

@@ -42,6 +42,16 @@ fn heap(data_size: &str) -> Scenario {
         .with("approximate_data_size", data_size)
 }
 
+/// Three summaries of 22,000 bytes. The count is a series that another scrape configuration may keep.
+fn top_level_names(heap: &str) -> Scenario {
+    healthy()
+        .with(r#"jvm_memory_bytes_max,area="heap""#, heap)
+        .with(r#"read_per_namespace_sum,key="a""#, "1+0x25")
+        .with(r#"write_per_namespace_sum,key="a""#, "1+0x25")
+        .with(r#"write_per_namespace_count,key="a""#, "1+0x25")
+        .with(r#"write_per_namespace_sum,key="b""#, "_ _ 1+0x23")
+}
+
 /// A heap of 100 bytes.
 fn used_heap(used: &str, collections: &str) -> Scenario {
     healthy()
@@ -180,6 +190,7 @@ fn reached_thresholds() -> Vec<Scenario> {
         healthy().with("connection_rejected", "0+1x25").fires("ClientsRefused", 11, FIRST_POD, "Server 1 refuses connections because of a limit such as maxClientCnxns"),
         open_files("80+0x25").fires("OpenFiles", 10, FIRST_POD, "Server 1 uses 80 % of its file descriptors"),
 used_heap("80+0x25", "0+1x25").fires("HeapAlmostFull", 6, "server=1 pod_uid=1-0 area=heap", "Server 1 uses 80 % of its heap despite garbage collections"),
+        top_level_names("264000+0x25").fires("MetricsGrowing", 2, "", "The metrics of top-level znodes take about 25 % of the heap; give clients a chroot and restart the servers, or update with --metrics=false"),
         large_reply("-1 838859 838860"),
         late(backups(None, 86_400, false), 60),
         late(backups(Some(-86_400), 86_400, false), 60),
@@ -282,6 +293,7 @@ async fn bursts_and_values_below_the_thresholds_fire_nothing() {
         writes("0+0x5 1+0x19", "0+0x6 1+0x18"),
         volume("21+0x25"),
         heap("80000+0x25"),
+        top_level_names("264001+0x25"),
         open_files("79+0x25"),
         backups(Some(2), 86_400, false),
         backups(None, -86_400, true),

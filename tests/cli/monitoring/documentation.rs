@@ -53,7 +53,8 @@ async fn the_table_lists_the_printed_alerts() {
         let condition = row.split(" | ").nth(2).unwrap();
         let duration = duration.replace('m', " min");
         let (_, id) = link.split_once('#').unwrap();
-        let is_live = live_test.contains(&format!("{:?}", name.replace("ZooKeeper", "")));
+        let is_live = live_test.contains(&format!("{:?}", name.replace("ZooKeeper", "")))
+            || read("tests/live/monitoring/capacity.rs").contains(name);
         let tested = if is_live { "live" } else { "synthetic" };
         assert_eq!(
             row,

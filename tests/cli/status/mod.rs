@@ -6,6 +6,7 @@ mod list;
 mod narrow_terminal;
 mod node_not_ready;
 mod relabelled;
+mod spreading;
 mod stalled_leader;
 mod unhealthy;
 mod wait;
@@ -34,6 +35,9 @@ async fn healthy() {
     list persistentvolumeclaims labelSelector=managed-by=kubectl-zk,instance=zk
     list services labelSelector=managed-by=kubectl-zk,instance=zk
     list poddisruptionbudgets labelSelector=managed-by=kubectl-zk,instance=zk
+    get nodes/node-1 in all
+    get nodes/node-2 in all
+    get nodes/node-3 in all
     ");
     let asked = world.servers.queries();
     let since: Vec<&String> = asked.iter().rev().take(7).collect();

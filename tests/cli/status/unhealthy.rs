@@ -262,7 +262,7 @@ async fn what_is_missing_or_other_than_it_should_be() {
         .servers
         .change("zk-server-3-0", |server| server.voters = 2);
     insta::assert_snapshot!(shown(&world).await, @"
-    degraded · leader 2 · 3 of 3 voters in sync · survives 1 more failure
+    degraded · leader 2 · 3 of 3 voters in sync · survives 1 more failure, but not the loss of node node-1
 
     SERVER   ROLE       STATE     POD             NODE     LAG   CLIENTS   LATENCY   AGE
     1        follower   serving   zk-server-1-0   node-1   0     1         3.7ms     3d1h

@@ -1,6 +1,7 @@
 //! The output of `monitoring` in a real Prometheus, which discovers and scrapes real servers.
 
 mod alerts;
+mod capacity;
 mod operator;
 mod prometheus;
 mod queries;

@@ -5,11 +5,23 @@ mod tests;
 /// The suffix of the line for the leader's restart.
 const LEADER: &str = ", the leader";
 
+/// The end of the summary line when the scheduler put two voters on one node.
+const SHARED_NODE: &str = ", but not the loss of node ";
+
 /// Normalizes lines for comparison. Drops progress lines and co-location findings without leaving
 /// gaps.
 fn steady<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
-    let lines = lines.map(str::trim_end);
-    let lines = lines.filter(|line| !is_progress(line) && !is_together(line));
+    let lines = lines.map(|line| {
+        line.split_once(SHARED_NODE)
+            .map_or(line, |it| it.0)
+            .trim_end()
+    });
+    let mut follows_finding = false;
+    let lines = lines.filter(|line| {
+        let is_its_fix = follows_finding && line.starts_with("  kubectl zk ");
+        follows_finding = is_together(line);
+        !is_progress(line) && !is_together(line) && !is_its_fix
+    });
     let lines = in_any_turn(lines);
     let mut lines: Vec<String> = lines.iter().map(|line| masked(line)).collect();
     lines.dedup_by(|line, before| line.is_empty() && before.is_empty());

@@ -165,7 +165,11 @@ impl ContainerExit {
 
     /// Whether the server ran out of Java heap or container memory.
     pub(crate) fn is_out_of_memory(&self) -> bool {
-        self.reason == "OOMKilled" || self.why().ends_with("Java heap space")
+        self.reason == "OOMKilled" || self.is_out_of_heap()
+    }
+
+    pub(crate) fn is_out_of_heap(&self) -> bool {
+        self.why().ends_with("Java heap space")
     }
 
     /// Returns the cause of the termination in one line.

@@ -14,6 +14,7 @@ use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::max_buffer::MaxBuffer;
 use crate::health::max_buffer::raise_buffer_command;
+use crate::health::mean_latency;
 use crate::health::resource_limits::raise_memory_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
@@ -81,7 +82,8 @@ fn slow_disk(seen: &Observed) -> Vec<Case> {
         );
         Some(Case::new(what).about([id]))
     };
-    monitored(seen).filter_map(case).collect()
+    let means = mean_latency::cases(seen, |it| it.sync_latency, "disk syncs", SLOW_FSYNC_MS);
+    monitored(seen).filter_map(case).chain(means).collect()
 }
 
 pub(super) const OLD_SNAPSHOT: Rule = Rule {

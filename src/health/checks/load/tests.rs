@@ -6,6 +6,8 @@ use crate::ensemble::Zxid;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::fixture;
+use crate::ensemble::observed::server_metrics::Latency;
+use crate::ensemble::observed::server_metrics::Total;
 use crate::health::checks::tests::finding_lines;
 use crate::health::rule_outcomes::Outcome;
 use crate::health::rule_outcomes::review;
@@ -35,6 +37,24 @@ fn disks() {
     let with = |took| findings_with(&SLOW_DISK, |it, _| it.slow_sync = Some(took));
     assert_eq!(with(99), "");
     assert!(with(100).starts_with("slow-disk: the disk of server 1 took 100 ms"));
+}
+
+#[test]
+fn disks_without_the_prometheus_provider() {
+    let with = |totals: [(u64, u64); 2]| {
+        let mut seen = fixture::ensemble(1, 1);
+        let [current, since_start] = totals.map(|(count, sum)| Total { count, sum });
+        let metrics = seen.extension_mut().metrics.entry(ServerId::any(1));
+        metrics.or_default().sync_latency = Some(Latency {
+            since_start,
+            current,
+        });
+        SLOW_DISK.findings(&seen).pop().map(|it| it.severity)
+    };
+    assert_eq!(with([(3, 299), (100, 9_999)]), None);
+    assert_eq!(with([(2, 900), (99, 90_000)]), None);
+    assert_eq!(with([(3, 300), (900, 900)]), Some(Severity::Warning));
+    assert_eq!(with([(3, 3), (100, 10_000)]), Some(Severity::Info));
 }
 
 #[test]

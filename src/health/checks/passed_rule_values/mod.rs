@@ -11,6 +11,9 @@ use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Volume;
 use crate::health::checks::admin_server;
 use crate::health::checks::admin_server::reports;
+use crate::health::checks::disk_forecast;
+use crate::health::checks::heap::GROWING_METRICS;
+use crate::health::checks::heap::metrics_measurement;
 use crate::health::checks::load;
 use crate::health::checks::saturation;
 use crate::health::checks::saturation::WARN_PERCENT;
@@ -19,6 +22,7 @@ use crate::health::checks::servers;
 use crate::health::checks::volumes;
 use crate::health::checks::znodes;
 use crate::health::max_buffer::MaxBuffer;
+use crate::health::mean_latency;
 use crate::health::rule::Rule;
 
 /// Formats the measured value and the limit. Returns `None` if the value is unknown.
@@ -30,6 +34,7 @@ const MEASUREMENTS: &[(&str, Measurement)] = &[
     (servers::EVICTED.id, evictions),
     (saturation::FILLING_DISK.id, claim),
     (volumes::FILLING_VOLUME.id, file_system),
+    (disk_forecast::DISK_PEAK.id, disk_forecast::measurement),
     (saturation::OPEN_FILES.id, open_files),
     (saturation::WAITING_REQUESTS.id, waiting_requests),
     (saturation::SLOW_WRITES.id, writes),
@@ -37,6 +42,7 @@ const MEASUREMENTS: &[(&str, Measurement)] = &[
     (admin_server::CLOCK_SKEW.id, clocks),
     (znodes::LARGE_ZNODE.id, znode_sizes),
     (load::FILLING_HEAP.id, heap),
+    (GROWING_METRICS.id, metrics_measurement),
     (load::SLOW_DISK.id, syncs),
     (load::OLD_SNAPSHOT.id, snapshots),
     (load::LARGE_SESSION.id, sessions),
@@ -115,11 +121,14 @@ fn waiting_requests(seen: &Observed) -> Option<String> {
 }
 
 fn writes(seen: &Observed) -> Option<String> {
-    latency(seen, "p99", |it| it.slow_write, saturation::SLOW_WRITE_MS)
+    latency(seen, "p99", |it| it.slow_write, saturation::SLOW_WRITE_MS).or_else(|| {
+        mean_latency::measurement(seen, |it| it.write_latency, saturation::SLOW_WRITE_MS)
+    })
 }
 
 fn syncs(seen: &Observed) -> Option<String> {
     latency(seen, "median", |it| it.slow_sync, load::SLOW_FSYNC_MS)
+        .or_else(|| mean_latency::measurement(seen, |it| it.sync_latency, load::SLOW_FSYNC_MS))
 }
 
 /// A latency of 0 means that the server had too few writes to measure it.

@@ -30,6 +30,7 @@ fn loaded() -> Observed {
             most_files: Some(1_000),
             slow_write: Some(51 * load),
             slow_sync: Some(load),
+            uptime: Some(3_600_000),
             ..Monitor::default()
         });
         let report = AdminReport {
@@ -46,6 +47,13 @@ fn loaded() -> Observed {
         admins.insert(member.id, report);
     }
     seen.admins = Fact::Known(admins);
+    for (id, names) in [(1, 10), (2, 500)] {
+        let metrics = seen.extension_mut().metrics.entry(ServerId::any(id));
+        metrics.or_default().written_names = names;
+    }
+    fixture::intent_mut(&mut seen)
+        .config
+        .insert("preAllocSize".to_owned(), "1024".to_owned());
     let volume = Volume {
         path: "/data".to_owned(),
         files: 0,
@@ -82,6 +90,7 @@ fn each_figure_is_that_of_the_server_nearest_to_the_limit() {
     evicted = 1 in 10 minutes; limit 1
     filling-disk = 500Mi of 1Gi on server 2, 48 %; limit 80 %
     filling-volume = 30Mi of 100Mi in /data on server 3, 30 %; limit 80 %
+    disk-peak = about 42Mi of 70Mi: 4 snapshots of 10Mi and 2Mi of logs; limit 80 %
     open-files = 500 of 1000 on server 2, 50 %; limit 80 %
     waiting-requests = 5 requests; limit 500
     slow-writes = p99 255 ms on server 2; limit 1000 ms
@@ -89,6 +98,7 @@ fn each_figure_is_that_of_the_server_nearest_to_the_limit() {
     clock-skew = 4 s apart; limit 10 s
     large-znode = 5000 bytes in /queue; limit 80 % of jute.maxbuffer of 1048575 bytes
     filling-heap = about 50Mi of 614Mi; limit 204Mi
+    growing-metrics = about 10Mi of a heap of 614Mi for 500 top-level names; limit 25 %
     slow-disk = median 5 ms on server 2; limit 100 ms
     old-snapshot = at most 100 transactions in this epoch; limit 1000000
     large-session = 500 bytes of watched and 5000 bytes of ephemeral paths; limit 80 % of jute.maxbuffer of 1048575 bytes

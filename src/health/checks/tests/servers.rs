@@ -175,6 +175,15 @@ fn a_full_heap_is_named_and_cured() {
     check(
         restarted,
         &[
+            "restarted: server 1 was restarted once, most recently after exit code 137: java.lang.OutOfMemoryError: Java heap space; if the data is small, the Prometheus metrics of many top-level znodes may have filled the heap: give clients a chroot, or turn the metrics off [kubectl zk update zk --memory 2Gi -n default]",
+        ],
+    );
+    check(
+        |seen| {
+            restarted(seen);
+            fixture::intent_mut(seen).set_metrics(false);
+        },
+        &[
             "restarted: server 1 was restarted once, most recently after exit code 137: java.lang.OutOfMemoryError: Java heap space [kubectl zk update zk --memory 2Gi -n default]",
         ],
     );

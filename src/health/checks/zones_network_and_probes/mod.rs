@@ -1,6 +1,4 @@
-//! Rules for zones, network policies and readiness probes. Only `check` runs them.
-
-use std::collections::BTreeMap;
+//! Rules for zones, network policies and readiness probes.
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -9,14 +7,16 @@ use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
-use crate::health::checks::rollout_and_placement::has_majority_without;
+use crate::health::failure_domains::Domain;
+use crate::health::failure_domains::has_majority_without;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::health::spreading;
 
-pub(super) const ONE_ZONE: Rule = Rule {
+pub(crate) const ONE_ZONE: Rule = Rule {
     id: "one-zone",
     severity: Severity::Info,
     fine: "the quorum survives the loss of any zone",
@@ -25,20 +25,12 @@ pub(super) const ONE_ZONE: Rule = Rule {
 };
 
 fn one_zone(seen: &Observed) -> Vec<Case> {
-    let Fact::Known(placed) = &seen.zones else {
-        return Vec::new();
-    };
-    let mut zones = BTreeMap::<&str, Vec<ServerId>>::new();
-    for (id, zone) in placed {
-        zones.entry(zone).or_default().push(*id);
-    }
+    let mut zones = Domain::Zone.servers(seen);
     zones.retain(|_, ids| !has_majority_without(seen, ids));
     let case = |(zone, ids): (&str, Vec<ServerId>)| {
         let existing = servers(ids.iter().copied());
-        Case::new(format!(
-            "the loss of zone {zone}, with {existing}, would cost the quorum"
-        ))
-        .about(ids)
+        let what = format!("the loss of zone {zone}, with {existing}, would cost the quorum");
+        spreading::with_advice(Case::new(what).about(ids), Domain::Zone, seen)
     };
     zones.into_iter().map(case).collect()
 }

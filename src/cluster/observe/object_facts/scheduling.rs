@@ -1,0 +1,173 @@
+//! Evaluates the fields of pods, volumes and StorageClasses that decide where a pod can run.
+
+use k8s_openapi::api::core::v1::Container;
+use k8s_openapi::api::core::v1::Node;
+use k8s_openapi::api::core::v1::NodeSelector;
+use k8s_openapi::api::core::v1::NodeSelectorRequirement;
+use k8s_openapi::api::core::v1::PersistentVolume;
+use k8s_openapi::api::core::v1::Pod;
+use k8s_openapi::api::core::v1::PodSpec;
+use k8s_openapi::api::core::v1::ResourceRequirements;
+use k8s_openapi::api::core::v1::TopologySelectorTerm;
+use k8s_openapi::api::storage::v1::StorageClass;
+use kube::ResourceExt as _;
+
+use crate::cluster::observe::object_facts::container_ports_and_failures::server;
+use crate::ensemble::Quantity;
+use crate::ensemble::observed::room::ZONE;
+
+/// The provisioner of a class whose volumes an administrator creates.
+pub(crate) const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
+
+/// Whether the server's container or its whole pod requests CPU. The API server has already
+/// copied a limit or a default into the request.
+pub(crate) fn requests_cpu(pod: &Pod) -> bool {
+    pod.spec.as_ref().is_some_and(|spec| {
+        let own = server(spec).and_then(|it| it.resources.as_ref());
+        0 < request(own, "cpu") || 0 < request(spec.resources.as_ref(), "cpu")
+    })
+}
+
+/// Returns how many copies of `pod` fit on a node beside the pods that it runs.
+pub(crate) fn fitting_pods(pod: &PodSpec, node: &Node, running: &[Pod]) -> usize {
+    let fitting = ["cpu", "memory", "pods"]
+        .into_iter()
+        .filter_map(|resource| {
+            let total = millis(&node.status.as_ref()?.allocatable.as_ref()?.get(resource)?.0);
+            let specs = running.iter().filter_map(|it| it.spec.as_ref());
+            let used: i128 = specs.map(|it| pod_request(it, resource)).sum();
+            (total - used).checked_div(pod_request(pod, resource))
+        });
+    fitting
+        .min()
+        .map_or(usize::MAX, |it| usize::try_from(it).unwrap_or(0))
+}
+
+/// Whether a node meets the pod's required node affinity.
+pub(crate) fn has_affinity(pod: &PodSpec, node: &Node) -> bool {
+    let affinity = pod
+        .affinity
+        .as_ref()
+        .and_then(|it| it.node_affinity.as_ref());
+    let required = affinity.and_then(|it| {
+        it.required_during_scheduling_ignored_during_execution
+            .as_ref()
+    });
+    required.is_none_or(|it| selects(it, node))
+}
+
+/// Whether a node can mount a volume. Older drivers list the volume's zones in a label.
+pub(crate) fn can_mount(volume: &PersistentVolume, node: &Node) -> bool {
+    let required = volume
+        .spec
+        .as_ref()
+        .and_then(|it| it.node_affinity.as_ref()?.required.as_ref());
+    let zone = node.labels().get(ZONE);
+    let zones = volume.labels().get(ZONE).zip(zone);
+    required.is_none_or(|it| selects(it, node))
+        && zones.is_none_or(|(all, zone)| all.split("__").any(|it| it == zone))
+}
+
+/// Returns how many new claims of a class would get a volume on a node. A class that binds
+/// immediately ignores the pod, so its volumes may be anywhere.
+pub(crate) fn new_disks(
+    class: &StorageClass,
+    available: &[PersistentVolume],
+    node: &Node,
+) -> usize {
+    let allows = |term: &TopologySelectorTerm| {
+        let mut all = term.match_label_expressions.iter().flatten();
+        all.all(|it| {
+            node.labels()
+                .get(&it.key)
+                .is_some_and(|value| it.values.contains(value))
+        })
+    };
+    let terms = class.allowed_topologies.as_deref().unwrap_or_default();
+    if class.volume_binding_mode.as_deref() != Some("WaitForFirstConsumer") {
+        0
+    } else if class.provisioner != NO_PROVISIONER && (terms.is_empty() || terms.iter().any(allows))
+    {
+        usize::MAX
+    } else {
+        available.iter().filter(|it| can_mount(it, node)).count()
+    }
+}
+
+/// Whether a new claim of this class and size could bind a volume.
+pub(crate) fn is_available(
+    volume: &PersistentVolume,
+    class: &StorageClass,
+    size: &Quantity,
+) -> bool {
+    volume.spec.as_ref().is_some_and(|spec| {
+        let capacity = spec.capacity.as_ref().and_then(|it| it.get("storage"));
+        spec.claim_ref.is_none()
+            && spec.storage_class_name == class.metadata.name
+            && spec.volume_mode.as_deref() != Some("Block")
+            && spec
+                .access_modes
+                .iter()
+                .flatten()
+                .any(|it| it == "ReadWriteOnce")
+            && capacity.is_some_and(|it| size.millis() <= millis(&it.0))
+    })
+}
+
+/// Sidecars run beside the other containers, and other init containers before them.
+fn pod_request(pod: &PodSpec, resource: &str) -> i128 {
+    if resource == "pods" {
+        return 1000;
+    }
+    let of = |it: &Container| request(it.resources.as_ref(), resource);
+    let init = pod.init_containers.iter().flatten();
+    let sidecars = init.clone().filter(|it| it.restart_policy.is_some());
+    let running: i128 = pod.containers.iter().chain(sidecars).map(of).sum();
+    init.map(of)
+        .fold(running, Ord::max)
+        .max(request(pod.resources.as_ref(), resource))
+}
+
+fn request(resources: Option<&ResourceRequirements>, resource: &str) -> i128 {
+    let quantity = resources.and_then(|it| it.requests.as_ref()?.get(resource));
+    quantity.map_or(0, |it| millis(&it.0))
+}
+
+fn millis(quantity: &str) -> i128 {
+    quantity.parse().map_or(0, |it: Quantity| it.millis())
+}
+
+/// The only field that a term can select is the node's name. An empty term selects nothing.
+fn selects(selector: &NodeSelector, node: &Node) -> bool {
+    selector.node_selector_terms.iter().any(|term| {
+        let labels = term
+            .match_expressions
+            .iter()
+            .flatten()
+            .map(|it| holds(it, node.labels().get(&it.key)));
+        let fields = term
+            .match_fields
+            .iter()
+            .flatten()
+            .map(|it| holds(it, node.metadata.name.as_ref()));
+        labels.chain(fields).min().unwrap_or(false)
+    })
+}
+
+fn holds(requirement: &NodeSelectorRequirement, value: Option<&String>) -> bool {
+    let values = requirement.values.as_deref().unwrap_or_default();
+    let is_listed = value.is_some_and(|it| values.contains(it));
+    let number = |text: Option<&String>| text?.parse::<i64>().ok();
+    match (
+        requirement.operator.as_str(),
+        number(value).zip(number(values.first())),
+    ) {
+        ("In", _) => is_listed,
+        ("NotIn", _) => !is_listed,
+        ("Exists", _) => value.is_some(),
+        ("DoesNotExist", _) => value.is_none(),
+        ("Gt", Some((value, bound))) => bound < value,
+        ("Lt", Some((value, bound))) => value < bound,
+        _ => false,
+    }
+}

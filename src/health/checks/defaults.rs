@@ -1,0 +1,158 @@
+//! Rules for ensembles that lack the defaults of new ones. They are informational, so that
+//! upgrading the plugin changes no exit code, and they share one fix, so that servers restart once.
+
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::intent::recommended;
+use crate::ensemble::observed::Pod;
+use crate::health::finding::Severity;
+use crate::health::resource_limits::update_command;
+use crate::health::rule::Case;
+use crate::health::rule::Preconditions;
+use crate::health::rule::Rule;
+use crate::health::rule::Source;
+
+pub(super) const PRECONDITIONS: Preconditions = Preconditions {
+    rules: &[NO_CPU_REQUEST, OLD_DEFAULTS],
+    applies: |_, _| true,
+    unknown_reason,
+};
+
+fn unknown_reason(rule: &Rule, seen: &Observed) -> Option<String> {
+    if rule.id == OLD_DEFAULTS.id {
+        return seen
+            .ensemble()
+            .is_none()
+            .then(|| "the intent cannot be read".to_owned());
+    }
+    seen.members
+        .values()
+        .all(|it| it.pod.is_none())
+        .then(|| "there is no pod".to_owned())
+}
+
+pub(super) const NO_CPU_REQUEST: Rule = Rule {
+    id: "no-cpu-request",
+    severity: Severity::Info,
+    fine: "every server requests CPU",
+    sees: &[],
+    check: no_cpu_request,
+};
+
+fn no_cpu_request(seen: &Observed) -> Vec<Case> {
+    let ids: Vec<ServerId> = pods_without_cpu(seen).map(|(id, _)| id).collect();
+    if ids.is_empty() {
+        return Vec::new();
+    }
+    let what = format!(
+        "no CPU is requested for {}: on a busy node, other pods can starve a server until it leaves the quorum",
+        servers(ids.iter().copied())
+    );
+    vec![
+        Case::new(what)
+            .about(ids)
+            .with_fix(cpu_flag(seen).and(fix(seen))),
+    ]
+}
+
+pub(super) const OLD_DEFAULTS: Rule = Rule {
+    id: "old-defaults",
+    severity: Severity::Info,
+    fine: "the ensemble has the current default settings, or its own",
+    sees: &[Source::Intent],
+    check: old_defaults,
+};
+
+fn old_defaults(seen: &Observed) -> Vec<Case> {
+    let missing = missing_settings(seen);
+    if missing.is_empty() {
+        return Vec::new();
+    }
+    let what = format!(
+        "the ensemble lacks settings with which new ones fail over sooner or serve faster: {}",
+        missing.join(", ")
+    );
+    vec![Case::new(what).with_fix(fix(seen))]
+}
+
+fn fix(seen: &Observed) -> Option<String> {
+    let mut flags = cpu_flag(seen).unwrap_or_default();
+    flags.extend(
+        missing_settings(seen)
+            .iter()
+            .flat_map(|it| [" --config ", it]),
+    );
+    update_command(seen, &flags)
+}
+
+/// If the intent has a request already, an update would not add it to the pods.
+fn cpu_flag(seen: &Observed) -> Option<String> {
+    let ensemble = seen.ensemble().filter(|it| it.cpu_request().is_none())?;
+    pods_without_cpu(seen).next()?;
+    let limits = pods_without_cpu(seen).filter_map(|(_, pod)| pod.cpu_limit.clone());
+    let request = limits
+        .chain(ensemble.cpu_limit.clone())
+        .fold(recommended::cpu(), Ord::min);
+    Some(format!(" --cpu {request}"))
+}
+
+fn missing_settings(seen: &Observed) -> Vec<String> {
+    let missing = seen
+        .ensemble()
+        .into_iter()
+        .flat_map(recommended::missing_settings);
+    missing
+        .map(|(key, value)| format!("{key}={value}"))
+        .collect()
+}
+
+fn pods_without_cpu(seen: &Observed) -> impl Iterator<Item = (ServerId, &Pod)> {
+    let pods = seen
+        .members
+        .values()
+        .filter_map(|it| Some((it.id, it.pod.as_ref()?)));
+    pods.filter(|(_, pod)| {
+        seen.extension()
+            .is_some_and(|it| it.pods_without_cpu.contains(&pod.name))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ensemble::Ensemble;
+    use crate::ensemble::observed::fixture;
+    use crate::health::checks::tests::finding_lines;
+
+    fn without_request() -> Observed {
+        let mut seen = fixture::ensemble(3, 3);
+        seen.extension_mut().pods_without_cpu = ["zk-server-1-0".to_owned()].into();
+        seen
+    }
+
+    #[test]
+    fn one_update_fixes_both() {
+        let seen = without_request();
+        let [cpu, settings] =
+            [NO_CPU_REQUEST, OLD_DEFAULTS].map(|it| finding_lines(&it, &seen).concat());
+        assert!(cpu.starts_with("no-cpu-request: no CPU is requested for server 1:"));
+        assert!(settings.starts_with("old-defaults: the ensemble lacks settings"));
+        let (_, fix) = cpu.split_once('[').unwrap();
+        assert!(fix.starts_with("kubectl zk update zk --cpu 250m --config syncLimit="));
+        assert!(settings.ends_with(fix), "{settings}");
+        assert!(!finding_lines(&OLD_DEFAULTS, &fixture::ensemble(3, 3))[0].contains("--cpu"));
+    }
+
+    #[test]
+    fn the_request_is_valid_and_new() {
+        let mut seen = without_request();
+        *fixture::intent_mut(&mut seen) = Ensemble::recommended(seen.name.clone());
+        assert!(finding_lines(&OLD_DEFAULTS, &seen).is_empty());
+        assert!(finding_lines(&NO_CPU_REQUEST, &seen)[0].ends_with("[-]"));
+        fixture::intent_mut(&mut seen).cpu_limit = "200m".parse().ok();
+        assert!(finding_lines(&NO_CPU_REQUEST, &seen)[0].ends_with("zk --cpu 200m -n default]"));
+        fixture::make_unmanaged(&mut seen);
+        assert!(finding_lines(&NO_CPU_REQUEST, &seen)[0].ends_with("[-]"));
+    }
+}

@@ -1,0 +1,357 @@
+//! Predicts the space that snapshots and transaction logs take just before a purge
+//! (ZooKeeper: `SyncRequestProcessor.shouldSnapshot` and `PurgeTxnLog`).
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::Quantity;
+use crate::ensemble::ServerId;
+use crate::ensemble::formatting::count;
+use crate::health::checks::saturation::WARN_PERCENT;
+use crate::health::checks::saturation::high_usage_percent;
+use crate::health::finding::Severity;
+use crate::health::finding::in_namespace;
+use crate::health::resource_limits::update_command;
+use crate::health::rule::Case;
+use crate::health::rule::Preconditions;
+use crate::health::rule::Rule;
+use crate::health::rule::Source;
+
+pub(super) const PRECONDITIONS: Preconditions = Preconditions {
+    rules: &[DISK_PEAK],
+    applies: |_, seen| seen.ensemble().is_none_or(|it| Retention::of(it).is_some()),
+    unknown_reason: |_, seen| {
+        measurement(seen)
+            .is_none()
+            .then(|| "the leader did not report its data, or no disk has a size".to_owned())
+    },
+};
+
+pub(super) const DISK_PEAK: Rule = Rule {
+    id: "disk-peak",
+    severity: Severity::Info,
+    fine: "the snapshots and logs between two purges fit on the disks",
+    sees: &[Source::Answers, Source::Disks, Source::Intent],
+    check: disk_peak,
+};
+
+/// The bytes of a znode in a snapshot beside its path and data: two lengths, an ACL id and the stat.
+const ZNODE_BYTES: u128 = 76;
+
+/// The approximate bytes of a log entry beside its path and data.
+const TRANSACTION_BYTES: u128 = 100;
+
+/// Writes are averaged over at least this many seconds, so that a burst is not taken for the rate.
+const MIN_WINDOW_SECONDS: u128 = 600;
+
+/// A quiet ensemble takes years to fill the logs that it retains, so only a week of them counts.
+const HORIZON_SECONDS: u128 = 7 * 24 * 3600;
+
+/// The settings that decide how many files pile up.
+struct Retention {
+    purge_seconds: u128,
+    snapshots: u128,
+    /// The mean number of transactions, and of their bytes, that triggers a snapshot.
+    log_transactions: u128,
+    log_bytes: u128,
+    preallocated_bytes: u128,
+}
+
+impl Retention {
+    /// Returns `None` if the ensemble has no disks or never purges them.
+    fn of(ensemble: &Ensemble) -> Option<Self> {
+        let config = ensemble.effective_config();
+        let number = |key: &str, default: u128| {
+            let text = config
+                .get(key)
+                .map(String::as_str)
+                .or(ensemble.property(key));
+            let number = text.and_then(|it| it.trim().parse::<i64>().ok());
+            number.map_or(default, |it| {
+                u32::try_from(it.max(0)).unwrap_or(u32::MAX).into()
+            })
+        };
+        // A server picks a random threshold between half of each limit and all of it.
+        let retention = Self {
+            purge_seconds: number("autopurge.purgeInterval", 0) * 3600,
+            snapshots: number("autopurge.snapRetainCount", 3).max(3),
+            log_transactions: number("snapCount", 100_000).max(2) * 3 / 4,
+            log_bytes: match number("snapSizeLimitInKb", 4 << 20) {
+                0 => u128::MAX,
+                limit => (limit << 10) * 3 / 4,
+            },
+            preallocated_bytes: number("preAllocSize", 64 << 10) << 10,
+        };
+        (0 < retention.purge_seconds && !ensemble.is_ephemeral()).then_some(retention)
+    }
+}
+
+/// The files on a disk at its peak. Sizes are in bytes.
+struct Forecast {
+    snapshots: u128,
+    snapshot_size: u128,
+    logs: u128,
+}
+
+impl Forecast {
+    /// Assumes that the data keeps its size, and that writes keep their mean rate since the election.
+    fn of(seen: &Observed) -> Option<Self> {
+        let (leader, answer) = seen.leader()?;
+        let (writes, monitor) = (seen.metrics_of(leader.id)?.writes, answer.monitor.as_ref()?);
+        let retention = Retention::of(seen.ensemble()?)?;
+        let window = u128::from(monitor.uptime? / 1000).max(MIN_WINDOW_SECONDS);
+        let transactions = u128::from(answer.zxid.counter());
+        // Some transactions, such as those of sessions, change no znode.
+        let payload =
+            (transactions * u128::from(writes.mean(1).unwrap_or(0))).min(writes.sum.into());
+        let logged = payload + transactions * TRANSACTION_BYTES;
+        let log_size = (retention.log_transactions * logged / transactions.max(1))
+            .clamp(1, retention.log_bytes);
+        let new_logs = logged * retention.purge_seconds / window;
+        // A purge also keeps the log that precedes the oldest retained snapshot.
+        let retained_logs = ((retention.snapshots + 1).saturating_mul(log_size))
+            .min(logged * HORIZON_SECONDS / window);
+        Some(Self {
+            // Even an idle server writes a snapshot when it starts or becomes the leader.
+            snapshots: retention.snapshots + new_logs.div_ceil(log_size).max(1),
+            snapshot_size: u128::from(monitor.data_size?) + u128::from(answer.znodes) * ZNODE_BYTES,
+            logs: retained_logs + new_logs + retention.preallocated_bytes,
+        })
+    }
+
+    fn peak(&self) -> u128 {
+        let peak = self
+            .snapshots
+            .saturating_mul(self.snapshot_size)
+            .saturating_add(self.logs);
+        peak.min(u64::MAX.into())
+    }
+
+    fn fills(&self, capacity: Option<u128>) -> bool {
+        capacity.is_some_and(|it| high_usage_percent(self.peak(), it).is_some())
+    }
+}
+
+fn disk_peak(seen: &Observed) -> Vec<Case> {
+    let Some((forecast, figures)) = Forecast::of(seen).zip(figures(seen)) else {
+        return Vec::new();
+    };
+    let small = seen
+        .members
+        .values()
+        .filter(|it| forecast.fills(capacity(seen, it)));
+    let ids: Vec<ServerId> = small.map(|it| it.id).collect();
+    if ids.is_empty() {
+        return Vec::new();
+    }
+    let (note, fix) = advice(seen, &forecast);
+    let what = format!(
+        "at the current write rate, the files between two purges will take {figures}{note}"
+    );
+    vec![Case::new(what).about(ids).with_fix(fix)]
+}
+
+/// Returns a message suffix, and the command for disks that the peak fills to two thirds.
+fn advice(seen: &Observed, forecast: &Forecast) -> (&'static str, Option<String>) {
+    if !needs_larger_disks(seen) {
+        return (
+            "; the claims are large enough, but a file system has less room",
+            None,
+        );
+    }
+    let sizes = seen.members.values().filter_map(claim_size);
+    let size = sizes
+        .fold(forecast.peak() * 3 / 2, Ord::max)
+        .div_ceil(1 << 30);
+    let update = |flag: &str| update_command(seen, &format!(" --storage {size}Gi{flag}"));
+    match seen.extension().and_then(|it| it.can_expand_disks) {
+        Some(true) => ("", update("")),
+        Some(false) if seen.ensemble().is_some_and(|it| it.replicas.get() < 3) => (
+            "; the StorageClass cannot expand a disk, and replacing one takes three voters, so scale up and check again",
+            Some(in_namespace(
+                seen,
+                &format!("kubectl zk scale {} --replicas 3", seen.name),
+            )),
+        ),
+        Some(false) => (
+            "; the StorageClass cannot expand a disk, so each is deleted in turn and its data copied from the other servers",
+            update(" --replace-disks"),
+        ),
+        None => (
+            "; add --replace-disks if the StorageClass cannot expand a disk",
+            update(""),
+        ),
+    }
+}
+
+/// Whether the predicted peak nearly fills a claim.
+pub(crate) fn needs_larger_disks(seen: &Observed) -> bool {
+    Forecast::of(seen).is_some_and(|forecast| {
+        seen.members
+            .values()
+            .any(|it| forecast.fills(claim_size(it)))
+    })
+}
+
+pub(super) fn measurement(seen: &Observed) -> Option<String> {
+    Some(format!("{}; limit {WARN_PERCENT} %", figures(seen)?))
+}
+
+fn figures(seen: &Observed) -> Option<String> {
+    let forecast = Forecast::of(seen)?;
+    let smallest = seen
+        .members
+        .values()
+        .filter_map(|it| capacity(seen, it))
+        .min()?;
+    let [peak, disk, snapshot, logs] = [
+        forecast.peak(),
+        smallest,
+        forecast.snapshot_size,
+        forecast.logs,
+    ]
+    .map(|it| it >> 20);
+    let snapshots = count(forecast.snapshots, "snapshot");
+    Some(format!(
+        "about {peak}Mi of {disk}Mi: {snapshots} of {snapshot}Mi and {logs}Mi of logs"
+    ))
+}
+
+/// Returns the claim's size, or the room on its file system if that was measured and is less.
+fn capacity(seen: &Observed, member: &Member) -> Option<u128> {
+    let volumes = seen
+        .volumes
+        .as_ref()
+        .and_then(|it| it.get(&member.id)?.as_ref().ok());
+    let data = volumes
+        .into_iter()
+        .flatten()
+        .filter(|it| it.path == "/data");
+    data.map(|it| u128::from(it.files) + u128::from(it.available))
+        .chain(claim_size(member))
+        .min()
+}
+
+fn claim_size(member: &Member) -> Option<u128> {
+    let size: Quantity = member.claim.as_ref()?.size.parse().ok()?;
+    size.units().try_into().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ensemble::Zxid;
+    use crate::ensemble::observed::Claim;
+    use crate::ensemble::observed::fixture;
+    use crate::ensemble::observed::inspection::Volume;
+    use crate::ensemble::observed::server_metrics::ServerMetrics;
+    use crate::ensemble::observed::server_metrics::Total;
+    use crate::health::checks::tests::finding_lines;
+
+    /// An ensemble with claims of 8Gi, whose leader logged `writes` entries of 1 KiB in its one hour.
+    fn loaded(data_mebibytes: u64, writes: u64) -> Observed {
+        let mut seen = fixture::ensemble(3, 3);
+        for member in seen.members.values_mut() {
+            member.claim = Some(Claim {
+                size: "8Gi".to_owned(),
+                ..Claim::default()
+            });
+            let answer = fixture::response_mut(member);
+            answer.zxid = Zxid((1 << 32) + writes);
+            let monitor = answer.monitor.get_or_insert_default();
+            (monitor.data_size, monitor.uptime) = (Some(data_mebibytes << 20), Some(3_600_000));
+        }
+        let metrics = ServerMetrics {
+            writes: Total {
+                count: writes,
+                sum: 924 * writes,
+            },
+            ..ServerMetrics::default()
+        };
+        seen.extension_mut().metrics = [(ServerId::any(1), metrics)].into();
+        seen
+    }
+
+    #[test]
+    fn files_pile_up_by_the_rate_and_the_settings() {
+        for (writes, setting, expected) in [
+            (0, "", "4 snapshots of 100Mi and 64Mi of logs"),
+            (100, "", "4 snapshots of 100Mi and 80Mi of logs"),
+            (750_000, "", "13 snapshots of 100Mi and 1089Mi of logs"),
+            (
+                750_000,
+                "autopurge.purgeInterval=2",
+                "23 snapshots of 100Mi and 1821Mi of logs",
+            ),
+            (
+                750_000,
+                "autopurge.snapRetainCount=5",
+                "15 snapshots of 100Mi and 1235Mi of logs",
+            ),
+            (
+                750_000,
+                "snapCount=1000000",
+                "4 snapshots of 100Mi and 3726Mi of logs",
+            ),
+            (
+                750_000,
+                "snapSizeLimitInKb=10000",
+                "103 snapshots of 100Mi and 825Mi of logs",
+            ),
+            (
+                750_000,
+                "snapSizeLimitInKb=-1",
+                "13 snapshots of 100Mi and 1089Mi of logs",
+            ),
+        ] {
+            let mut seen = loaded(100, writes);
+            let entry = setting
+                .split_once('=')
+                .map(|(key, it)| (key.to_owned(), it.to_owned()));
+            fixture::intent_mut(&mut seen).config.extend(entry);
+            assert_eq!(
+                figures(&seen).unwrap().split_once(": ").unwrap().1,
+                expected,
+                "{setting}"
+            );
+        }
+    }
+
+    #[test]
+    fn the_fix_suits_the_storage_class() {
+        assert!(finding_lines(&DISK_PEAK, &loaded(1622, 0)).is_empty());
+        let mut seen = loaded(1623, 0);
+        seen.extension_mut().can_expand_disks = Some(true);
+        assert_eq!(
+            finding_lines(&DISK_PEAK, &seen),
+            [
+                "disk-peak: at the current write rate, the files between two purges will take about 6556Mi of 8192Mi: 4 snapshots of 1623Mi and 64Mi of logs [kubectl zk update zk --storage 10Gi -n default]"
+            ]
+        );
+        seen.extension_mut().can_expand_disks = Some(false);
+        assert!(finding_lines(&DISK_PEAK, &seen)[0].ends_with("10Gi --replace-disks -n default]"));
+        fixture::intent_mut(&mut seen).replicas = 2.try_into().unwrap();
+        assert!(finding_lines(&DISK_PEAK, &seen)[0].ends_with("scale zk --replicas 3 -n default]"));
+    }
+
+    #[test]
+    fn the_smaller_of_claim_and_file_system_counts() {
+        let with = |data, available| {
+            let mut seen = loaded(data, 0);
+            let volume = Volume {
+                path: "/data".to_owned(),
+                available,
+                ..Volume::default()
+            };
+            seen.volumes = Some(
+                seen.members
+                    .keys()
+                    .map(|id| (*id, Ok(vec![volume.clone()])))
+                    .collect(),
+            );
+            finding_lines(&DISK_PEAK, &seen).concat()
+        };
+        assert!(with(1900, 1 << 40).contains("7664Mi of 8192Mi"));
+        assert!(with(300, 1 << 30).ends_with("a file system has less room [-]"));
+    }
+}

@@ -1,0 +1,56 @@
+//! Judges the latencies of servers without the Prometheus provider, which report only totals.
+
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::observed::server_metrics::Latency;
+use crate::ensemble::observed::server_metrics::ServerMetrics;
+use crate::health::finding::Severity;
+use crate::health::rule::Case;
+
+/// The fewest observations for a mean during the check, and since the server's start.
+const MIN_CURRENT: u64 = 3;
+const MIN_SINCE_START: u64 = 100;
+
+pub(super) type Selector = fn(&ServerMetrics) -> Option<Latency>;
+
+/// Reports each server with a mean of at least `limit` milliseconds.
+pub(super) fn cases(seen: &Observed, select: Selector, things: &str, limit: u64) -> Vec<Case> {
+    let case = |(id, latency)| {
+        let (took, period, severity) = means(latency).find(|(took, ..)| limit <= *took)?;
+        let what = format!("the {things} of server {id} took {took} ms on average {period}");
+        Some(Case::new(what).about([id]).with_severity(severity))
+    };
+    latencies(seen, select).filter_map(case).collect()
+}
+
+/// Formats the highest mean beside its limit.
+pub(super) fn measurement(seen: &Observed, select: Selector, limit: u64) -> Option<String> {
+    let highest = latencies(seen, select)
+        .map(|(id, it)| (means(it).max(), id))
+        .max()?;
+    Some(match highest {
+        (Some((took, period, _)), id) => {
+            format!("mean {took} ms on server {id} {period}; limit {limit} ms")
+        }
+        (None, _) => format!("too few to measure; limit {limit} ms"),
+    })
+}
+
+fn latencies(seen: &Observed, select: Selector) -> impl Iterator<Item = (ServerId, Latency)> {
+    seen.members
+        .keys()
+        .filter_map(move |id| Some((*id, select(seen.metrics_of(*id)?)?)))
+}
+
+/// A mean since the start outlasts its cause, so it is only informational.
+fn means(latency: Latency) -> impl Iterator<Item = (u64, &'static str, Severity)> {
+    let current = latency
+        .current
+        .mean(MIN_CURRENT)
+        .map(|it| (it, "during this check", Severity::Warning));
+    let since_start = latency
+        .since_start
+        .mean(MIN_SINCE_START)
+        .map(|it| (it, "since it started", Severity::Info));
+    current.into_iter().chain(since_start)
+}

@@ -1,0 +1,95 @@
+//! The warnings of a filling heap and disk on a real server, and the commands that they print.
+
+use serde_json::Value;
+
+use crate::harness::namespace::Namespace;
+use crate::harness::namespace::PATIENT;
+use crate::harness::subprocess::await_some;
+use crate::harness::subprocess::await_until;
+use crate::harness::subprocess::run;
+use crate::harness::testbed;
+use crate::monitoring::prometheus::Prometheus;
+use crate::monitoring::prometheus::Timing;
+
+#[live_test(tier = gate, area = monitoring, minutes = 2)]
+fn growing_metrics_and_a_small_disk() {
+    let namespace = Namespace::new("capacity");
+    let zk = namespace.create(
+        "zk",
+        &[
+            "--replicas=1",
+            "--storage-class=expandable",
+            "--config=autopurge.snapRetainCount=200",
+        ],
+    );
+    let prometheus = Prometheus::start(&zk, Timing::Shortened);
+    await_result(&namespace, "growing-metrics", "ok");
+    await_result(&namespace, "disk-peak", "ok");
+
+    let names = tempfile::tempdir().unwrap();
+    for number in 0..3000 {
+        std::fs::write(names.path().join(format!("job-{number}")), [b'x'; 2000]).unwrap();
+    }
+    namespace
+        .zk(&[
+            "znode",
+            "cp",
+            "zk",
+            "-r",
+            names.path().to_str().unwrap(),
+            "zk:/",
+        ])
+        .ok();
+    prometheus.await_values(
+        r#"ALERTS{alertname="ZooKeeperMetricsGrowing",alertstate="firing"}"#,
+        &["1"],
+    );
+    prometheus.assert_no_rule_failed();
+    drop(prometheus);
+    zk.await_healthy();
+    assert!(namespace.zk(&["top", "zk"]).ok().contains("leader"));
+
+    for (id, result) in [("disk-peak", "info"), ("growing-metrics", "warning")] {
+        let found = await_result(&namespace, id, result);
+        println!("{found}");
+        run(
+            testbed::shell(&format!(
+                "{} --yes {PATIENT}",
+                found["fix"].as_str().unwrap()
+            )),
+            None,
+        )
+        .ok();
+    }
+    for id in ["disk-peak", "slow-writes", "slow-disk", "filling-heap"] {
+        await_result(&namespace, id, "ok");
+    }
+    assert_eq!(checked(&namespace, "growing-metrics"), None);
+    let writing = zk.start_writing(&[]);
+    await_until(
+        "top has every figure without the Prometheus provider",
+        || {
+            let table = namespace.zk(&["top", "zk"]).ok();
+            table.contains("leader") && table.split_whitespace().all(|it| it != "-")
+        },
+    );
+    writing.stop();
+}
+
+fn checked(namespace: &Namespace, id: &str) -> Option<Value> {
+    let view: Value =
+        serde_json::from_str(&namespace.zk(&["check", "zk", "-o", "json"]).ok()).unwrap();
+    view["checks"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|it| it["id"] == id)
+        .cloned()
+}
+
+#[track_caller]
+fn await_result(namespace: &Namespace, id: &str, result: &str) -> Value {
+    await_some(&format!("{id} is {result}"), || {
+        checked(namespace, id).filter(|it| it["result"] == result)
+    })
+}
