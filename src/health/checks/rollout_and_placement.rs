@@ -125,7 +125,7 @@ fn unfinished_update(seen: &Observed) -> Vec<Case> {
     } else {
         format!(", {} not been updated yet", servers_have(&old))
     };
-    let update = format!("kubectl zk update {}", seen.name);
+    let update = seen.continue_update_command();
     let undo = in_namespace(seen, &format!("{update} --undo"));
     let update = in_namespace(seen, &update);
     let (other, fix) = if is_stuck(seen) {

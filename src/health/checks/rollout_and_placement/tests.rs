@@ -44,6 +44,19 @@ fn an_update_that_is_not_finished_says_how_to_go_on_and_back() {
     assert_eq!(finding_lines(&OLD_TEMPLATE, &seen).len(), 1);
 }
 
+#[test]
+fn an_unfinished_move_to_new_disks_keeps_its_flag() {
+    let mut seen = fixture::ensemble(3, 3);
+    seen.updating = true;
+    seen.config_maps = Fact::Known([seen.name.disk_move()].into());
+    assert_eq!(
+        finding_lines(&UNFINISHED_UPDATE, &seen),
+        [
+            "unfinished-update: an update is not finished; to go back: kubectl zk update zk --replace-disks --undo -n default [kubectl zk update zk --replace-disks -n default]"
+        ]
+    );
+}
+
 /// The finding states whether a majority survives the node's failure.
 #[test]
 fn servers_on_one_node() {
