@@ -29,7 +29,10 @@ const MISPLACED_FLAGS: [(&str, &str); 5] = [
         "--observers",
         "kubectl zk scale changes the number of observers",
     ),
-    ("--storage-class", IMMUTABLE_HINT),
+    (
+        "--storage-class",
+        "kubectl zk update changes it, with --replace-disks",
+    ),
     ("--ephemeral", IMMUTABLE_HINT),
     ("--run-as-user", IMMUTABLE_HINT),
 ];
@@ -62,6 +65,9 @@ pub(crate) fn usage_error(error: &clap::Error, verb: Option<&str>) -> Error {
         return told.hint(format!("did you mean {meant}?"));
     }
     match error.kind() {
+        ErrorKind::MissingRequiredArgument if context_values(error, ContextKind::InvalidArg) == ["--replace-disks"] => {
+            told.hint("a disk cannot change its class: add --replace-disks to move the servers to new disks, one at a time")
+        }
         ErrorKind::InvalidSubcommand
             if !context_values(error, ContextKind::SuggestedSubcommand).is_empty() =>
         {

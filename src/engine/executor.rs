@@ -253,6 +253,13 @@ async fn delete_disk_and_pod(
     let Some(member) = seen.members.get(&id) else {
         return Ok(());
     };
+    if seen
+        .change
+        .as_ref()
+        .is_some_and(|it| it.aim.replaces_disks())
+    {
+        cluster.mark_new_disks(seen, id).await?;
+    }
     if let Some(claim) = &member.claim {
         cluster.delete_claim(claim).await?;
     }

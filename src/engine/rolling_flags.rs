@@ -54,6 +54,10 @@ impl RollingFlags {
         self.dry_run != DryRun::None
     }
 
+    pub(crate) fn is_client_dry_run(&self) -> bool {
+        self.dry_run == DryRun::Client
+    }
+
     /// Prints the steps of a dry run. `what` completes "ensemble/zk WHAT (dry run)".
     pub(crate) fn print_dry_run(
         &self,

@@ -16,6 +16,9 @@ use crate::ensemble::formatting::servers;
 /// single request may take.
 pub(crate) const LEASE_DURATION_SECS: i64 = 60;
 
+/// Follows the hash of the desired state if an update may replace disks.
+const NEW_DISKS: &str = "+disks";
+
 /// The stored record of a change in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -194,6 +197,19 @@ impl ChangeGoal {
             .filter(|_| self.verb == Operation::Create)
     }
 
+    /// Returns the goal of the same update with `--replace-disks`.
+    pub(crate) fn with_new_disks(self) -> Self {
+        Self {
+            desired: self.desired.map(|it| it + NEW_DISKS),
+            ..self
+        }
+    }
+
+    pub(crate) fn replaces_disks(&self) -> bool {
+        let desired = self.desired.as_ref();
+        desired.is_some_and(|it| it.ends_with(NEW_DISKS))
+    }
+
     /// Whether both goals lead to the same result.
     pub fn is_same(&self, other: &Self) -> bool {
         let changes = |goal: &Self| matches!(goal.verb, Operation::Update | Operation::Undo);
@@ -224,6 +240,7 @@ impl ChangeGoal {
                 format_member_counts(voters.into(), observers.into())
             ),
             Operation::Restart => format!("{named} {is} being restarted"),
+            Operation::Update if self.replaces_disks() => "it is moving to new disks".to_owned(),
             Operation::Update => "it is being updated".to_owned(),
             Operation::Undo => "its last update is being undone".to_owned(),
             Operation::Replace => format!("{named} {is} being replaced"),
@@ -252,6 +269,8 @@ impl ChangeGoal {
         };
         let data = if self.delete_data {
             " --delete-data"
+        } else if self.replaces_disks() {
+            " --replace-disks"
         } else {
             ""
         };

@@ -11,6 +11,7 @@ pub(crate) mod client_addresses;
 pub mod connect_string;
 pub(crate) mod data_profile;
 pub mod diff;
+mod disk_move;
 pub mod formatting;
 pub mod intent;
 pub(crate) mod java_properties;

@@ -5,6 +5,7 @@ pub(crate) mod backup;
 pub(crate) mod config_file;
 pub mod create;
 pub(crate) mod cron;
+pub(crate) mod disks;
 pub mod dry_run;
 pub mod fail_on;
 pub(crate) mod file_argument;

@@ -3,6 +3,7 @@
 pub(crate) mod adoption;
 pub mod config_maps;
 pub(crate) mod credential_secrets;
+pub(crate) mod disk_trial;
 pub mod disruption_budget;
 mod env_escape;
 pub(crate) mod environment;

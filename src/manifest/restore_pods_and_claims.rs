@@ -121,7 +121,7 @@ pub(crate) fn reader_pod(ensemble: &Ensemble, id: ServerId, uuid: &str) -> Optio
 }
 
 /// Builds a helper pod with a server's image, user, node constraints and privileges.
-fn helper_pod(
+pub(super) fn helper_pod(
     ensemble: &Ensemble,
     id: ServerId,
     script: &str,

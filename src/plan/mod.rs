@@ -10,6 +10,7 @@ pub(crate) mod certificates;
 pub(crate) mod client_impact;
 pub mod conflict;
 pub mod create;
+pub(crate) mod disk_fit;
 pub mod durable_majority_checks;
 pub mod members;
 pub(crate) mod observation_queries;

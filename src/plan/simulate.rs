@@ -154,6 +154,7 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
             let emptied = matches!(step, Step::Empty { .. });
             if let Some(claim) = member.claim.as_mut().filter(|it| emptied || !it.lasts()) {
                 (claim.marked, claim.deleting) = (false, false);
+                claim.uid.push('+');
                 "Bound".clone_into(&mut claim.phase);
             }
         }

@@ -53,15 +53,17 @@ fn each_right_is_there_once_and_known() {
 /// taking over a pod. `restore` and `clone` create a pod, which gives no more power than the
 /// StatefulSets of `create`. The exceptions are optional: the verbs that stop servers patch a
 /// terminating pod's labels, `tls` patches an annotation, and RBAC cannot restrict a patch to those.
+/// `update`, which creates StatefulSets too, creates a pod in a dry run.
 #[test]
 fn what_is_never_needed() {
     for (verb, need) in all_needs() {
         let rule = need.rule();
         let is_safe = verb == "adopt" || rule != "list secrets" && need.resource != "pods/exec";
         let makes = ["restore", "clone"].contains(&verb) && need.right == "create";
+        let tries = verb == "update" && need.right == "create" && need.without == IfDenied::Less;
         let stops = ["restart", "update", "replace", "scale", "user", "adopt"].contains(&verb);
         let refreshes = verb == "tls" && need.right == "patch" && need.without == IfDenied::Less;
-        let is_exception = refreshes || stops && *need == REMOVE_FROM_ENDPOINTS;
+        let is_exception = tries || refreshes || stops && *need == REMOVE_FROM_ENDPOINTS;
         let is_for_pods = makes || is_exception || ["list", "get", "delete"].contains(&need.right);
         assert!(
             is_safe && (need.resource != "pods" || is_for_pods),

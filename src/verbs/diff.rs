@@ -20,6 +20,7 @@ use crate::error::Kind;
 use crate::flags::apply_to_intent::apply_update;
 use crate::flags::create::Unset;
 use crate::flags::create::UpdateFlags;
+use crate::flags::disks::DiskFlags;
 use crate::flags::value_parsers;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
@@ -74,6 +75,8 @@ pub struct DiffArgs {
     pub name: EnsembleName,
     #[command(flatten)]
     change: UpdateFlags,
+    #[command(flatten)]
+    disks: DiskFlags,
     /// Reset a flag to its default (can be repeated)
     #[arg(long, value_enum, value_name = "FLAG")]
     unset: Vec<Unset>,
@@ -99,10 +102,13 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
         .change
         .policy
         .detection(current.network_policy, PolicyDetection::None);
-    let desired = apply_update(current.clone(), args.change, &args.unset)?;
+    let desired = apply_update(current.clone(), args.change, &args.unset, &args.disks)?;
     let desired = with_updated_policy_mode(context, desired, detection).await?;
     let desired = required_secrets::with_current_users(context, current, desired).await?;
-    let compared = compare(context, &desired).await?;
+    let mut compared = compare(context, &desired).await?;
+    if args.disks.replace_disks || seen.is_moving_disks() {
+        compared.extend(context.cluster.compare_disks(&desired).await?);
+    }
     let shows = |it: &Compared| it.state != State::Differs || !it.fields.is_empty();
     let compared = compared.into_iter().filter(shows).collect();
     let view = DiffView::new(&seen, current.differences(&desired), compared);

@@ -41,6 +41,7 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
+use crate::workflow::pod_admission;
 use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `restart`.
@@ -141,6 +142,7 @@ pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error
     warn_of_drift(context, &first, |finding| {
         finding.servers.iter().any(|id| restarted.contains(id))
     });
+    pod_admission::check_unchanged(context, &seen, &plan.steps, &args.how).await?;
     if args.how.is_dry_run() {
         return args.how.print_dry_run(context, &seen, plan, "restarted");
     }

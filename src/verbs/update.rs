@@ -27,6 +27,7 @@ use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 pub(crate) use crate::verbs::update::args::UpdateArgs;
 pub(crate) use crate::verbs::update::desired_state::desired_ensemble;
+use crate::workflow::pod_admission::MissingRights;
 use crate::workflow::update;
 use crate::workflow::update::options::UpdateOptions;
 
@@ -53,6 +54,10 @@ pub const VERB: VerbSpec = VerbSpec {
             "update zk --tls",
         ),
         ("Expand the disks", "update zk --storage 20Gi"),
+        (
+            "Move the servers to disks of another StorageClass",
+            "update zk --storage-class fast --replace-disks",
+        ),
         ("Roll back the last update", "update zk --undo"),
     ],
     needs: &[
@@ -155,6 +160,12 @@ pub const VERB: VerbSpec = VerbSpec {
             "get",
             "the time of the last restart, if a StatefulSet was recreated",
         ),
+        optional(
+            "pods",
+            "create",
+            "a dry run of the new pod, before an old one is stopped",
+        ),
+        optional("resourcequotas", "list", "whether all of the new pods fit"),
         optional("events", "list", "why a server does not come up"),
         REMOVE_FROM_ENDPOINTS,
     ],
@@ -177,6 +188,7 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         force_conflicts,
         force,
         how,
+        disks,
         ..
     } = args;
     let options = UpdateOptions {
@@ -184,6 +196,8 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         undo,
         force_conflicts,
         force,
+        replace_disks: disks.replace_disks,
+        missing_rights: MissingRights::Named,
         how,
     };
     Box::pin(update::run(context, &options, &first, &desired)).await

@@ -3,6 +3,7 @@
 
 pub(crate) mod adopt;
 pub(crate) mod create;
+pub(crate) mod pod_admission;
 pub(crate) mod restore;
 pub(crate) mod security;
 pub(crate) mod update;

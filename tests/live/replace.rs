@@ -1,4 +1,4 @@
-//! `replace` under writers: a damaged disk, a healthy server, and refusals.
+//! `replace` under writers: a damaged disk, a healthy server, refusals, and a move of all disks.
 
 use crate::concurrent_changes::two_replacements;
 use crate::failover::nothing_acknowledged_is_lost_when_the_leaders_pod_is_deleted;
@@ -7,11 +7,13 @@ use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::await_some;
 use crate::harness::subprocess::await_until;
 use crate::join_failures::a_follower_that_accepted_a_later_epoch;
+use crate::move_disks::moves_to_another_class;
+use crate::update_admission::a_limit_range_and_a_quota_stop_no_server;
 
 /// `ZooKeeper` refuses an epoch that is older than its last transaction.
 const DAMAGE: &str = "echo 0 >/data/version-2/currentEpoch; pkill -KILL java";
 
-#[live_test(tier = gate, area = rolling, minutes = 4)]
+#[live_test(tier = gate, area = rolling, minutes = 5)]
 fn damaged_data_and_a_server_that_serves() {
     let namespace = Namespace::new("replace");
     let zk = namespace.create("zk", &[]);
@@ -50,6 +52,9 @@ fn damaged_data_and_a_server_that_serves() {
     writers.lap("the leader, which served");
     two_replacements(&zk);
     writers.lap("two replacements");
+    moves_to_another_class(&zk);
+    writers.lap("a move to new disks");
+    a_limit_range_and_a_quota_stop_no_server(&zk);
     writers.stop("replace");
 }
 

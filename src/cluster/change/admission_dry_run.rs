@@ -5,6 +5,7 @@
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 use kube::ResourceExt as _;
+use kube::api::ListParams;
 use kube::api::Patch;
 use kube::api::PatchParams;
 use kube::api::PostParams;
@@ -12,6 +13,8 @@ use kube::api::PostParams;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::lists;
+use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::manifest::predicted_pod_and_claim;
 
@@ -40,13 +43,27 @@ impl Cluster {
     }
 
     pub(crate) async fn admit<K: Object>(&self, object: Option<K>) -> Result<(), Fault> {
+        if let Some(object) = object {
+            self.as_admitted(&object).await?;
+        }
+        Ok(())
+    }
+
+    /// Creates an object in a dry run, and returns it with the changes that admission makes.
+    pub(crate) async fn as_admitted<K: Object>(&self, object: &K) -> Result<K, Fault> {
         let dry = PostParams {
             dry_run: true,
             ..PostParams::default()
         };
-        if let Some(object) = object {
-            self.api::<K>().create(&dry, &object).await?;
-        }
-        Ok(())
+        Ok(self.api::<K>().create(&dry, object).await?)
+    }
+
+    /// Lists the objects of one kind that have the ensemble's instance label.
+    pub(crate) async fn list_of_ensemble<K: Object>(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<Vec<K>, Fault> {
+        let selector = format!("{}={name}", labels::INSTANCE);
+        lists::list(&self.api(), &ListParams::default().labels(&selector)).await
     }
 }

@@ -181,8 +181,13 @@ pub(super) fn claim_differences(live: &StatefulSet, desired: &StatefulSet) -> Ve
     let added = differs("metadata", |it| {
         labels::user_metadata_record(&it.metadata).cloned()
     });
+    // Without a desired class, any that admission has filled in is right.
+    let class = differs("spec.storageClassName", |it| {
+        it.spec.as_ref()?.storage_class_name.clone()
+    });
     added
         .into_iter()
+        .chain(class.filter(|it| it.want != "<none>"))
         .chain(differs("spec.resources.requests.storage", storage_request))
         .collect()
 }

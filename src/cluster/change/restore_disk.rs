@@ -1,6 +1,6 @@
 //! Manages the claim and the helper pod with which a backup is restored before its ensemble exists.
 
-mod helper_pod_state;
+pub(super) mod helper_pod_state;
 pub(crate) mod in_place_objects;
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;

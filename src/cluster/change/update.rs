@@ -111,16 +111,17 @@ impl Cluster {
         Ok(UpdateOutcome::All)
     }
 
-    /// Returns the servers whose disks are smaller than `size`. Fails if a dry run shows that their
-    /// StorageClass does not allow expansion.
+    /// Returns the servers whose disks are kept and smaller than `size`. Fails if a dry run shows
+    /// that their StorageClass does not allow expansion.
     pub(crate) async fn undersized_disks(
         &self,
         desired: &Ensemble,
         size: &Quantity,
+        is_kept: impl Fn(ServerId) -> bool,
     ) -> Result<BTreeSet<ServerId>, Fault> {
         let mut small = BTreeSet::new();
         for (id, claim) in self.claims(desired).await? {
-            if requested_quantity(&claim).is_some_and(|current| current < *size) {
+            if is_kept(id) && requested_quantity(&claim).is_some_and(|current| current < *size) {
                 self.grow(&claim, &size.to_string(), true).await?;
                 small.insert(id);
             }
@@ -231,7 +232,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// A StatefulSet whose claims must be larger, or have other labels, is recreated; its pod stays, and the new StatefulSet adopts it.
+    /// A StatefulSet whose claims must have another size, class or labels is recreated; its pod stays, and the new StatefulSet adopts it.
     async fn prepare_stateful_set(
         &self,
         set: &StatefulSet,
@@ -263,7 +264,7 @@ impl Cluster {
         }
     }
 
-    async fn grow(
+    pub(super) async fn grow(
         &self,
         claim: &PersistentVolumeClaim,
         size: &str,
@@ -285,6 +286,6 @@ impl Cluster {
 }
 
 /// Returns the storage request of a claim, if it can be parsed.
-fn requested_quantity(claim: &PersistentVolumeClaim) -> Option<Quantity> {
+pub(super) fn requested_quantity(claim: &PersistentVolumeClaim) -> Option<Quantity> {
     storage_request(claim)?.parse().ok()
 }

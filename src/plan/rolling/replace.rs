@@ -144,10 +144,22 @@ fn delete_disk(goal: Goal, seen: &Observed, run: &Run) -> Option<Next> {
     if run.emptied.is_some() || is_new && !member.is_stuck(seen) || !may_empty {
         return None;
     }
-    let pod = member.pod.as_ref();
+    Some(empty(id, seen))
+}
+
+/// Decides the next step towards deleting a disk that another planner has chosen.
+pub(super) fn give_up_disk(id: ServerId, seen: &Observed) -> Next {
+    check_image(id, seen)
+        .or_else(|| check_preconditions(id, seen))
+        .or_else(|| seal(seen))
+        .unwrap_or_else(|| empty(id, seen))
+}
+
+fn empty(id: ServerId, seen: &Observed) -> Next {
+    let pod = seen.members.get(&id).and_then(|it| it.pod.as_ref());
     let overdue = |pod: &Pod| pod.due.is_some_and(|due| due + OVERDUE_SECONDS < seen.now);
     let force = pod.is_some_and(|pod| pod.node_trouble.is_some() || overdue(pod));
-    Some(Next::Do(Step::Empty { server: id, force }))
+    Next::Do(Step::Empty { server: id, force })
 }
 
 /// Waits until the server is serving and in sync.

@@ -6,6 +6,7 @@ use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::EnsembleName;
 use crate::flags::create::Unset;
 use crate::flags::create::UpdateFlags;
+use crate::flags::disks::DiskFlags;
 use crate::flags::value_parsers;
 
 /// Update an ensemble: image, memory, settings and other flags of `create`; affected servers are
@@ -22,6 +23,8 @@ pub struct UpdateArgs {
     pub name: EnsembleName,
     #[command(flatten)]
     pub(crate) change: UpdateFlags,
+    #[command(flatten)]
+    pub(crate) disks: DiskFlags,
     /// Reset a flag to its default (can be repeated)
     #[arg(long, value_enum, value_name = "FLAG")]
     pub(crate) unset: Vec<Unset>,

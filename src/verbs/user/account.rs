@@ -200,13 +200,8 @@ impl<'a> Account<'a> {
         self.context.ui.status(
             "servers read their SASL users when they start, so they are restarted one at a time",
         );
-        let options = UpdateOptions {
-            name: current.name,
-            undo: false,
-            force_conflicts: false,
-            force: false,
-            how: RollingFlags::with_timeout(self.timeout),
-        };
+        let options =
+            UpdateOptions::of_other_verb(current.name, RollingFlags::with_timeout(self.timeout));
         Box::pin(update::run(self.context, &options, &seen, &desired))
             .await
             .map(drop)

@@ -481,13 +481,7 @@ async fn take_ownership(
         let how = RollingFlags::with_timeout(options.timeout);
         Box::pin(update::run_without_output(
             context,
-            &UpdateOptions {
-                name: name.clone(),
-                undo: false,
-                force_conflicts: false,
-                force: false,
-                how,
-            },
+            &UpdateOptions::of_other_verb(name.clone(), how),
             &seen,
             &desired,
         ))

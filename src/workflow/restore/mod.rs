@@ -9,7 +9,7 @@ pub(crate) mod in_place;
 pub(crate) mod new_ensemble;
 mod newest_disk_selection;
 pub(crate) mod permissions;
-mod preflight;
+pub(super) mod preflight;
 pub(crate) mod prepared_snapshot;
 mod prompt_znode_counts;
 pub(crate) mod safety_backup;

@@ -284,7 +284,7 @@ pub(super) fn warn(context: &Context<'_>, seen: &Observed, action: &str, consequ
 }
 
 /// Fails if a permission is missing. `verbs` are those whose Role grants all of them.
-pub(super) async fn require_permissions(
+pub(crate) async fn require_permissions(
     context: &Context<'_>,
     ensemble: &Ensemble,
     needs: &[&[Need]],

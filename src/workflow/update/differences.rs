@@ -13,18 +13,21 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::apply_to_intent::disk_size;
 use crate::manifest;
+use crate::plan::rolling::move_disks::OldDisks;
 use crate::plan::rolling::update;
 use crate::plan::rolling::update::Changes;
+use crate::workflow::pod_admission::Templates;
 use crate::workflow::update::options::UpdateOptions;
 use std::collections::BTreeSet;
 
-/// The differences in the intent and in each object.
+/// The differences in the intent and in each object, and the new pod templates.
 pub(super) async fn changes(
     context: &Context<'_>,
     options: &UpdateOptions,
     seen: &Observed,
     desired: &Ensemble,
-) -> Result<Changes, Error> {
+    old_disks: &OldDisks,
+) -> Result<(Changes, Templates), Error> {
     let current = seen.ensemble().map(|current| current.differences(desired));
     let intent = current.unwrap_or_default();
     let force = options.force_conflicts;
@@ -57,11 +60,18 @@ pub(super) async fn changes(
     } else {
         update::left(seen, &templates)
     };
+    // The disks of an unfinished move are left to the command that continues it.
+    let is_paused = seen.is_moving_disks() && !options.replace_disks;
+    let is_kept = |id| !is_paused && !old_disks.contains_key(&id);
+    let new_templates = compared
+        .iter()
+        .filter_map(|it| it.template.clone())
+        .collect();
     let objects = compared
         .into_iter()
         .map(|Compared { object, .. }| object)
         .collect();
-    Ok(Changes {
+    let changes = Changes {
         have: seen.ensemble().cloned().map(Box::new),
         desired: Some(Box::new(desired.clone())),
         intent: intent.iter().map(ToString::to_string).collect(),
@@ -69,19 +79,24 @@ pub(super) async fn changes(
         left,
         templates,
         same,
-        disks: disks_to_grow(context, desired).await?,
-    })
+        disks: disks_to_grow(context, desired, is_kept).await?,
+    };
+    Ok((changes, new_templates))
 }
 
 /// The servers whose disks must grow.
 async fn disks_to_grow(
     context: &Context<'_>,
     desired: &Ensemble,
+    is_kept: impl Fn(ServerId) -> bool,
 ) -> Result<Option<(BTreeSet<ServerId>, String)>, Error> {
     let Some(size) = disk_size(desired) else {
         return Ok(None);
     };
-    let small = context.cluster.undersized_disks(desired, size).await;
+    let small = context
+        .cluster
+        .undersized_disks(desired, size, is_kept)
+        .await;
     let small = small.map_err(|fault| resize_error(fault, size))?;
     Ok((!small.is_empty()).then(|| (small, size.to_string())))
 }
@@ -94,6 +109,7 @@ fn resize_error(fault: Fault, size: &Quantity) -> Error {
         error.hint(format!(
         "the disks cannot grow to {size}: their StorageClass has no allowVolumeExpansion (kubectl get storageclass)"
     ))
+    .hint("add --replace-disks to move the servers to larger disks, one at a time")
     } else {
         error
     }

@@ -1,8 +1,10 @@
 //! Moves an ensemble to a new desired state, in one pass over its servers or, for a change of the
-//! TLS mode, in up to three.
+//! TLS mode, in up to three. The last pass replaces the disks, if that is asked for.
 
 mod completion_record;
 mod differences;
+mod disk_move;
+mod disk_trial;
 pub(crate) mod options;
 mod security_checks;
 
@@ -28,16 +30,22 @@ use crate::ensemble::formatting::hex;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::manifest;
+use crate::plan::rolling::move_disks;
+use crate::plan::rolling::move_disks::OldDisks;
 use crate::plan::rolling::update;
 use crate::plan::rolling::update::Changes;
 use crate::plan::run_state::Run;
 use crate::plan::simulate;
 use crate::plan::simulate::Plan;
+use crate::plan::step::Next;
 use crate::plan::tls_migration;
 use crate::plan::tls_migration::next_pass;
+use crate::workflow::pod_admission;
+use crate::workflow::pod_admission::PodChange;
 use crate::workflow::security::affected_clients;
 use crate::workflow::security::required_secrets;
 use crate::workflow::update::differences::changes;
+use crate::workflow::update::disk_move::DiskMove;
 use crate::workflow::update::options::UpdateOptions;
 use crate::workflow::update::options::result_word;
 use crate::workflow::update::options::resume_command;
@@ -66,9 +74,12 @@ pub(crate) async fn run_without_output(
     first: &Observed,
     desired: &Ensemble,
 ) -> Result<Option<DriveResult>, Error> {
+    let desired = &Box::pin(disk_move::with_named_class(context, first, desired)).await?;
+    let disks = Box::pin(DiskMove::find(context, options, first, desired)).await?;
+    let old_disks = disks.old_disks();
     Box::pin(security_checks::check(context, options, first, desired)).await?;
-    let mut pass = next_pass(first, desired);
-    let found = Box::pin(changes(context, options, first, &pass)).await?;
+    let pass = next_pass(first, desired);
+    let (found, templates) = Box::pin(changes(context, options, first, &pass, &old_disks)).await?;
     // If no setting changes, `--undo` would revert the previous update.
     let attempt = attempt(context, options, first.updating || !found.intent.is_empty());
     let planned = RefCell::new(found);
@@ -77,7 +88,7 @@ pub(crate) async fn run_without_output(
         context,
         name: &options.name,
         attempt,
-        next: |seen: &Observed, run: &Run| update::next(&planned.borrow(), seen, run),
+        next: |seen: &Observed, run: &Run| next(&planned.borrow(), &old_disks, seen, run),
         desired: &Ensemble::clone,
         apply_options: ApplyOptions {
             force: options.force_conflicts,
@@ -87,6 +98,16 @@ pub(crate) async fn run_without_output(
         output: &options.how.output,
     };
     let (seen, plan) = drive.preview(&aim, first).await?;
+    let pods = PodChange {
+        seen: &seen,
+        steps: &plan.steps,
+        desired: &pass,
+        templates: &templates,
+        is_corrective: options.undo || seen.members.values().any(|it| it.answer().is_none()),
+        missing_rights: options.missing_rights,
+    };
+    pod_admission::check(context, &pods).await?;
+    let trial = Box::pin(disks.check(&seen, &plan.steps)).await?;
     if options.how.is_dry_run() {
         let plan = Box::pin(with_later_passes(
             context,
@@ -94,6 +115,7 @@ pub(crate) async fn run_without_output(
             seen.clone(),
             plan,
             desired,
+            &old_disks,
         ))
         .await?;
 
@@ -104,51 +126,23 @@ pub(crate) async fn run_without_output(
     }
     warn_of_outage(context, first, &plan.steps);
     Box::pin(required_secrets::ensure(context, &pass, false)).await?;
-    if is_idle(&seen, &plan) && pass == *desired {
+    if is_idle(&seen, &plan) && pass == *desired && seen.disk_move_leftovers().is_empty() {
         return Ok(Some(DriveResult::unchanged(seen)));
     }
     required_secrets::require_mountable(context, Some(&pass)).await?;
     let lease = drive.acquire_lease(&aim, FenceScope::All).await?;
     let work = async {
-        let (mut have, mut steps) = (first.ensemble().cloned(), Vec::new());
-        let mut seen = loop {
-            // `have` is from before this observation, so that a concurrent change is detected.
-            let seen = require_managed(context, &options.name, "update").await?;
-            let fresh = Box::pin(changes(context, options, &seen, &pass)).await?;
-            let stage = pass.security.tls;
-            if have.as_ref().is_some_and(|it| it.security.tls != stage) {
-                context.ui.status(&format!(
-                    "TLS stage {}: {}",
-                    stage.as_str(),
-                    tls_migration::describe(stage)
-                ));
-            }
-            planned.replace(Changes {
-                have: have.map(Box::new),
-                ..fresh
-            });
-            let result = Box::pin(drive.run(&lease)).await?;
-            steps.extend(result.steps);
-            if pass == *desired {
-                break result.seen;
-            }
-            have = Some(std::mem::replace(
-                &mut pass,
-                next_pass(&result.seen, desired),
-            ));
-            if have.as_ref() == Some(&pass) {
-                return Err(completion_record::external_edit_error(context, options));
-            }
-            // Clients may have connected since the first check.
-            Box::pin(affected_clients::check(
-                context,
-                &result.seen,
-                &pass,
-                options.force,
-            ))
-            .await?;
-        };
-        completion_record::record_completion(context, options, desired, &mut seen).await?;
+        Box::pin(disks.begin(&lease, &seen, trial.as_ref())).await?;
+        let passes = run_passes(
+            &drive, &lease, options, &planned, first, desired, &old_disks,
+        );
+        let DriveResult { mut seen, steps } = Box::pin(passes).await?;
+        if disks.is_complete(&seen).await? {
+            completion_record::record_completion(context, options, desired, &mut seen).await?;
+        }
+        if options.replace_disks {
+            disks.remove_record(&lease).await?;
+        }
         // A Service may have a new address.
         required_secrets::ensure_certificates(context, desired).await?;
         finish(context, desired, &lease, DriveResult { seen, steps })
@@ -158,6 +152,68 @@ pub(crate) async fn run_without_output(
     lease.abandon_on_error(Box::pin(work)).await
 }
 
+/// Drives one pass after another. `planned` is the input of the drive's planner.
+async fn run_passes(
+    drive: &Drive<'_, impl Fn(&Observed, &Run) -> Next>,
+    lease: &ChangeLease<'_>,
+    options: &UpdateOptions,
+    planned: &RefCell<Changes>,
+    first: &Observed,
+    desired: &Ensemble,
+    old_disks: &OldDisks,
+) -> Result<DriveResult, Error> {
+    let (context, mut pass) = (drive.context, next_pass(first, desired));
+    let (mut have, mut steps) = (first.ensemble().cloned(), Vec::new());
+    loop {
+        // `have` is from before this observation, so that a concurrent change is detected.
+        let seen = require_managed(context, &options.name, "update").await?;
+        let (fresh, _) = Box::pin(changes(context, options, &seen, &pass, old_disks)).await?;
+        let stage = pass.security.tls;
+        if have.as_ref().is_some_and(|it| it.security.tls != stage) {
+            context.ui.status(&format!(
+                "TLS stage {}: {}",
+                stage.as_str(),
+                tls_migration::describe(stage)
+            ));
+        }
+        planned.replace(Changes {
+            have: have.map(Box::new),
+            ..fresh
+        });
+        let result = Box::pin(drive.run(lease)).await?;
+        steps.extend(result.steps);
+        if pass == *desired {
+            return Ok(DriveResult {
+                seen: result.seen,
+                steps,
+            });
+        }
+        have = Some(std::mem::replace(
+            &mut pass,
+            next_pass(&result.seen, desired),
+        ));
+        if have.as_ref() == Some(&pass) {
+            return Err(completion_record::external_edit_error(context, options));
+        }
+        // Clients may have connected since the first check.
+        Box::pin(affected_clients::check(
+            context,
+            &result.seen,
+            &pass,
+            options.force,
+        ))
+        .await?;
+    }
+}
+
+/// Decides the next step of a pass. The disks stay until the TLS mode has reached its goal.
+fn next(changes: &Changes, old_disks: &OldDisks, seen: &Observed, run: &Run) -> Next {
+    match &changes.desired {
+        Some(pass) if pass.security.tls_goal.is_some() => update::next(changes, seen, run),
+        _ => move_disks::next(changes, old_disks, seen, run),
+    }
+}
+
 fn attempt(context: &Context<'_>, options: &UpdateOptions, has_way_back: bool) -> Attempt<'static> {
     let stuck_hint = if options.undo || !has_way_back {
         format!(
@@ -165,10 +221,7 @@ fn attempt(context: &Context<'_>, options: &UpdateOptions, has_way_back: bool) -
             resume_command(context, options)
         )
     } else {
-        context.in_namespace(&format!(
-            "to go back: kubectl zk update {} --undo",
-            options.name
-        ))
+        context.in_namespace(&format!("to go back: {} --undo", options.command()))
     };
     Attempt {
         action: "update",
@@ -184,6 +237,7 @@ async fn with_later_passes(
     mut seen: Observed,
     mut plan: Plan,
     desired: &Ensemble,
+    old_disks: &OldDisks,
 ) -> Result<Plan, Error> {
     let (mut pass, mut performed) = (next_pass(&seen, desired), 0);
     while pass != *desired && plan.waits.is_none() {
@@ -208,7 +262,7 @@ async fn with_later_passes(
             ..Changes::default()
         };
         match simulate::plan(seen.clone(), Run::default(), |seen, run| {
-            update::next(&changes, seen, run)
+            next(&changes, old_disks, seen, run)
         }) {
             Ok(later) => {
                 plan.steps.extend(later.steps);
@@ -238,9 +292,14 @@ fn aim(options: &UpdateOptions, desired: &Ensemble) -> ChangeGoal {
     };
     let text = serde_json::to_string(desired).unwrap_or_default();
     let hash = digest(&SHA256, text.as_bytes());
-    ChangeGoal {
+    let goal = ChangeGoal {
         desired: Some(hex(&hash.as_ref()[..5])),
         ..ChangeGoal::of(verb)
+    };
+    if options.replace_disks {
+        goal.with_new_disks()
+    } else {
+        goal
     }
 }
 

@@ -4,6 +4,7 @@ use crate::engine::Context;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::EnsembleName;
+use crate::workflow::pod_admission::MissingRights;
 
 pub(crate) struct UpdateOptions {
     pub(crate) name: EnsembleName,
@@ -11,7 +12,35 @@ pub(crate) struct UpdateOptions {
     pub(crate) force_conflicts: bool,
     /// Whether to continue although connected clients are cut off.
     pub(crate) force: bool,
+    /// Whether disks that cannot be changed in place may be deleted.
+    pub(crate) replace_disks: bool,
+    pub(crate) missing_rights: MissingRights,
     pub(crate) how: RollingFlags,
+}
+
+impl UpdateOptions {
+    /// Returns the options of an update that is one part of another verb's work.
+    pub(crate) fn of_other_verb(name: EnsembleName, how: RollingFlags) -> Self {
+        Self {
+            name,
+            undo: false,
+            force_conflicts: false,
+            force: false,
+            replace_disks: false,
+            missing_rights: MissingRights::Expected,
+            how,
+        }
+    }
+
+    /// Returns the command line without any settings.
+    pub(super) fn command(&self) -> String {
+        let disks = if self.replace_disks {
+            " --replace-disks"
+        } else {
+            ""
+        };
+        format!("kubectl zk update {}{disks}", self.name)
+    }
 }
 
 /// Returns the hint for resuming. Running `--undo` again would revert the undo.
@@ -29,7 +58,7 @@ pub(super) fn continue_hint(context: &Context<'_>, options: &UpdateOptions) -> S
 
 /// The command that continues any update.
 pub(super) fn resume_command(context: &Context<'_>, options: &UpdateOptions) -> String {
-    context.in_namespace(&format!("kubectl zk update {}", options.name))
+    context.in_namespace(&options.command())
 }
 
 /// Completes "ensemble/zk WHAT".

@@ -38,7 +38,7 @@ async fn together() {
         ("exec zk ruok --id 1 --all", "error: --id cannot be used with --all\nhint: see kubectl zk exec --help"),
         ("replace zk", "error: required flag --id not set\nhint: see kubectl zk replace --help"),
         ("update zk --replicas 5", "error: unknown flag: --replicas\nhint: kubectl zk scale changes the number of voters"),
-        ("update zk --storage-class fast", "error: unknown flag: --storage-class\nhint: it is fixed at creation: create another ensemble under a different name"),
+        ("update zk --storage-class fast", "error: required flag --replace-disks not set\nhint: a disk cannot change its class: add --replace-disks to move the servers to new disks, one at a time"),
         ("update zk --ephemeral", "error: unknown flag: --ephemeral\nhint: it is fixed at creation: create another ensemble under a different name"),
         ("update zk --run-as-user 5", "error: unknown flag: --run-as-user\nhint: it is fixed at creation: create another ensemble under a different name"),
         ("update zk --undo=true", "error: --undo takes no value, but was given \"true\"\nhint: see kubectl zk update --help"),

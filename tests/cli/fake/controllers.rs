@@ -41,6 +41,8 @@ pub(crate) struct Controllers {
     pub(crate) pods_stay: bool,
     /// A StatefulSet whose pods and claims the test creates itself.
     pub(crate) leaves_pods_of: Option<&'static str>,
+    /// The outcome of the pod that tries a new disk.
+    pub(crate) trial: Option<PodOutcome>,
     /// The servers in the pods.
     pub(crate) zoo: FakeServers,
     pub(crate) pace: PodDelays,
@@ -111,7 +113,8 @@ impl Controllers {
         let has_disk = object["spec"]["volumeClaimTemplates"].is_array();
         if has_disk && !there(store, "persistentvolumeclaims", &format!("data-{set}-0")) {
             store.controllers.made.push(format!("data-{set}-0"));
-            store.put("persistentvolumeclaims", namespace, claim(set, &object));
+            let claim = store.admit("persistentvolumeclaims", claim(set, &object));
+            store.put("persistentvolumeclaims", namespace, claim.unwrap());
         }
         if there(store, "pods", &format!("{set}-0")) {
             return;

@@ -33,6 +33,7 @@ impl Store {
                 }
                 _ => {
                     self.objects.remove(key);
+                    self.collect_garbage();
                     Controllers::run(self, key);
                 }
             }

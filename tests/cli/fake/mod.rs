@@ -1,5 +1,6 @@
 //! An in-memory cluster, and helpers that run commands against it.
 
+pub(crate) mod admission;
 pub(crate) mod adoption;
 pub(crate) mod api_request;
 pub(crate) mod api_server;
@@ -27,6 +28,7 @@ pub(crate) mod schema;
 pub(crate) mod server;
 pub(crate) mod server_responses;
 pub(crate) mod session;
+pub(crate) mod storage;
 pub(crate) mod tls;
 pub(crate) mod trace;
 pub(crate) mod traffic;

@@ -8,6 +8,7 @@ use k8s_openapi::jiff::Timestamp;
 use serde_json::Value;
 use serde_json::json;
 
+use crate::fake::admission::Admission;
 use crate::fake::api_request::ApiRequest;
 use crate::fake::controllers::Controllers;
 use crate::fake::faults::status;
@@ -38,6 +39,10 @@ pub(crate) struct Store {
     pub(crate) page: Option<usize>,
     /// The StorageClass does not allow volume expansion.
     pub(crate) fixed_disks: bool,
+    /// The class of a claim that names none.
+    pub(crate) default_class: Option<&'static str>,
+    /// By resource.
+    pub(crate) admission: BTreeMap<&'static str, Admission>,
     /// The API groups that discovery lists.
     pub(crate) groups: Vec<&'static str>,
     /// The last applied body of each object. Fields that the next apply omits are removed.
@@ -126,11 +131,18 @@ impl Store {
 
     fn create(&mut self, asked: &ApiRequest) -> (u16, Value) {
         let key = key(asked);
+        let object = match self.admit(&key.0, asked.body.clone()) {
+            Ok(object) => object,
+            Err(response) => return response,
+        };
         if self.objects.contains_key(&key) {
             let message = format!("{} \"{}\" already exists", asked.resource, key.2);
             return status(409, "AlreadyExists", &message);
         }
-        (201, self.keep(asked, &key, &asked.body))
+        let created = self.keep(asked, &key, &object);
+        self.run_trial(&key);
+        self.collect_garbage();
+        (201, created)
     }
 
     /// Server-side apply for a single field manager.

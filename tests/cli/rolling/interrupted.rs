@@ -9,6 +9,7 @@ use crate::fake::World;
 use crate::fake::ensemble::Behaviour;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
+use crate::fake::objects::Store;
 use crate::fake::pod_delays::REVISIONS;
 use crate::fake::without_change;
 use crate::rolling::ensemble;
@@ -39,6 +40,11 @@ const STILL: Case = Case {
 const REPLACE: Case = Case {
     line: "replace zk --id 2 --yes -q",
     prepare: |world| world.servers.set_behaviour(2, Behaviour::Hangs),
+};
+
+const MOVE: Case = Case {
+    line: "update zk --storage-class fast --storage 4Gi --replace-disks --yes -q",
+    prepare: |world| world.api.store(Store::add_storage_classes),
 };
 
 async fn begun(case: &Case) -> World {
@@ -208,6 +214,11 @@ async fn an_update_is_cut_off() {
 #[tokio::test(start_paused = true)]
 async fn growth_is_cut_off() {
     cut_off_at_each_change(STILL).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_move_is_cut_off() {
+    cut_off_at_each_change(MOVE).await;
 }
 
 #[tokio::test(start_paused = true)]

@@ -1,5 +1,6 @@
 //! `restart`, `update`, `replace` and `diff`: output, order of steps, and resuming.
 
+mod admission;
 mod adverse_conditions;
 mod concurrent;
 mod diff;
@@ -8,6 +9,7 @@ mod interference;
 mod interrupted;
 mod max_buffer;
 mod missing_intent;
+mod move_disks;
 mod polling_cost;
 mod refusals;
 mod replace;

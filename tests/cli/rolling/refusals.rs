@@ -193,12 +193,14 @@ async fn disks_that_do_not_grow_or_shrink() {
     insta::assert_snapshot!(refused(&world, "update zk --storage 9Gi").await, @r#"
     Error from server (Forbidden): persistentvolumeclaims "data-zk-server-1-0" is forbidden: only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize
     hint: the disks cannot grow to 9Gi: their StorageClass has no allowVolumeExpansion (kubectl get storageclass)
+    hint: add --replace-disks to move the servers to larger disks, one at a time
     "#);
     insta::assert_snapshot!(world.zk("update zk --storage 7Gi").await, @"
     exit 2
     --- stdout
     --- stderr
     error: a disk of 8Gi cannot shrink to 7Gi
+    hint: add --replace-disks to move the servers to smaller disks, one at a time
     ");
     assert_eq!(done(&world), "");
     assert!(world.zk("diff zk").await.succeeded().stdout.is_empty());

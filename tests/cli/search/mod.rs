@@ -178,6 +178,26 @@ fn all_recoveries() {
     search("recoveries", &pairs, seed(), |_| strides);
 }
 
+/// A move to new disks beside itself, its undo, and the verbs that give up disks. `all` has the other pairs.
+#[test]
+fn all_moves() {
+    let others = ["move", "move-back", "replace-1", "one", "delete"];
+    let pairs = others.map(|other| Schedule::new(3, ["move", other]));
+    let strides = match env::var("SEARCH").as_deref() {
+        Ok("all") => MANY,
+        Ok("more") => MORE,
+        _ => SPARSE,
+    };
+    search("moves", &pairs, seed(), |_| strides);
+}
+
+#[test]
+fn a_stalled_move_deletes_no_second_disk() {
+    let pairs = ["3; move; move", "3; move; replace-1"];
+    let deletion = "delete persistentvolumeclaims";
+    stall_and_wake(&pairs, deletion, deletion);
+}
+
 /// The pairs with `adopt` after the old servers have stopped: all of them with `SEARCH=all` or `SEARCH=more`, otherwise a few.
 #[test]
 fn all_adoptions() {

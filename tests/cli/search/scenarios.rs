@@ -9,6 +9,7 @@ use std::sync::OnceLock;
 use serde_json::json;
 
 use crate::fake::objects::Key;
+use crate::fake::objects::Store;
 use crate::search::actor::Actor;
 use crate::search::data::BACKUPS;
 use crate::search::handover::Handover;
@@ -26,7 +27,7 @@ use crate::search::world::World;
 pub(crate) const SIZES: [u8; 4] = [1, 2, 3, 5];
 
 /// The verbs by their short names.
-pub(crate) const VERBS: [&str; 17] = [
+pub(crate) const VERBS: [&str; 18] = [
     "create",
     "create-kept",
     "create-new",
@@ -39,6 +40,7 @@ pub(crate) const VERBS: [&str; 17] = [
     "memory",
     "setting",
     "undo",
+    "move",
     "replace-1",
     "replace-2",
     "repair",
@@ -114,6 +116,8 @@ pub(crate) fn line(verb: &str, size: u8) -> Option<String> {
         "memory" => "update zk --memory 2Gi".to_owned(),
         "setting" => "update zk --config tickTime=3000".to_owned(),
         "undo" => "update zk --undo".to_owned(),
+        "move" if 2 < size => "update zk --storage-class fast --replace-disks".to_owned(),
+        "move-back" if 2 < size => "update zk --undo --replace-disks".to_owned(),
         "replace-1" => "replace zk --id 1".to_owned(),
         "replace-2" if 1 < size => "replace zk --id 2".to_owned(),
         "repair" => "repair zk --addresses".to_owned(),
@@ -185,7 +189,11 @@ impl Starts {
     fn prepare(&self, size: u8, start: Start) -> World {
         let of = |start| self.of(size, start, Safeguards::default());
         match start {
-            Start::Nothing => World::default(),
+            Start::Nothing => {
+                let mut world = World::default();
+                world.prepare(Store::add_storage_classes);
+                world
+            }
             Start::Serves => after(
                 &of(Start::Nothing),
                 &format!("create zk --replicas {size} -q"),

@@ -52,9 +52,11 @@ impl HoldingProxy {
     /// Waits until it holds the request.
     #[track_caller]
     pub(crate) fn await_caught(&self) {
-        await_until("the request is held", || {
-            *self.holder.held.lock().unwrap() == Held::Caught
-        });
+        await_until("the request is held", || self.is_caught());
+    }
+
+    pub(crate) fn is_caught(&self) -> bool {
+        *self.holder.held.lock().unwrap() == Held::Caught
     }
 
     /// Forwards the request, and returns the response's status.

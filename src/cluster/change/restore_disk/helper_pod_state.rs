@@ -19,7 +19,7 @@ pub enum HelperPodState {
 }
 
 /// Uses the state of the helper container, because an injected sidecar may keep running.
-pub(super) fn state_of(pod: &Pod) -> HelperPodState {
+pub(crate) fn state_of(pod: &Pod) -> HelperPodState {
     let status = pod.status.clone().unwrap_or_default();
     let mut containers = status.container_statuses.iter().flatten();
     let own = containers.find(|it| it.name == CONTAINER);

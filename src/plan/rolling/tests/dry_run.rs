@@ -36,7 +36,21 @@ fn check(order: &Request, world: &World) {
     let foretold = simulate::plan(world.seen.clone(), Run::default(), next);
     let foretold = foretold.map_err(RunOutcome::Refused);
     let done = done(order, world).map(|steps| simulate::Plan { steps, waits: None });
+    let [foretold, done] = [foretold, done].map(|it| it.map(whoever_is_elected));
     assert_eq!(foretold, done, "{order:?}: {world:#?}");
+}
+
+/// Sorts the disks that a move replaces after the leader's restart. Their order depends on an
+/// election, which no dry run can predict.
+fn whoever_is_elected(mut plan: simulate::Plan) -> simulate::Plan {
+    let is_election = |step: &Step| matches!(step, Step::Restart { leads: true, .. });
+    if let Some(at) = plan.steps.iter().position(is_election) {
+        plan.steps[at..].sort_by_key(|step| match step {
+            Step::Empty { server, .. } => Some(*server),
+            _ => None,
+        });
+    }
+    plan
 }
 
 #[test]

@@ -78,6 +78,10 @@ pub(crate) fn assert_no_repeats(order: &Request, before: &World, after: &World) 
             assert_recreated_at_most_once(&before.servers, after);
             assert_eq!(emptied.count(), 0);
         }
+        Request::Move(_) => {
+            assert_recreated_at_most_once(&before.servers, after);
+            assert!(after.servers.values().all(|it| it.disk.uid == 2));
+        }
         Request::Replace(goal) => {
             assert_eq!(recreated(&before.servers, after), [goal.id].into());
             assert_eq!(after.servers[&goal.id].disk.uid, 2);

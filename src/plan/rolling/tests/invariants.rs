@@ -84,11 +84,15 @@ impl InvariantChecker {
                 self.empties(seen, *server, *force)
             }
             (Step::Restart { .. }, Request::Restart(_)) => self.restarts(seen, step),
-            (Step::Restart { .. }, Request::Update(_)) => {
+            (Step::Empty { server, .. }, Request::Move(_)) => {
+                self.change.is_made(seen)?;
+                moves(seen, *server)
+            }
+            (Step::Restart { .. }, Request::Update(_) | Request::Move(_)) => {
                 self.change.is_made(seen)?;
                 self.restarts(seen, step)
             }
-            (_, Request::Update(_)) => self.change.check(seen, step),
+            (_, Request::Update(_) | Request::Move(_)) => self.change.check(seen, step),
             _ => Err("this is no step of such a plan"),
         }
     }
@@ -178,6 +182,30 @@ impl InvariantChecker {
             .is_some_and(|pod| is_away(pod, seen.now));
         holds(force == away, "a pod is waited for if its node answers")
     }
+}
+
+/// Checks the deletion of a disk during a move.
+fn moves(seen: &Observed, id: ServerId) -> InvariantResult {
+    let has_first_disk = |it: &Member| it.claim.as_ref().is_some_and(|claim| claim.uid == "1");
+    let member = &seen.members[&id];
+    holds(has_first_disk(member), "no disk is replaced twice")?;
+    holds(seen.sealed == Fact::Known(true), "the seal is there")?;
+    holds(has_majority(seen, id), "the others are a majority")?;
+    holds(!any_ends(seen), "one pod ends at a time")?;
+    if member.claim.as_ref().is_some_and(|it| it.deleting) {
+        return Ok(());
+    }
+    holds(!seen.members.values().any(is_old), "restarts come first")?;
+    let left = seen
+        .members
+        .values()
+        .filter(|it| has_first_disk(it))
+        .count();
+    holds(
+        leader(seen) != Some(id) || left == 1,
+        "the leader goes last",
+    )?;
+    may_go(seen, id, &BTreeSet::new())
 }
 
 /// Checks the restart of a serving server.

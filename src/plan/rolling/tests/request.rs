@@ -5,11 +5,14 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::intent::Storage;
 use crate::ensemble::observed::Fact;
 use crate::plan::members::scale::tests::ids;
+use crate::plan::rolling::move_disks;
 use crate::plan::rolling::replace;
 use crate::plan::rolling::restart;
 use crate::plan::rolling::restart::Targets;
+use crate::plan::rolling::tests::model::IMAGE;
 use crate::plan::rolling::tests::model::NEWER;
 use crate::plan::rolling::tests::model::Servers;
 use crate::plan::rolling::tests::model::World;
@@ -27,6 +30,8 @@ pub(crate) enum Request {
     Restart(Targets),
     Update(Box<Ensemble>),
     Replace(replace::Goal),
+    /// An update that also replaces the first disk of every server.
+    Move(Box<Ensemble>),
 }
 
 /// Requests a restart of all servers.
@@ -56,6 +61,18 @@ pub(crate) fn update_to(image: &str, world: &World) -> Request {
     }))
 }
 
+/// Requests a move to another class, together with an update to `image`.
+pub(crate) fn move_with(image: &str, world: &World) -> Request {
+    Request::Move(Box::new(Ensemble {
+        image: image.to_owned(),
+        storage: Storage::Claim {
+            size: "8Gi".parse().unwrap(),
+            class: Some("fast".to_owned()),
+        },
+        ..world.intent().clone()
+    }))
+}
+
 impl Request {
     /// Calls the planner for this request.
     pub(crate) fn next(&self, changes: &Changes, seen: &Observed, run: &Run) -> Next {
@@ -63,6 +80,10 @@ impl Request {
             Self::Restart(whom) => restart::next(whom, seen, run),
             Self::Update(_) => update::next(changes, seen, run),
             Self::Replace(goal) => replace::next(*goal, seen, run),
+            Self::Move(_) => {
+                let old = seen.members.keys().map(|id| (*id, "1".to_owned()));
+                move_disks::next(changes, &old.collect(), seen, run)
+            }
         }
     }
 
@@ -70,7 +91,7 @@ impl Request {
     pub(crate) fn chosen(&self, world: &World) -> BTreeSet<ServerId> {
         match self {
             Self::Restart(Targets::These(ids)) => ids.clone(),
-            Self::Restart(Targets::All) | Self::Update(_) => {
+            Self::Restart(Targets::All) | Self::Update(_) | Self::Move(_) => {
                 world.servers.keys().copied().collect()
             }
             Self::Replace(_) => BTreeSet::new(),
@@ -86,7 +107,7 @@ impl Request {
         assert!(missing(&world.seen).is_empty(), "{world:#?}");
         match self {
             Self::Restart(_) => {}
-            Self::Update(desired) => {
+            Self::Update(desired) | Self::Move(desired) => {
                 assert_eq!(world.intent(), &**desired);
                 assert_eq!(world.changes(desired), settled(desired), "{world:#?}");
                 assert_eq!(self.rerun_decision(world), Next::Done, "{world:#?}");
@@ -177,17 +198,18 @@ impl World {
 
     pub(crate) fn changes_of(&self, order: &Request) -> Changes {
         match order {
-            Request::Update(desired) => self.changes(desired),
+            Request::Update(desired) | Request::Move(desired) => self.changes(desired),
             _ => Changes::default(),
         }
     }
 }
 
-/// Returns a full restart, a single restart, an image update, and every possible replacement.
+/// Returns a full restart, a single restart, an image update, every possible replacement and a move.
 pub(crate) fn all_requests(world: &World) -> Vec<Request> {
     let mut orders = vec![restart(), restart_of(&[1]), update_to(NEWER, world)];
     if 3 <= world.intent().replicas.get() {
         orders.extend(world.servers.keys().map(|id| replacement(*id)));
+        orders.push(move_with(IMAGE, world));
     }
     orders
 }

@@ -1,0 +1,145 @@
+//! Observes where a StorageClass gets its volumes and how a trial of it is going, and removes the
+//! trial. Its claim and pod are listed, and deleted through their owner, because a Role for one
+//! ensemble does not name them.
+
+use k8s_openapi::api::core::v1::PersistentVolume;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Pod;
+use k8s_openapi::api::storage::v1::StorageClass;
+use kube::Api;
+use kube::ResourceExt as _;
+use kube::api::ListParams;
+use kube::api::Patch;
+use kube::api::PatchParams;
+use serde_json::json;
+
+use crate::cluster::Cluster;
+use crate::cluster::Object;
+use crate::cluster::change::restore_disk::helper_pod_state::HelperPodState;
+use crate::cluster::change::restore_disk::helper_pod_state::state_of;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::lists;
+use crate::cluster::observe::object_facts;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Quantity;
+use crate::ensemble::observed::trouble::error_patterns::is_storage_class_missing;
+
+/// The provisioner of a class whose volumes an administrator creates.
+const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
+
+/// Where the volumes of a StorageClass come from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Provisioning {
+    Dynamic,
+    Manual,
+    /// There is no such class, though manually created volumes may have its name.
+    NoClass,
+}
+
+impl Cluster {
+    pub(crate) async fn provisioning(&self, class: &str) -> Result<Provisioning, Fault> {
+        let api = Api::<StorageClass>::all(self.client.clone());
+        let all = lists::list(&api, &ListParams::default()).await?;
+        Ok(match all.iter().find(|it| it.name_any() == class) {
+            None => Provisioning::NoClass,
+            Some(it) if it.provisioner == NO_PROVISIONER => Provisioning::Manual,
+            Some(_) => Provisioning::Dynamic,
+        })
+    }
+
+    /// Counts the available volumes that a server's claim of this class and size can bind.
+    pub(crate) async fn bindable_volumes(
+        &self,
+        class: &str,
+        size: &Quantity,
+    ) -> Result<usize, Fault> {
+        let fits = |volume: PersistentVolume| {
+            let spec = volume.spec?;
+            let capacity: Quantity = spec.capacity?.get("storage")?.0.parse().ok()?;
+            let fits = volume.status?.phase? == "Available"
+                && spec.claim_ref.is_none()
+                && spec.storage_class_name.unwrap_or_default() == class
+                && spec.volume_mode.as_deref() != Some("Block")
+                && spec.access_modes?.iter().any(|it| it == "ReadWriteOnce")
+                && *size <= capacity;
+            fits.then_some(())
+        };
+        let all = lists::list(&Api::all(self.client.clone()), &ListParams::default()).await?;
+        Ok(all.into_iter().filter_map(fits).count())
+    }
+
+    /// Returns the state of the trial that `created` runs.
+    pub(crate) async fn trial_state(
+        &self,
+        name: &EnsembleName,
+        created: &Pod,
+    ) -> Result<HelperPodState, Fault> {
+        let pod = self.trial_object::<Pod>(name).await?;
+        let claim = self.trial_object::<PersistentVolumeClaim>(name).await?;
+        let (Some(pod), Some(claim)) = (pod.filter(|it| it.uid() == created.uid()), claim) else {
+            return Ok(HelperPodState::Failed(
+                "someone else deleted the trial".to_owned(),
+            ));
+        };
+        let mut claim = object_facts::claim(&claim);
+        self.explain_claim(&self.namespace, &mut claim).await;
+        Ok(match (claim.reason, state_of(&pod)) {
+            (Some(why), _) if is_storage_class_missing(&why) => HelperPodState::Failed(why),
+            (Some(why), _) => HelperPodState::Waits(why),
+            (None, HelperPodState::Waits(why)) if claim.phase == "Pending" => {
+                HelperPodState::Waits(format!("the claim has no volume yet (pod: {why})"))
+            }
+            (None, state) => state,
+        })
+    }
+
+    /// Starts the deletion of the trial. Returns the name of its volume if that may remain.
+    pub(crate) async fn remove_trial(&self, name: &EnsembleName) -> Result<Option<String>, Fault> {
+        let claim = self.trial_object::<PersistentVolumeClaim>(name).await?;
+        let mut remains = None;
+        if let Some((uid, volume)) = claim.and_then(|it| it.uid().zip(it.spec?.volume_name))
+            && !self.delete_with_claim(&volume, &uid).await.unwrap_or(false)
+        {
+            remains = Some(volume);
+        }
+        self.remove_marker(name, &name.disk_trial(), None).await?;
+        Ok(remains)
+    }
+
+    pub(crate) async fn is_trial_gone(&self, name: &EnsembleName) -> Result<bool, Fault> {
+        Ok(self
+            .trial_object::<PersistentVolumeClaim>(name)
+            .await?
+            .is_none()
+            && self.trial_object::<Pod>(name).await?.is_none())
+    }
+
+    /// Returns whether the volume will be deleted with its claim. Overrides the reclaim policy only
+    /// if it was provisioned for that claim, whose UID is then part of its name.
+    async fn delete_with_claim(&self, name: &str, claim_uid: &str) -> Result<bool, Fault> {
+        let api = Api::<PersistentVolume>::all(self.client.clone());
+        let spec = api.get_opt(name).await?.and_then(|it| it.spec);
+        if spec
+            .and_then(|it| it.persistent_volume_reclaim_policy)
+            .as_deref()
+            != Some("Retain")
+        {
+            return Ok(true);
+        }
+        if !name.ends_with(claim_uid) {
+            return Ok(false);
+        }
+        let patch = json!({"spec": {"persistentVolumeReclaimPolicy": "Delete"}});
+        api.patch(name, &PatchParams::default(), &Patch::Merge(patch))
+            .await?;
+        Ok(true)
+    }
+
+    /// Ignores an object that merely has the trial's name.
+    async fn trial_object<K: Object>(&self, name: &EnsembleName) -> Result<Option<K>, Fault> {
+        let name = name.disk_trial();
+        let named = ListParams::default().fields(&format!("metadata.name={name}"));
+        let found = lists::list(&self.api::<K>(), &named).await?.pop();
+        Ok(found.filter(|it| it.owner_references().iter().any(|owner| owner.name == name)))
+    }
+}

@@ -1,0 +1,196 @@
+//! Decides whether quotas have room to replace pods or claims one at a time. A dry run cannot tell,
+//! because it counts the new object while the old one still exists (Kubernetes: "Resource Quotas").
+
+use std::collections::BTreeMap;
+
+use k8s_openapi::api::core::v1::Container;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Pod;
+use k8s_openapi::api::core::v1::ResourceQuota;
+use kube::ResourceExt as _;
+
+use crate::cluster::Cluster;
+use crate::cluster::change::update::requested_quantity;
+use crate::cluster::fault::Fault;
+use crate::ensemble::Quantity;
+
+/// What an object counts against a quota, in thousandths, by the quota's names for the resources.
+pub(crate) type Usage = BTreeMap<String, i128>;
+
+/// The limit of one quota on one resource.
+#[derive(Debug)]
+pub(crate) struct Limit {
+    pub(crate) quota: String,
+    resource: String,
+    used: String,
+    hard: String,
+}
+
+impl Cluster {
+    /// Returns the limits of the quotas that have no scope.
+    pub(crate) async fn quota_limits(&self) -> Result<Vec<Limit>, Fault> {
+        let mut limits = Vec::new();
+        for quota in self.list_all::<ResourceQuota>().await? {
+            let name = quota.name_any();
+            let spec = quota.spec.unwrap_or_default();
+            let is_for_all = spec.scopes.is_none() && spec.scope_selector.is_none();
+            let status = quota.status.filter(|_| is_for_all).unwrap_or_default();
+            let mut used = status.used.unwrap_or_default();
+            limits.extend(
+                status
+                    .hard
+                    .into_iter()
+                    .flatten()
+                    .filter_map(|(resource, hard)| {
+                        Some(Limit {
+                            quota: name.clone(),
+                            used: used.remove(&resource)?.0,
+                            hard: hard.0,
+                            resource,
+                        })
+                    }),
+            );
+        }
+        Ok(limits)
+    }
+}
+
+impl Limit {
+    /// Explains why the limit would reject one of the objects with the usage `new`, each of which is
+    /// created after the next of `old` is gone.
+    pub(crate) fn shortfall(&self, old: &[Usage], new: &Usage) -> Option<String> {
+        let Self {
+            quota,
+            resource,
+            used,
+            hard,
+        } = self;
+        let each = *new.get(resource).filter(|it| 0 < **it)?;
+        let mut free = millis(hard)? - millis(used)?;
+        let fitting = old.iter().position(|it| {
+            free += it.get(resource).unwrap_or(&0) - each;
+            free < 0
+        })?;
+        Some(format!(
+            "ResourceQuota {quota} has room for {fitting} of {}: {resource} is limited to {hard}, and {used} is used",
+            old.len()
+        ))
+    }
+}
+
+/// Reads the rejected object's usage and the limits that it exceeds from
+/// `exceeded quota: q, requested: pods=1, used: pods=3, limited: pods=3`.
+pub(crate) fn parse_rejection(message: &str) -> Option<(Usage, Vec<Limit>)> {
+    let (_, rest) = message.split_once("exceeded quota: ")?;
+    let (quota, rest) = rest.split_once(", requested: ")?;
+    let (requested, rest) = rest.split_once(", used: ")?;
+    let (used, hard) = rest.split_once(", limited: ")?;
+    let [requested, used, hard] =
+        [requested, used, hard].map(|list| list.split(',').filter_map(|it| it.split_once('=')));
+    let usage = requested.filter_map(|(key, amount)| Some((key.to_owned(), millis(amount)?)));
+    let limits = used.zip(hard).map(|((resource, used), (_, hard))| Limit {
+        quota: quota.to_owned(),
+        resource: resource.to_owned(),
+        used: used.to_owned(),
+        hard: hard.to_owned(),
+    });
+    Some((usage.collect(), limits.collect()))
+}
+
+/// A pod counts with its containers and sidecars, or with its largest init container if that is more.
+pub(crate) fn pod_usage(pod: &Pod) -> Usage {
+    let spec = pod.spec.clone().unwrap_or_default();
+    let (mut usage, mut of_init) = (one_of("pods"), Vec::new());
+    for container in spec.init_containers.iter().flatten() {
+        let mut sum = usage.clone();
+        add_container(&mut sum, container);
+        if container.restart_policy.as_deref() == Some("Always") {
+            usage = sum;
+        } else {
+            of_init.extend(sum);
+        }
+    }
+    for container in &spec.containers {
+        add_container(&mut usage, container);
+    }
+    for (key, amount) in of_init {
+        let most = usage.entry(key).or_default();
+        *most = amount.max(*most);
+    }
+    for (resource, amount) in spec.overhead.iter().flatten() {
+        add(
+            &mut usage,
+            &["", "requests.", "limits."],
+            resource,
+            &amount.0,
+        );
+    }
+    usage
+}
+
+pub(crate) fn claim_usage(claim: &PersistentVolumeClaim) -> Usage {
+    let mut usage = one_of("persistentvolumeclaims");
+    usage.extend(requested_quantity(claim).map(|it| ("requests.storage".to_owned(), it.millis())));
+    if let Some(class) = claim
+        .spec
+        .as_ref()
+        .and_then(|it| it.storage_class_name.as_ref())
+    {
+        for (key, amount) in usage.clone() {
+            usage.insert(format!("{class}.storageclass.storage.k8s.io/{key}"), amount);
+        }
+    }
+    usage
+}
+
+fn one_of(resource: &str) -> Usage {
+    [resource.to_owned(), format!("count/{resource}")]
+        .map(|key| (key, 1_000))
+        .into()
+}
+
+fn add_container(usage: &mut Usage, container: &Container) {
+    let resources = container.resources.clone().unwrap_or_default();
+    for (resource, amount) in resources.requests.iter().flatten() {
+        add(usage, &["", "requests."], resource, &amount.0);
+    }
+    for (resource, amount) in resources.limits.iter().flatten() {
+        add(usage, &["limits."], resource, &amount.0);
+    }
+}
+
+fn add(usage: &mut Usage, prefixes: &[&str], resource: &str, amount: &str) {
+    for prefix in prefixes {
+        *usage.entry(format!("{prefix}{resource}")).or_default() += millis(amount).unwrap_or(0);
+    }
+}
+
+fn millis(amount: &str) -> Option<i128> {
+    match amount {
+        "0" => Some(0),
+        text => Some(text.parse::<Quantity>().ok()?.millis()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn sidecars_add_up_and_init_containers_do_not() {
+        for (init, expected) in [("1", 6_000), ("8", 10_000)] {
+            let cpu = |amount| json!({"requests": {"cpu": amount}});
+            let pod = json!({"spec": {
+                "initContainers": [
+                    {"name": "sidecar", "restartPolicy": "Always", "resources": cpu("2")},
+                    {"name": "init", "resources": cpu(init)},
+                ],
+                "containers": [{"name": "server", "resources": cpu("4")}],
+            }});
+            let usage = pod_usage(&serde_json::from_value(pod).unwrap());
+            assert_eq!([usage["cpu"], usage["requests.cpu"]], [expected; 2]);
+        }
+    }
+}

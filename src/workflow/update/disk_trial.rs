@@ -1,0 +1,266 @@
+//! Proves that the servers can get their new disks, before any gives up its old one.
+
+use std::cell::Cell;
+use std::cell::RefCell;
+use std::time::Duration;
+
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Pod;
+use tokio::time::Instant;
+
+use crate::cluster::Fault;
+use crate::cluster::change::disk_move::class_of;
+use crate::cluster::change::disk_move::storage_differences;
+use crate::cluster::change::disk_trial::Provisioning;
+use crate::cluster::change::quota_room::Usage;
+use crate::cluster::change::quota_room::claim_usage;
+use crate::cluster::change::restore_disk::HelperPodState;
+use crate::cluster::server::probe_options::ProbeOptions;
+use crate::engine::Context;
+use crate::engine::last_transient_fault::LastTransientFault;
+use crate::engine::lease::ChangeLease;
+use crate::engine::refusal_hints::RUN_AGAIN;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::Quantity;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::apply_to_intent::disk_size;
+use crate::manifest::disk_trial;
+use crate::poll;
+
+/// How often the lease is considered for renewal while a volume is provisioned.
+const RENEWAL_INTERVAL: Duration = Duration::from_secs(10);
+
+/// The time for removing a failed trial. It is short because the user may have pressed Ctrl-C.
+const CLEANUP_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// A claim like the new ones, and a pod that writes to it.
+pub(super) struct Trial {
+    claim: PersistentVolumeClaim,
+    pod: Pod,
+}
+
+/// Makes the checks that create nothing. `old` has the usage of each claim to replace. Returns no
+/// trial for manually created volumes, because it would use one up.
+pub(super) async fn prepare(
+    context: &Context<'_>,
+    seen: &Observed,
+    desired: &Ensemble,
+    old: &[Usage],
+) -> Result<Option<Trial>, Error> {
+    let (cluster, name) = (context.cluster, &desired.name);
+    // The image that the servers run is known to work.
+    let current = seen
+        .ensemble()
+        .filter(|_| !seen.updating)
+        .unwrap_or(desired);
+    let runner = Ensemble {
+        image: current.image.clone(),
+        image_pull_secrets: current.image_pull_secrets.clone(),
+        ..desired.clone()
+    };
+    let (Some(claim), Some(pod), Some(size)) = (
+        disk_trial::claim(desired),
+        disk_trial::pod(&runner),
+        disk_size(desired),
+    ) else {
+        return Ok(None);
+    };
+    let admitted = match cluster.as_admitted(&claim).await {
+        Err(fault) if fault.is_already_exists() => claim.clone(),
+        admitted => admitted.map_err(|fault| rejection(context, name, fault))?,
+    };
+    if let Some(it) = storage_differences(&admitted, &desired.storage).first() {
+        let why = format!("admission sets {} of a new claim to {}", it.field, it.have);
+        return Err(refusal(name, &why).hint("ask for that value, or have the policy changed"));
+    }
+    let limits = if_permitted(
+        context,
+        "the quotas have room for all new disks",
+        cluster.quota_limits().await,
+    )?;
+    let usage = claim_usage(&admitted);
+    if let Some(why) = limits
+        .iter()
+        .flatten()
+        .find_map(|it| it.shortfall(old, &usage))
+    {
+        return Err(
+            refusal(name, &why).hint(context.in_namespace("kubectl describe resourcequota"))
+        );
+    }
+    let class = class_of(&admitted).unwrap_or_default();
+    if has_manual_volumes(context, name, (class, size), old.len()).await? {
+        return Ok(None);
+    }
+    // A LimitRange may demand more than the small pod has.
+    let small = disk_trial::shrunk(pod.clone());
+    if cluster.as_admitted(&small).await.is_ok() {
+        return Ok(Some(Trial { claim, pod: small }));
+    }
+    match cluster.as_admitted(&pod).await {
+        Err(fault) if !fault.is_already_exists() => Err(rejection(context, name, fault)),
+        _ => Ok(Some(Trial { claim, pod })),
+    }
+}
+
+/// Returns whether the class is known to have no provisioner. Fails unless it then has enough volumes.
+async fn has_manual_volumes(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    (class, size): (&str, &Quantity),
+    needed: usize,
+) -> Result<bool, Error> {
+    let provisioning = context.cluster.provisioning(class).await;
+    let lack = match if_permitted(context, "the StorageClass has a provisioner", provisioning)? {
+        None | Some(Provisioning::Dynamic) => return Ok(false),
+        Some(Provisioning::Manual) => "has no provisioner",
+        Some(Provisioning::NoClass) => "does not exist",
+    };
+    let volumes = context.cluster.bindable_volumes(class, size).await;
+    let volumes = match if_permitted(context, "enough volumes are available", volumes)? {
+        Some(free) if needed <= free => return Ok(true),
+        Some(free) => format!(", and {free} of {needed} volumes of {size} are available"),
+        None => String::new(),
+    };
+    let why = format!("StorageClass {class:?} {lack}{volumes}");
+    Err(refusal(name, &why).hint("kubectl get storageclass,persistentvolume"))
+}
+
+impl Trial {
+    /// Runs the trial and removes it, whatever its result.
+    pub(super) async fn run(
+        &self,
+        context: &Context<'_>,
+        lease: &ChangeLease<'_>,
+        desired: &Ensemble,
+        timeout: Duration,
+    ) -> Result<(), Error> {
+        let (cluster, name) = (context.cluster, &desired.name);
+        context.ui.status(&format!(
+            "try a new disk with the temporary claim and pod {}",
+            name.disk_trial()
+        ));
+        let tried = async {
+            let owner = cluster.create_marker(desired, name.disk_trial()).await?;
+            cluster.create_dependent(&owner, self.claim.clone()).await?;
+            let pod = cluster.create_dependent(&owner, self.pod.clone()).await?;
+            wait_for_write(context, lease, name, &pod, timeout).await
+        };
+        if let Err(error) = Box::pin(tried).await {
+            // The next update or delete removes what this cannot.
+            let _ = tokio::time::timeout(CLEANUP_TIMEOUT, remove(context, name)).await;
+            return Err(error);
+        }
+        remove(context, name).await?;
+        // The first new disk may need its share of a quota.
+        poll::until(timeout, || poll_removal(context, name)).await
+    }
+}
+
+async fn wait_for_write(
+    context: &Context<'_>,
+    lease: &ChangeLease<'_>,
+    name: &EnsembleName,
+    pod: &Pod,
+    timeout: Duration,
+) -> Result<(), Error> {
+    let cluster = context.cluster;
+    let (last, last_fault) = (
+        RefCell::new("its pod has not finished".to_owned()),
+        LastTransientFault::default(),
+    );
+    let renewed = Cell::new(Instant::now());
+    let written = poll::until(timeout, || async {
+        if RENEWAL_INTERVAL < renewed.get().elapsed()
+            && let Ok(Some(seen)) = Box::pin(cluster.observe(name, ProbeOptions::nobody())).await
+        {
+            renewed.set(Instant::now());
+            lease.renew(&seen).await;
+        }
+        match last_fault.record(cluster.trial_state(name, pod).await.map(Some))? {
+            Some(HelperPodState::Done) => return Ok(Some(())),
+            Some(HelperPodState::Failed(why)) => {
+                let why = format!("the trial of a new disk failed: {}", why.trim());
+                return Err(refusal(name, &why).hint("kubectl get storageclass"));
+            }
+            Some(HelperPodState::Waits(why)) if *last.borrow() != why => {
+                context.ui.status(&format!("  waiting: {why}"));
+                last.replace(why);
+            }
+            _ => {}
+        }
+        Ok(None)
+    });
+    written.await.map_err(|error: Error| match error.kind {
+        Kind::Deadline => {
+            let text = format!(
+                "no disk was replaced, because the trial of a new one did not finish in time: {}",
+                last.borrow()
+            );
+            let events = format!(
+                "kubectl get events --field-selector involvedObject.name={}",
+                name.disk_trial()
+            );
+            last_fault
+                .attach_to_timeout(Error::new(Kind::Deadline, text))
+                .hint(context.in_namespace(&events))
+        }
+        Kind::Interrupted | Kind::Terminated => error.hint(format!("nothing is lost: {RUN_AGAIN}")),
+        _ => error,
+    })
+}
+
+/// Starts the deletion of a trial, if there is one.
+pub(super) async fn remove(context: &Context<'_>, name: &EnsembleName) -> Result<(), Error> {
+    if let Some(volume) = context.cluster.remove_trial(name).await? {
+        context.ui.warning(&format!(
+            "the trial's volume remains if its reclaim policy is Retain; an administrator can check: kubectl get persistentvolume {volume}"
+        ));
+    }
+    Ok(())
+}
+
+/// One round of the wait for a deleted trial to disappear.
+pub(super) async fn poll_removal(
+    context: &Context<'_>,
+    name: &EnsembleName,
+) -> Result<Option<()>, Error> {
+    let is_gone = context.cluster.is_trial_gone(name).await;
+    LastTransientFault::default().record(is_gone.map(|it| it.then_some(())))
+}
+
+pub(super) fn refusal(name: &EnsembleName, why: &str) -> Error {
+    Error::new(
+        Kind::Refused,
+        format!("cannot move ensemble {name} to new disks: {why}"),
+    )
+}
+
+fn rejection(context: &Context<'_>, name: &EnsembleName, fault: Fault) -> Error {
+    if !fault.is_quota_exceeded() {
+        return fault.into();
+    }
+    let why = format!("the trial of a new disk needs room for one more claim and pod: {fault}");
+    refusal(name, &why).hint(context.in_namespace("kubectl describe resourcequota"))
+}
+
+/// Turns a missing right into a warning. `question` completes "whether QUESTION is unknown".
+fn if_permitted<T>(
+    context: &Context<'_>,
+    question: &str,
+    answer: Result<T, Fault>,
+) -> Result<Option<T>, Fault> {
+    match answer {
+        Err(Fault::Forbidden(denied)) => {
+            let right = &denied.right;
+            context.ui.warning(&format!(
+                "whether {question} is unknown; this right is missing: {right}"
+            ));
+            Ok(None)
+        }
+        answer => answer.map(Some),
+    }
+}
