@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::PodTemplateSpec;
-use kube::ResourceExt as _;
 
 use crate::cluster::Fault;
 use crate::cluster::change::quota_room::Limit;
@@ -112,7 +111,7 @@ async fn find_objection(
     let sets: Vec<StatefulSet> = cluster.list_of_ensemble(&seen.name).await?;
     let set = sets
         .iter()
-        .find(|it| it.name_any() == seen.name.stateful_set(id));
+        .find(|it| it.metadata.name == Some(seen.name.stateful_set(id)));
     let template = change.templates.get(&id).map(Box::as_ref);
     let (Some(present), Some(next)) = (trial_pod(set, None), trial_pod(set, template)) else {
         return Ok(None);
@@ -181,7 +180,7 @@ fn trial_pod(set: Option<&StatefulSet>, template: Option<&PodTemplateSpec>) -> O
         set.spec.as_mut()?.template = template.clone();
     }
     let mut pod = predicted_pod_and_claim::pod(&set)?;
-    pod.metadata.name = Some(format!("{}-1", set.name_any()));
+    pod.metadata.name = set.metadata.name.map(|it| it + "-1");
     Some(pod)
 }
 
@@ -211,7 +210,9 @@ async fn check_quotas(
     let name = &change.seen.name;
     let pods: Vec<Pod> = context.cluster.list_of_ensemble(name).await?;
     let of = |id| {
-        let pod = pods.iter().find(|it| it.name_any() == name.pod(id));
+        let pod = pods
+            .iter()
+            .find(|it| it.metadata.name == Some(name.pod(id)));
         pod.map(pod_usage).unwrap_or_default()
     };
     let old: Vec<Usage> = recreated_servers(change.steps)

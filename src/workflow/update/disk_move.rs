@@ -2,7 +2,6 @@
 //! given up, asks for confirmation, and records the move.
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
-use kube::ResourceExt as _;
 
 use crate::cluster::change::disk_move::class_of;
 use crate::cluster::change::disk_move::is_larger;
@@ -76,7 +75,7 @@ pub(super) async fn with_named_class(
         && let Some(mut claim) = manifest::disk_trial::claim(desired)
     {
         require_permissions(context, desired, &[NEEDS], ROLE).await?;
-        claim.metadata.name = Some(format!("{}-default", claim.name_any()));
+        claim.metadata.name = Some(format!("{}-default", desired.name.disk_trial()));
         let admitted = context.cluster.as_admitted(&claim).await?;
         let default = class_of(&admitted).ok_or_else(|| {
             refusal(&desired.name, "the cluster has no default StorageClass")
@@ -115,7 +114,7 @@ impl<'a> DiskMove<'a> {
 
     pub(super) fn old_disks(&self) -> OldDisks {
         let all = self.old.iter();
-        all.map(|(id, claim)| (*id, claim.uid().unwrap_or_default()))
+        all.map(|(id, claim)| (*id, claim.metadata.uid.clone().unwrap_or_default()))
             .collect()
     }
 
