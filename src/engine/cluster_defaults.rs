@@ -1,14 +1,20 @@
 //! Applies cluster-specific defaults to a new ensemble.
 
+use crate::cluster::Fault;
 use crate::engine::Context;
 use crate::engine::policy_detection::with_policy_mode;
 use crate::ensemble::Ensemble;
+use crate::ensemble::Quantity;
+use crate::ensemble::intent::recommended;
 use crate::ensemble::intent::variable_defaults;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
+use crate::manifest;
+use crate::plan::create::cpu_request;
 
-/// Sets the network policy and the user id that suit the namespace, unless flags state them.
+/// Sets the network policy, the CPU request and the user id that suit the namespace, unless flags
+/// state them.
 ///
 /// # Errors
 /// API discovery fails. If it is forbidden, there is only a warning.
@@ -18,6 +24,9 @@ pub(crate) async fn with_cluster_defaults(
     omitted: OmittedFlags,
 ) -> Result<Ensemble, Error> {
     let mut ensemble = with_policy_mode(context, ensemble, omitted.policy).await?;
+    if omitted.cpu && ensemble.defaults().cpu.is_some() {
+        ensemble.defaults_mut().cpu = Box::pin(default_cpu_request(context, &ensemble)).await?;
+    }
     if !omitted.user {
         return Ok(ensemble);
     }
@@ -29,6 +38,78 @@ pub(crate) async fn with_cluster_defaults(
         Err(fault) => return Err(fault.into()),
     }
     Ok(ensemble)
+}
+
+/// Returns the default CPU request that the namespace admits, and explains an unusual one.
+async fn default_cpu_request(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+) -> Result<Option<Quantity>, Error> {
+    let (ui, name, usual) = (context.ui, &ensemble.name, recommended::cpu());
+    match context.cluster.intent(name).await {
+        Err(fault) if !fault.is_forbidden() => return Err(fault.into()),
+        // `restore` does not need the right to read the intent.
+        Ok((Intent::Absent, _)) | Err(_) => {}
+        // The caller takes the existing ensemble's request.
+        Ok(_) => return Ok(None),
+    }
+    let request = match fit_cpu_request(context, ensemble).await {
+        Ok(request) => Ok(request),
+        Err(Fault::Forbidden(denied)) => Err(denied.right),
+        Err(fault) => return Err(fault.into()),
+    };
+    match &request {
+        // The limit takes the place of the default.
+        _ if ensemble.cpu_limit.is_some() => {}
+        Ok(Some(request)) if *request == usual => {}
+        Ok(Some(request)) => ui.status(&format!(
+            "each server requests {request} of CPU instead of {usual}, to fit the namespace's LimitRange or ResourceQuota"
+        )),
+        Ok(None) => ui.status("the CPU request is left to the namespace's LimitRange or admission policy"),
+        Err(right) => {
+            ui.warning(&format!("no CPU request is added, because it is unknown whether the namespace allows one; this right is missing: {right}"));
+            let update = context.in_namespace(&format!("kubectl zk update {name} --cpu {usual}"));
+            ui.hint(&format!("to add it later: {update}"));
+        }
+    }
+    Ok(request.unwrap_or_default())
+}
+
+async fn fit_cpu_request(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+) -> Result<Option<Quantity>, Fault> {
+    let range = context.cluster.cpu_limit_range().await?;
+    let quota = context.cluster.remaining_cpu_quota().await?;
+    let request = cpu_request::default_request(ensemble.roles().len(), range, quota);
+    // A policy such as GKE Autopilot's supplies a missing request, but rejects a small one.
+    // The last attempt rules out a passing cause, such as a new namespace without a ServiceAccount.
+    let is_cause_of_rejection = !is_admitted(context, ensemble, request.clone()).await?
+        && is_admitted(context, ensemble, None).await?
+        && !is_admitted(context, ensemble, request.clone()).await?;
+    Ok(request.filter(|_| !is_cause_of_rejection))
+}
+
+/// Creates a StatefulSet and its pod with this default request in a dry run, as far as the user's
+/// permissions allow.
+async fn is_admitted(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    request: Option<Quantity>,
+) -> Result<bool, Fault> {
+    let mut candidate = ensemble.clone();
+    candidate.defaults_mut().cpu = request;
+    let objects = manifest::build(&candidate);
+    let Some(set) = objects.stateful_sets.first() else {
+        return Ok(true);
+    };
+    let passes = |result: Result<(), Fault>| match result {
+        Err(Fault::Forbidden(denied)) => Ok(denied.right.is_named()),
+        Err(fault) if fault.is_transient() => Err(fault),
+        result => Ok(result.is_ok()),
+    };
+    Ok(passes(context.cluster.admit(Some(set.clone())).await)?
+        && passes(context.cluster.admit_pod(set).await)?)
 }
 
 /// Fills omitted settings from the existing ensemble of the same name, if any.

@@ -12,6 +12,7 @@ pub(crate) mod network_policy;
 pub mod placement;
 pub mod pod_template;
 pub mod quantity;
+pub(crate) mod recommended;
 pub mod roles;
 pub(crate) mod security_settings;
 pub mod service;
@@ -223,7 +224,8 @@ fn is_zero(count: &u8) -> bool {
 }
 
 impl Ensemble {
-    /// An ensemble of three servers with the defaults of `create`.
+    /// An ensemble of three servers with the defaults that all releases share. `create` also records
+    /// a default CPU request and tuned settings.
     pub fn new(name: EnsembleName) -> Self {
         Self {
             name,
@@ -346,7 +348,7 @@ impl Ensemble {
     }
 
     /// Returns the maximum heap size in MiB.
-    fn heap_limit(&self) -> i128 {
+    pub(crate) fn heap_limit(&self) -> i128 {
         self.memory.mebibytes() * HEAP_LIMIT_PERCENT / 100
     }
 

@@ -12,6 +12,7 @@ use crate::ensemble::intent::setting;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::config_file;
+use crate::flags::disks::DiskFlags;
 use crate::flags::file_argument;
 use crate::flags::pod_template;
 use crate::flags::unset::Unset;
@@ -30,6 +31,9 @@ impl UpdateFlags {
         let heap = self.jvm_flags.is_some() || self.memory.is_some() || self.heap.is_some();
         let sets = self.config_file.is_some() || !self.config.is_empty();
         set_some(&mut desired.pod_template, self.read_pod_template()?);
+        if let Some(is_enabled) = self.policy.metrics {
+            desired.set_metrics(is_enabled);
+        }
         self.apply_settings(&mut desired.config)?;
         if let Some(name) = &self.service_account {
             desired.pod_template = Some(PodTemplate::with_service_account(
@@ -51,7 +55,9 @@ impl UpdateFlags {
             &mut desired.image_pull_policy,
             self.image_pull_policy.map(Into::into),
         );
-        set_some(&mut desired.cpu, self.cpu);
+        if let Some(request) = self.cpu {
+            desired.set_cpu_request(Some(request).filter(|it| 0 < it.millis()));
+        }
         set_some(&mut desired.cpu_limit, self.cpu_limit);
         set_some(&mut desired.heap, self.heap);
         set_list(&mut desired.image_pull_secrets, self.image_pull_secrets);
@@ -200,14 +206,18 @@ fn usage_error(error: impl std::fmt::Display) -> Error {
     Error::new(Kind::Usage, error.to_string())
 }
 
-/// Resets the `unset` flags and then applies `change`. Rejects a smaller disk, because Kubernetes
-/// cannot shrink a PersistentVolumeClaim.
+/// Resets the `unset` flags and then applies `change`. Rejects a smaller disk unless it may be
+/// replaced, because Kubernetes cannot shrink a PersistentVolumeClaim.
 pub(crate) fn apply_update(
     mut current: Ensemble,
     change: UpdateFlags,
     unset: &[Unset],
+    disks: &DiskFlags,
 ) -> Result<Ensemble, Error> {
-    let size = disk_size(&current).cloned();
+    let size = disk_size(&current)
+        .filter(|_| !disks.replace_disks)
+        .cloned();
+    disks.apply(&mut current)?;
     for flag in unset {
         flag.reset(&mut current);
     }
@@ -216,7 +226,8 @@ pub(crate) fn apply_update(
         (Some(before), Some(after)) if *after < before => Err(Error::new(
             Kind::Usage,
             format!("a disk of {before} cannot shrink to {after}"),
-        )),
+        )
+        .hint("add --replace-disks to move the servers to smaller disks, one at a time")),
         _ => Ok(desired),
     }
 }

@@ -19,7 +19,7 @@ use crate::flags::value_parsers::check_release;
 use crate::flags::value_parsers::object_name;
 use crate::flags::value_parsers::user;
 
-/// The desired ensemble. The defaults are [`Ensemble::new`]'s.
+/// The desired ensemble.
 #[derive(Args, Debug, Default, PartialEq)]
 pub struct EnsembleFlags {
     /// Number of voting servers, 1 to 9, preferably odd [default: 3]
@@ -53,7 +53,7 @@ impl EnsembleFlags {
             let text = format!("{key}- removes {key}, but there is nothing to remove yet");
             return Err(Error::new(Kind::Usage, text));
         }
-        self.over(Ensemble::new(name))
+        self.over(Ensemble::recommended(name))
     }
 
     /// Builds the intent with `usual` as the defaults, such as the settings from a backup. The
@@ -91,6 +91,7 @@ impl EnsembleFlags {
         OmittedFlags {
             image: self.change.image.is_none(),
             user: self.run_as_user.is_none(),
+            cpu: self.change.cpu.is_none(),
             security: self.change.security.omitted(),
             policy: self
                 .change

@@ -1,4 +1,4 @@
-//! `--network-policy` and `--allow-from`.
+//! `--network-policy`, `--allow-from` and `--metrics`.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -18,7 +18,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::value_parsers;
 
-/// The flags that describe an ensemble's NetworkPolicy.
+/// The flags that decide which of an ensemble's ports are open, and to whom.
 #[derive(Args, Clone, Debug, Default, PartialEq)]
 pub struct PolicyFlags {
     /// Admit only members to the peer and election ports. open allows all other ports, isolated
@@ -30,6 +30,9 @@ pub struct PolicyFlags {
     /// NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)
     #[arg(long, value_name = "SOURCE", value_parser = client_source, help_heading = "Network options")]
     allow_from: Vec<ClientSource>,
+    /// Serve Prometheus metrics; without them, the servers are faster [default: true]
+    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "BOOL", help_heading = "Network options")]
+    pub(super) metrics: Option<bool>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]

@@ -42,6 +42,14 @@ fn size(text: &str, mebibytes_from: i128) -> Result<Quantity, String> {
     })
 }
 
+/// Parses a CPU request. Zero stands for no request, and is never stored.
+pub(crate) fn cpu_request(text: &str) -> Result<Quantity, String> {
+    match text {
+        "0" | "0m" | "none" => Ok(Quantity::from_millis(0)),
+        amount => cpu(amount),
+    }
+}
+
 /// Parses an amount of CPU.
 pub(crate) fn cpu(text: &str) -> Result<Quantity, String> {
     const UNITS: &str = "CPU is measured in cores or thousandths of a core";

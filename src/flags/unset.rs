@@ -72,7 +72,7 @@ impl Unset {
             Self::Image => desired.image = usual.image,
             Self::ImagePullPolicy => desired.image_pull_policy = None,
             Self::ImagePullSecret => desired.image_pull_secrets.clear(),
-            Self::Cpu => desired.cpu = None,
+            Self::Cpu => desired.set_cpu_request(None),
             Self::CpuLimit => desired.cpu_limit = None,
             Self::Memory => desired.memory = usual.memory,
             Self::Heap => desired.heap = None,

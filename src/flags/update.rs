@@ -40,8 +40,8 @@ pub struct UpdateFlags {
     /// Size of each server's disk [default: 8Gi]
     #[arg(long, value_name = "SIZE", value_parser = quantity::storage)]
     pub storage: Option<Quantity>,
-    /// CPU request of each server
-    #[arg(long, value_name = "CPU", value_parser = quantity::cpu)]
+    /// CPU request of each server, or 0 for none [default: 250m]
+    #[arg(long, value_name = "CPU", value_parser = quantity::cpu_request)]
     pub cpu: Option<Quantity>,
     /// CPU limit of each server
     #[arg(long, value_name = "CPU", value_parser = quantity::cpu, help_heading = "Pod options")]
@@ -125,7 +125,7 @@ pub struct UpdateFlags {
     /// ServiceAccount of the pods; stored in the pod template
     #[arg(long, value_name = "NAME", value_parser = object_name, help_heading = "Pod options")]
     pub service_account: Option<String>,
-    /// The flags of the network policy.
+    /// The flags of the network policy and the metrics port.
     #[command(flatten)]
     pub policy: PolicyFlags,
     /// The flags for TLS and authentication.

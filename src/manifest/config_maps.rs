@@ -11,7 +11,6 @@ use ring::digest::SHA256;
 use crate::ensemble::Ensemble;
 use crate::ensemble::formatting::hex;
 use crate::ensemble::intent::labels;
-use crate::ensemble::intent::setting;
 use crate::ensemble::java_properties;
 
 /// The key of the intent.
@@ -93,7 +92,7 @@ fn zoo_cfg(ensemble: &Ensemble) -> String {
     let mut text = String::new();
     let mut settings = ensemble.security.default_keys();
     settings.retain(|key, _| ensemble.property(key).is_none());
-    settings.extend(setting::effective(&ensemble.config));
+    settings.extend(ensemble.effective_config());
     settings.extend(ensemble.security.fixed_keys());
     for (key, value) in settings {
         let _ = writeln!(text, "{key}={}", java_properties::escape(&value));
@@ -132,6 +131,7 @@ fn config_map(metadata: ObjectMeta, data: BTreeMap<String, String>) -> ConfigMap
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ensemble::intent::setting;
 
     fn ensemble() -> Ensemble {
         Ensemble::new("zk".parse().unwrap())

@@ -139,7 +139,12 @@ fn container(ensemble: &Ensemble, role: &ServerParams<'_>) -> Container {
     if ensemble.security.needs_secrets() {
         command.extend(["bash", "/zk/secure"]);
     }
-    let ports = tls.client_ports().iter().chain(&[PEER, ELECTION, METRICS]);
+    let metrics = (!ensemble.has_metrics_disabled()).then_some(&METRICS);
+    let ports = tls
+        .client_ports()
+        .iter()
+        .chain(&[PEER, ELECTION])
+        .chain(metrics);
     Container {
         name: container_name(role.id),
         image: Some(ensemble.image.clone()),
@@ -186,14 +191,14 @@ fn container_port((name, number): (&str, i32)) -> ContainerPort {
 
 fn resources(ensemble: &Ensemble) -> ResourceRequirements {
     let quantity = |quantity: &crate::ensemble::Quantity| Quantity(quantity.to_string());
-    let with = |cpu: &Option<crate::ensemble::Quantity>| {
+    let with = |cpu: Option<&crate::ensemble::Quantity>| {
         let memory = ("memory".to_owned(), quantity(&ensemble.memory));
-        let cpu = cpu.as_ref().map(|cpu| ("cpu".to_owned(), quantity(cpu)));
+        let cpu = cpu.map(|cpu| ("cpu".to_owned(), quantity(cpu)));
         Some(cpu.into_iter().chain([memory]).collect())
     };
     ResourceRequirements {
-        requests: with(&ensemble.cpu),
-        limits: with(&ensemble.cpu_limit),
+        requests: with(ensemble.cpu_request()),
+        limits: with(ensemble.cpu_limit.as_ref()),
         claims: None,
     }
 }

@@ -29,6 +29,8 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
+use crate::workflow::create::permissions::LIST_LIMIT_RANGES;
+use crate::workflow::create::permissions::LIST_QUOTAS;
 use crate::workflow::restore::new_ensemble;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::workflow::restore::step_report::StepReport;
@@ -84,6 +86,8 @@ pub const VERB: VerbSpec = VerbSpec {
         required("secrets", "create", CREATES_OBJECTS),
         required(STATEFUL_SETS, "patch", CREATES_OBJECTS),
         required(STATEFUL_SETS, "create", CREATES_OBJECTS),
+        LIST_LIMIT_RANGES,
+        LIST_QUOTAS,
     ],
     formats: STEP_FORMATS,
 };

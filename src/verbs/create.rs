@@ -243,6 +243,11 @@ pub async fn print(
             "no NetworkPolicy is printed; to close the quorum ports, {choose_mode}"
         ));
     }
+    if let (None, Some(request)) = (&ensemble.cpu, ensemble.cpu_request()) {
+        ui.hint(&format!(
+            "each pod requests {request} of CPU; if a LimitRange or quota forbids that, add --cpu 0"
+        ));
+    }
     if secrets.is_empty() {
         let existing = namespace.map_or(String::new(), |namespace| format!(" -n {namespace}"));
         ui.hint(&format!("the Secret {} is not printed: --with-identity prints a fresh one, and `kubectl zk create {}{existing}` creates one", ensemble.name.identity(), ensemble.name));

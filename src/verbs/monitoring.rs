@@ -32,7 +32,6 @@ use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
-use crate::ui::Ui;
 use crate::ui::format::serialize;
 use crate::view::monitoring::dashboard;
 use crate::view::monitoring::objects;
@@ -125,7 +124,7 @@ pub(crate) async fn run(context: &Context<'_>, args: MonitoringArgs) -> Result<E
         max_buffer: max_buffer_errors::from_jvm_flags(&ensemble.jvm_flags)
             .unwrap_or(max_buffer_errors::DEFAULT),
     };
-    warn_of_obstacles(ui, &ensemble);
+    warn_of_obstacles(context, &ensemble);
     let file = match args.file {
         Some(PlainFile::PrometheusRules) => rules::rule_file(&target),
         Some(PlainFile::PrometheusScrape) => scrape::scrape_file(namespace, name),
@@ -202,8 +201,13 @@ async fn certificate_expiry(
     Ok(expiry)
 }
 
-fn warn_of_obstacles(ui: &Ui, ensemble: &Ensemble) {
-    let port = METRICS.1;
+fn warn_of_obstacles(context: &Context<'_>, ensemble: &Ensemble) {
+    let (ui, name, port) = (context.ui, &ensemble.name, METRICS.1);
+    if ensemble.has_metrics_disabled() {
+        ui.warning(&format!(
+            "ensemble {name} has --metrics=false, so Prometheus has nothing to scrape"
+        ));
+    }
     if ensemble.network_policy && ensemble.network_policy_mode == Some(PolicyMode::Isolated) {
         ui.warning(&format!("the ensemble's NetworkPolicy is isolated, so another policy must admit Prometheus to port {port}"));
     }
@@ -222,6 +226,10 @@ fn warn_of_obstacles(ui: &Ui, ensemble: &Ensemble) {
         ui.warning(&format!(
             "with {key}={value}, Prometheus does not get all metrics from port {port}"
         ));
+    }
+    if !ensemble.exports_metrics() {
+        let update = context.in_namespace(&format!("kubectl zk update {name} --metrics=true"));
+        ui.hint(&format!("to turn the metrics on: {update}"));
     }
 }
 

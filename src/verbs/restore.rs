@@ -198,7 +198,7 @@ async fn restore(
             .hint("choose another name, or bring back single znodes with --path"));
     }
     let former = if args.default_settings {
-        Ensemble::new(args.name.clone())
+        Ensemble::recommended(args.name.clone())
     } else {
         prepared.stored_settings(context.ui, &args.name)?
     };
@@ -207,6 +207,7 @@ async fn restore(
         security: OmittedSecurity::default(),
         image: args.image.is_none(),
         user: true,
+        cpu: true,
         // `create` applies the policy later, so only its mode is needed now.
         policy: if args.default_settings
             || prepared.policy_detection(&ensemble) != PolicyDetection::None

@@ -1,5 +1,6 @@
 //! Finds the existing objects with names that an ensemble would use, and determines who owns them.
 
+mod cpu_constraints;
 pub mod network_policies;
 mod openshift;
 mod quotas;

@@ -194,7 +194,8 @@ pub(crate) fn with_leftover_hints(
 fn verb_for(field: &str) -> &'static str {
     match field {
         "replicas" | "observers" => " (use `kubectl zk scale`)",
-        "storage.claim.class" | "storage" | "placement.runAsUser" => {
+        "storage.claim.class" => " (use `kubectl zk update --replace-disks`)",
+        "storage" | "placement.runAsUser" => {
             " (fixed at creation: create another ensemble under a different name)"
         }
         _ => " (use `kubectl zk update`)",

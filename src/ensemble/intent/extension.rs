@@ -1,6 +1,7 @@
 //! The extensible part of the intent. `Ensemble` cannot gain a field without breaking programs that
 //! construct it, so new settings belong in the opaque type of its `security` field.
 
+use std::collections::BTreeMap;
 use std::ops::Deref;
 use std::ops::DerefMut;
 
@@ -9,6 +10,7 @@ use serde::Deserializer;
 use serde::Serialize;
 use serde::Serializer;
 
+use crate::ensemble::Quantity;
 use crate::ensemble::intent::security_settings::SecuritySettings;
 
 /// The settings that have no public field in `Ensemble`. Each is stored at the top level of
@@ -19,6 +21,26 @@ use crate::ensemble::intent::security_settings::SecuritySettings;
 pub struct IntentExtension {
     #[serde(skip_serializing_if = "SecuritySettings::is_default")]
     security: SecuritySettings,
+    #[serde(skip_serializing_if = "RecordedDefaults::is_empty")]
+    pub(super) defaults: RecordedDefaults,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(super) metrics_disabled: bool,
+}
+
+/// The defaults with which an ensemble was created. Flags override them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(crate) struct RecordedDefaults {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) cpu: Option<Quantity>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) config: BTreeMap<String, String>,
+}
+
+impl RecordedDefaults {
+    fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
 }
 
 impl Deref for IntentExtension {
@@ -44,6 +66,9 @@ impl Serialize for IntentExtension {
 
 impl<'de> Deserialize<'de> for IntentExtension {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        SecuritySettings::deserialize(deserializer).map(|security| Self { security })
+        SecuritySettings::deserialize(deserializer).map(|security| Self {
+            security,
+            ..Self::default()
+        })
     }
 }

@@ -35,6 +35,13 @@ impl Quantity {
         self.units() >> 20
     }
 
+    pub(crate) fn from_millis(thousandths: i128) -> Self {
+        Self {
+            text: format!("{thousandths}m"),
+            thousandths,
+        }
+    }
+
     pub(crate) fn from_mebibytes(number: i128) -> Self {
         Self {
             text: match number % 1024 {

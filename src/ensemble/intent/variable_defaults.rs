@@ -1,5 +1,6 @@
-//! The defaults that vary: the image depends on the plugin version, and the user and the network
-//! policy on the cluster. An existing ensemble keeps the defaults that it was created with.
+//! The defaults that vary: the image and the tuned settings depend on the plugin version, and the
+//! user, the CPU request and the network policy on the cluster. An existing ensemble keeps the
+//! defaults that it was created with.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::DEFAULT_IMAGE;
@@ -21,6 +22,8 @@ pub(crate) struct OmittedFlags {
     pub(crate) image: bool,
     /// `--run-as-user` was not given.
     pub(crate) user: bool,
+    /// `--cpu` was not given.
+    pub(crate) cpu: bool,
     /// `--network-policy` does not state a mode.
     pub(crate) policy: PolicyDetection,
     pub(crate) security: OmittedSecurity,
@@ -61,6 +64,10 @@ impl OmittedFlags {
         existing: &Ensemble,
     ) -> Ensemble {
         let mut kept = desired.clone();
+        kept.defaults_mut().clone_from(existing.defaults());
+        if !self.cpu || existing.cpu.is_some() {
+            kept.defaults_mut().cpu.clone_from(&desired.defaults().cpu);
+        }
         self.security
             .keep_existing(&mut kept.security, &existing.security);
         if self.image && has_default_image(desired) && has_default_image(existing) {
@@ -128,6 +135,7 @@ mod tests {
             policy: PolicyDetection::None,
             image: true,
             user: true,
+            cpu: true,
         };
         let desired = ensemble(DEFAULT_IMAGE, None);
         let older = ensemble(FORMER_IMAGE, Some(1000));

@@ -55,7 +55,9 @@ impl Node {
             && wanted.all(|(key, value)| self.labels.get(key) == Some(value))
             && taints.all(is_tolerated)
             && fits(&ensemble.memory, &self.memory)
-            && ensemble.cpu.as_ref().is_none_or(|cpu| fits(cpu, &self.cpu))
+            && ensemble
+                .cpu_request()
+                .is_none_or(|cpu| fits(cpu, &self.cpu))
     }
 }
 

@@ -22,6 +22,8 @@ use crate::rights::requirement::STATEFUL_SETS;
 use crate::rights::requirement::WHY_PROBE;
 use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
+use crate::workflow::create::permissions::LIST_LIMIT_RANGES;
+use crate::workflow::create::permissions::LIST_QUOTAS;
 
 pub(crate) const DEFAULT_DNS_DELAY: &str = "60s";
 
@@ -113,6 +115,8 @@ pub(crate) const ADOPT_NEEDS: &[Need] = &[
     ),
     required("secrets", "delete", TEMPORARY_OBJECTS),
     REMOVE_FROM_ENDPOINTS,
+    LIST_LIMIT_RANGES,
+    LIST_QUOTAS,
     optional(
         "zookeeperclusters.zookeeper.pravega.io",
         "get",

@@ -150,9 +150,10 @@ pub(super) fn with_flags(
         labels,
         annotations,
         network_policy,
-        security,
         ..
     } = current.clone();
+    let mut security = desired.security.clone();
+    (*security).clone_from(&current.security);
     let allowed = if adoption.is_in_progress() {
         Ensemble {
             replicas,

@@ -99,7 +99,7 @@ impl SourceDefaults {
         logins: &SourceLogins,
     ) -> Self {
         let mut defaults = Self {
-            ensemble: Ensemble::new(name),
+            ensemble: Ensemble::recommended(name),
             not_carried_over: Vec::new(),
         };
         let (server, source) = (found.leader(), &adoption.source);
@@ -165,7 +165,10 @@ impl SourceDefaults {
         ensemble.memory = quantity(limits, "memory")
             .or(quantity(requests, "memory").max(for_heap))
             .unwrap_or(ensemble.memory.clone());
-        (ensemble.cpu, ensemble.cpu_limit) = (quantity(requests, "cpu"), quantity(limits, "cpu"));
+        if let request @ Some(_) = quantity(requests, "cpu") {
+            ensemble.set_cpu_request(request);
+        }
+        ensemble.cpu_limit = quantity(limits, "cpu");
         // The default heap follows later changes of the memory, so only a larger one is carried over.
         match heap.filter(|it| ensemble.heap_mebibytes() + 1 < *it) {
             Some(heap) if heap <= ensemble.memory.mebibytes() * 4 / 5 => {
@@ -246,7 +249,13 @@ impl SourceDefaults {
     fn take_settings(&mut self, config: &ServerConfig) {
         let has_prefix =
             |key: &str, prefixes: &[&str]| prefixes.iter().any(|it| key.starts_with(it));
-        let (defaults, mut dropped) = (setting::effective(&BTreeMap::new()), Vec::new());
+        // A value is implied only if it is the default with and without the tuned settings, which
+        // depend on other settings.
+        let defaults = [
+            setting::effective(&BTreeMap::new()),
+            self.ensemble.effective_config(),
+        ];
+        let mut dropped = Vec::new();
         let mut settings = config.settings();
         settings.entry("tickTime").or_insert(DEFAULT_TICK_TIME);
         for (key, value) in settings {
@@ -254,7 +263,9 @@ impl SourceDefaults {
                 && has_prefix(key, &["enforce.auth.", "sessionRequire"]);
             if is_taken_as_flag
                 || has_prefix(key, LAYOUT_KEYS)
-                || defaults.get(key).is_some_and(|it| it == value)
+                || defaults
+                    .iter()
+                    .all(|it| it.get(key).is_some_and(|it| it == value))
             {
                 continue;
             }

@@ -10,6 +10,12 @@ use crate::rights::requirement::WHY_PROBE;
 use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 
+pub(crate) const LIST_LIMIT_RANGES: Need =
+    optional("limitranges", "list", "which default CPU request is valid");
+
+pub(crate) const LIST_QUOTAS: Need =
+    optional("resourcequotas", "list", "which default CPU request fits");
+
 /// The permissions, in request order.
 pub(crate) const CREATE_NEEDS: &[Need] = &[
     required(
@@ -79,6 +85,8 @@ pub(crate) const CREATE_NEEDS: &[Need] = &[
         "list",
         "whether other policies select the pods, for the default policy",
     ),
+    LIST_LIMIT_RANGES,
+    LIST_QUOTAS,
     optional("configmaps", "list", "the status shown at the end"),
     optional(BUDGETS, "list", "the status shown at the end"),
     optional("events", "list", "why a server does not come up"),

@@ -7,6 +7,8 @@ use crate::rights::requirement::Need;
 use crate::rights::requirement::PORT_FORWARD;
 use crate::rights::requirement::STATEFUL_SETS;
 use crate::rights::requirement::required;
+use crate::workflow::create::permissions::LIST_LIMIT_RANGES;
+use crate::workflow::create::permissions::LIST_QUOTAS;
 
 const CHECKS_NAME: &str = "whether the name is free";
 
@@ -30,6 +32,8 @@ pub(crate) const RESTORE_NEEDS: &[Need] = &[
     required(PORT_FORWARD, "create", SENDS),
     required("pods", "delete", "removes that pod"),
     required(DISKS, "patch", "marks the disk as filled"),
+    LIST_LIMIT_RANGES,
+    LIST_QUOTAS,
 ];
 
 /// Permissions needed in addition to those of `create` and `restore`.

@@ -111,7 +111,7 @@ impl PreparedSnapshot {
     pub(crate) fn stored_settings(&self, ui: &Ui, name: &EnsembleName) -> Result<Ensemble, Error> {
         let Some(known) = self.manifest.ensemble.clone() else {
             ui.warning("the settings of the former ensemble are not in the backup: those of `create` are taken");
-            return Ok(Ensemble::new(name.clone()));
+            return Ok(Ensemble::recommended(name.clone()));
         };
         let known: Ensemble = serde_json::from_value(known).map_err(|why| {
             let error = Error::new(Kind::Usage, "cannot read the settings in the backup");

@@ -40,12 +40,13 @@ use crate::fake::load::Load;
 use crate::fake::members::Members;
 
 /// The only warnings about permissions that a verb may print, under the Roles of which releases.
-/// Both releases printed the first too. The others are about protections that 2efd1db did not have.
-const WARNINGS: [(&[&str], &str); 3] = [
+/// Both releases printed the first too. The others are about protections that a release did not have.
+const WARNINGS: [(&[&str], &str); 4] = [
     (
         &RELEASES,
         "Warning: whether Kubernetes would accept the servers'",
     ),
+    (&RELEASES, "Warning: no CPU request is added"),
     (&["2efd1db"], "Warning: no NetworkPolicy is added"),
     (
         &["2efd1db"],

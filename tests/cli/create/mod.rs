@@ -7,6 +7,7 @@ mod defaults;
 mod dry_run;
 mod interrupted;
 mod platforms;
+mod recommended;
 mod refusals;
 mod rerun_after_fix;
 mod retained_disks;
@@ -43,6 +44,11 @@ async fn makes_an_ensemble() {
     get networkpolicies/zk
     patch networkpolicies/zk dryRun=All fieldManager=kubectl-zk force=true
     get discovery/groups in all
+    get configmaps/zk
+    list limitranges
+    list resourcequotas
+    create statefulsets/zk-server-1 dryRun=All
+    create pods/zk-server-1-0 dryRun=All
     get configmaps/zk
     list persistentvolumeclaims
     get configmaps/zk-founded

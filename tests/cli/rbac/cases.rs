@@ -119,7 +119,11 @@ const REPLACE: [Case; 3] = [
 ];
 const REPAIR: [Case; 1] = [after("", moved, "repair zk --addresses")];
 const RESTORES: &str = "restore new --from tests/cli/restore/zk.tgz";
-const RESTORE: [Case; 3] = [
+const RESTORE: [Case; 4] = [
+    first(
+        |_| (),
+        "restore new --from tests/cli/restore/zk.tgz --default-settings",
+    ),
     first(|_| (), RESTORES),
     first(half_restored, RESTORES),
     on(

@@ -70,5 +70,5 @@ async fn nothing_changes_them() {
     let said = world.zk("create zk").await.failed().stderr.clone();
     let why = "cannot create ensemble zk: StatefulSet zk-server-1 exists, but is labelled app.kubernetes.io/instance=app: someone relabelled its objects\nhint: to restore the labels: ";
     assert!(said.contains(why), "{said}");
-    assert_eq!(world.api.changes(), "");
+    assert_eq!(world.api.applied_changes(), "");
 }
