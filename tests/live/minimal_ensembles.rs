@@ -23,7 +23,14 @@ fn one_server_keeps_its_data() {
 fn servers_without_disks_outlive_one_pod() {
     let namespace = Namespace::new("ephemeral");
     namespace
-        .zk(&["create", "zk", "--memory", "384Mi", "--ephemeral"])
+        .zk(&[
+            "create",
+            "zk",
+            "--memory",
+            "384Mi",
+            "--cpu=0",
+            "--ephemeral",
+        ])
         .exits_with(0)
         .stderr_contains("Warning: --ephemeral");
     let zk = namespace.ensemble("zk");

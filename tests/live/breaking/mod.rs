@@ -3,7 +3,9 @@
 
 mod adoption;
 mod backup;
+mod busy_nodes;
 mod control_plane;
+mod large_data;
 mod late_node;
 mod network_policy;
 mod nodes;

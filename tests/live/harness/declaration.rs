@@ -23,6 +23,7 @@ const AREAS: &[&str] = &[
     "disks",
     "docs",
     "install",
+    "load",
     "monitoring",
     "rbac",
     "releases",

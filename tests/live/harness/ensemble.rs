@@ -23,7 +23,8 @@ use crate::harness::testbed;
 
 /// Flags for small servers, so that several ensembles fit. Without the C2 compiler a JVM starts in
 /// two thirds of the CPU time, and the tests start many.
-pub(crate) const SMALL: [&str; 5] = [
+pub(crate) const SMALL: [&str; 6] = [
+    "--cpu=0",
     "--memory",
     "384Mi",
     "--storage",

@@ -13,6 +13,7 @@ pub(crate) mod random;
 pub(crate) mod rolling;
 pub(crate) mod s3;
 pub(crate) mod scaling;
+pub(crate) mod stability;
 pub(crate) mod subprocess;
 pub(crate) mod terminal;
 pub(crate) mod test_slots;

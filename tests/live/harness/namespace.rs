@@ -84,7 +84,8 @@ impl Namespace {
         let name = format!("live-{test}-{number}-{}", std::process::id());
         let namespace = serde_json::json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name,
             "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}});
-        // Without a request a server has a fiftieth of the weight of one that asks for 100m, and starves beside another test's.
+        // Every container requests 50m, so that none starves beside another test's. The plugin's
+        // larger default would not let all ensembles fit on the nodes, and `SMALL` turns it off.
         let share = serde_json::json!({"apiVersion": "v1", "kind": "LimitRange", "metadata": {"name": "share"},
             "spec": {"limits": [{"type": "Container", "defaultRequest": {"cpu": "50m"}}]}});
         let new = Self {

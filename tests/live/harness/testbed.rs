@@ -181,6 +181,18 @@ pub(crate) fn firewall() -> Fault {
     broken(&["firewall", "on"], &["firewall", "off"])
 }
 
+/// Limits the rate at which a node sends, such as `500mbit`, until the result is dropped.
+pub(crate) fn slow_link(node: &str, rate: &str) -> Fault {
+    let add = format!(
+        "node exec {node} tc qdisc add dev eth0 root tbf rate {rate} burst 1mb latency 20ms"
+    );
+    let remove = format!("node exec {node} tc qdisc del dev eth0 root");
+    broken(
+        &Vec::from_iter(add.split(' ')),
+        &Vec::from_iter(remove.split(' ')),
+    )
+}
+
 /// Freezes a node's `kubelet` or `containerd`.
 pub(crate) fn frozen(node: &str, daemon: &str) -> Fault {
     broken(&["node", "freeze", node, daemon], &["node", "thaw", node])

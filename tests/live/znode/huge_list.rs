@@ -15,7 +15,7 @@ const CHILDREN: u32 = 200_000;
 fn a_list_of_200_000_children_is_read_and_deleted_under_a_writer() {
     let namespace = Namespace::new("znode-huge");
     namespace
-        .zk(&["create", "zk", "--memory=768Mi", "--storage=1Gi"])
+        .zk(&["create", "zk", "--memory=768Mi", "--cpu=0", "--storage=1Gi"])
         .ok();
     let zk = namespace.ensemble("zk");
     zk.fill("/queue", CHILDREN, 10);
