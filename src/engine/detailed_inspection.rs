@@ -27,6 +27,7 @@ use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::load_sample::Breakdown;
+use crate::ensemble::load_sample::LoadSample;
 use crate::ensemble::max_buffer_errors::encoded_size;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::ManagedBy;
@@ -37,6 +38,7 @@ use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::inspection::Znodes;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
 use crate::ensemble::znode_path::ZnodePath;
+use crate::health::mean_latency;
 use crate::zookeeper::acl_audit::allows_anyone;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
@@ -62,6 +64,9 @@ const MAX_DEPTH: usize = 2;
 
 /// The time between the two samples that give the current latencies.
 const SAMPLE_INTERVAL: Duration = Duration::from_secs(1);
+
+/// The length of the window that confirms a high latency.
+const CONFIRMATION_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Adds diagnostics about the ensemble's data, clients and environment to an observation.
 pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) {
@@ -107,7 +112,7 @@ async fn admin_report(
 }
 
 /// Reads all metrics, if a rule needs them. The built-in provider has only totals, so it is
-/// sampled twice.
+/// sampled repeatedly.
 async fn metrics(server: &Access<'_>, seen: &Observed) -> Option<ServerMetrics> {
     let mut sampler = LoadSampler::new();
     let mut sample = async || sampler.sample(server, Breakdown::Path).await.ok()?.ok();
@@ -115,9 +120,22 @@ async fn metrics(server: &Access<'_>, seen: &Observed) -> Option<ServerMetrics> 
         return Some(ServerMetrics::new(&sample().await?, None));
     }
     seen.ensemble()?;
+    confirmed_metrics(sample).await
+}
+
+/// Measures high latencies again in a separate window, so that one stall causes no warning.
+async fn confirmed_metrics(
+    mut sample: impl AsyncFnMut() -> Option<LoadSample>,
+) -> Option<ServerMetrics> {
     let first = sample().await?;
     tokio::time::sleep(SAMPLE_INTERVAL).await;
-    Some(ServerMetrics::new(&first, sample().await.as_ref()))
+    let second = sample().await;
+    let metrics = ServerMetrics::new(&first, second.as_ref());
+    if !mean_latency::is_slow(&metrics) {
+        return Some(metrics);
+    }
+    tokio::time::sleep(CONFIRMATION_INTERVAL).await;
+    Some(ServerMetrics::new(&second?, sample().await.as_ref()))
 }
 
 /// Adds volume usage if `always` is set or the file sizes suggest that a disk is half full.
@@ -318,4 +336,34 @@ async fn query_serving<T>(
         Some((member.id, ask(&server, answer).await?))
     });
     join_all(answers).await.into_iter().flatten().collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_high_latency_needs_a_second_window() {
+        for (sums, expected) in [
+            ([0, 3, 6], (false, 1)),
+            ([0, 900, 903], (false, 6)),
+            ([0, 900, 1800], (true, 6)),
+        ] {
+            let mut samples = [0, 3, 6].into_iter().zip(sums).map(|(count, sum)| {
+                let totals = [("cnt_fsynctime", count), ("sum_fsynctime", sum)];
+                LoadSample {
+                    metrics: totals
+                        .map(|(key, it)| (key.to_owned(), f64::from(it)))
+                        .into(),
+                    ..LoadSample::default()
+                }
+            });
+            let start = Instant::now();
+            let metrics = confirmed_metrics(async || samples.next()).await.unwrap();
+            assert_eq!(
+                (mean_latency::is_slow(&metrics), start.elapsed().as_secs()),
+                expected
+            );
+        }
+    }
 }

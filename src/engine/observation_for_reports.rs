@@ -2,10 +2,12 @@
 //! requests are filled in here, according to a [`Depth`].
 
 use std::slice;
+use std::time::Duration;
 
 use futures::StreamExt as _;
 use futures::future::OptionFuture;
 use futures::join;
+use tokio::time::Instant;
 
 use crate::cluster::observe::identity_secret::UneditedIdentities;
 use crate::cluster::observe::lists::Scope;
@@ -34,6 +36,17 @@ use crate::health::verdict::Verdict;
 
 /// The maximum number of ensembles whose certificates are observed concurrently.
 const CONCURRENCY: usize = 16;
+
+/// How long a search for room is reused while no server moves.
+const SEARCH_LIFETIME: Duration = Duration::from_secs(60);
+
+/// A search for room, which is too costly for every refresh of a watch.
+pub(crate) struct RoomSearch {
+    time: Instant,
+    /// The node of each server.
+    placement: Vec<Option<String>>,
+    room: Option<Result<Room, String>>,
+}
 
 /// The amount of detail in an observation. Each depth includes the ones before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -83,6 +96,16 @@ pub(crate) async fn observe(
     name: &EnsembleName,
     depth: Depth,
 ) -> Result<Observed, Error> {
+    refresh(context, name, depth, &mut None).await
+}
+
+/// Like [`observe`], but reuses a recent search for room.
+pub(crate) async fn refresh(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    depth: Depth,
+    search: &mut Option<RoomSearch>,
+) -> Result<Observed, Error> {
     let cluster = context.cluster;
     let backups = (depth >= Depth::Diagnostics).then(|| cluster.backups(&cluster.namespace, name));
     let (seen, identity, backups) = join!(
@@ -106,7 +129,7 @@ pub(crate) async fn observe(
     if let Ok(nodes) = &nodes {
         seen.zones = Fact::Known(zones(&seen, nodes));
     }
-    if let Some(room) = Box::pin(room_to_spread(context, &seen, nodes)).await {
+    if let Some(room) = Box::pin(room_to_spread(context, &seen, nodes, search)).await {
         seen.extension_mut().room = Some(room);
     }
     Ok(seen)
@@ -117,6 +140,7 @@ async fn room_to_spread(
     context: &Context<'_>,
     seen: &Observed,
     nodes: Result<NodeLabels, String>,
+    search: &mut Option<RoomSearch>,
 ) -> Option<Result<Room, String>> {
     let ensemble = seen
         .ensemble()
@@ -127,12 +151,27 @@ async fn room_to_spread(
     if !(shares_node || needs_zone) || assess(seen).summary.verdict != Verdict::Healthy {
         return None;
     }
+    let members = seen.members.values();
+    let placement: Vec<_> = members.map(|it| it.node().map(str::to_owned)).collect();
+    if let Some(last) = search
+        && last.placement == placement
+        && last.time.elapsed() < SEARCH_LIFETIME
+    {
+        return last.room.clone();
+    }
     // With fewer than three zones, one of them always has half of the voters.
     let zones: Vec<&str> = zones.into_keys().collect();
-    if !shares_node && zones.len() < 3 && context.cluster.has_only_zones(&zones).await {
-        return None;
-    }
-    Some(async { context.cluster.room(seen, ensemble, nodes?).await }.await)
+    let room = if !shares_node && zones.len() < 3 && context.cluster.has_only_zones(&zones).await {
+        None
+    } else {
+        Some(async { context.cluster.room(seen, ensemble, nodes?).await }.await)
+    };
+    *search = Some(RoomSearch {
+        time: Instant::now(),
+        placement,
+        room: room.clone(),
+    });
+    room
 }
 
 /// Observes the ensembles of any origin in a scope, sorted by namespace and name.

@@ -283,7 +283,7 @@ const ALERTS: &[Alert] = &[
                 "max(100 * {BYTES_PER_SUMMARY} * count without (key) (@PER_NAME) / ignoring (area) jvm_memory_bytes_max@HEAP) >= {METRICS_PERCENT}"
             )
         },
-        summary: "The metrics of top-level znodes take about {{ $value | humanize }} % of the heap; give clients a chroot and restart the servers, or update with --metrics=false",
+        summary: "The metrics of top-level znodes take about {{ $value | humanize }} % of the heap; give clients a chroot and restart the servers, or first remove these alert rules and then update with --metrics=false",
         command: "check @NAME",
     },
     // Quantiles cover ten minutes, so one burst cannot fire these two.

@@ -4,6 +4,8 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::server_metrics::Latency;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
+use crate::health::checks::load::SLOW_FSYNC_MS;
+use crate::health::checks::saturation::SLOW_WRITE_MS;
 use crate::health::finding::Severity;
 use crate::health::rule::Case;
 
@@ -21,6 +23,13 @@ pub(super) fn cases(seen: &Observed, select: Selector, things: &str, limit: u64)
         Some(Case::new(what).about([id]).with_severity(severity))
     };
     latencies(seen, select).filter_map(case).collect()
+}
+
+/// Whether a current mean would cause a warning.
+pub(crate) fn is_slow(metrics: &ServerMetrics) -> bool {
+    let mean = |latency: Option<Latency>| latency?.current.mean(MIN_CURRENT);
+    Some(SLOW_FSYNC_MS) <= mean(metrics.sync_latency)
+        || Some(SLOW_WRITE_MS) <= mean(metrics.write_latency)
 }
 
 /// Formats the highest mean beside its limit.

@@ -9,7 +9,7 @@ pub mod checks;
 pub(crate) mod failure_domains;
 pub mod finding;
 mod max_buffer;
-mod mean_latency;
+pub(crate) mod mean_latency;
 mod resource_limits;
 pub mod rule;
 pub mod rule_outcomes;

@@ -4,6 +4,7 @@
 //! counts only if every node that the scheduler may prefer is better than the current one.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
@@ -21,12 +22,13 @@ use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 
 /// The fields of `--pod-template` whose effect on the scheduler is not predicted.
-const UNPREDICTED_FIELDS: [&str; 5] = [
+const UNPREDICTED_FIELDS: [&str; 6] = [
     "/spec/affinity/nodeAffinity/preferredDuringSchedulingIgnoredDuringExecution",
     "/spec/affinity/podAffinity",
     "/spec/affinity/podAntiAffinity",
     "/spec/runtimeClassName",
     "/spec/schedulerName",
+    "/spec/topologySpreadConstraints",
 ];
 
 /// Adds the command that spreads the servers of a case, if the cluster has room for that.
@@ -72,11 +74,13 @@ pub(crate) fn can_move_servers(seen: &Observed) -> bool {
         && seen.members.values().all(is_steady)
 }
 
+/// A spread constraint also counts the zones that have no room, so a moved server may stay Pending.
 fn is_predictable(ensemble: &Ensemble) -> bool {
     let template = serde_json::to_value(&ensemble.pod_template).unwrap_or_default();
-    UNPREDICTED_FIELDS
-        .iter()
-        .all(|it| template.pointer(it).is_none())
+    ensemble.placement.topology_spread.is_none()
+        && UNPREDICTED_FIELDS
+            .iter()
+            .all(|it| template.pointer(it).is_none())
 }
 
 /// Plans for the most urgent group that can be spread. Only one gets a command, because the
@@ -135,7 +139,11 @@ impl<'a> Plan<'a> {
     /// A disk is deleted only to protect the quorum, and only if restarts do not suffice.
     fn cheapest(self) -> Option<Self> {
         let starts = [self.clone(), self.clone().with_anti_affinity()];
-        let complete = |may_replace| starts.iter().find_map(|it| it.completed(may_replace));
+        let complete = |may_replace| {
+            starts
+                .iter()
+                .find_map(|it| it.completed_for_any_tie(may_replace))
+        };
         complete(false).or_else(|| complete(self.ends_quorum))
     }
 
@@ -159,8 +167,18 @@ impl<'a> Plan<'a> {
         self
     }
 
+    /// The scheduler breaks ties at random, so the same command must work whichever zone wins them.
+    fn completed_for_any_tie(&self, may_replace: bool) -> Option<Self> {
+        let zones: BTreeSet<_> = self.room.keys().map(|it| self.label(it, ZONE)).collect();
+        let mut plans = zones.into_iter().map(|it| self.completed(may_replace, it));
+        let first = plans.next()??;
+        plans
+            .all(|it| it.is_some_and(|it| it.command() == first.command()))
+            .then_some(first)
+    }
+
     /// Moves servers until none can improve its place, or until deleting another disk is needless.
-    fn completed(&self, may_replace: bool) -> Option<Self> {
+    fn completed(&self, may_replace: bool, winning_zone: Option<&str>) -> Option<Self> {
         let leader = self.seen.leader().map(|(it, _)| it.id);
         let voters = voters(self.seen);
         let mut order = self.crowd.clone();
@@ -168,7 +186,7 @@ impl<'a> Plan<'a> {
         order.sort_by_key(|it| (Some(*it) == leader, voters.contains(it)));
         let mut plan = self.clone();
         for id in &order {
-            if let Some(node) = plan.destination(*id, false) {
+            if let Some(node) = plan.destination(*id, false, winning_zone) {
                 plan.nodes.insert(*id, node);
                 plan.restarted.push(*id);
             }
@@ -176,7 +194,7 @@ impl<'a> Plan<'a> {
         order.retain(|it| may_replace && !plan.restarted.contains(it));
         for id in order {
             if let Some(node) = plan
-                .destination(id, true)
+                .destination(id, true, winning_zone)
                 .filter(|_| !plan.survives(self.domain))
             {
                 plan.nodes.insert(id, node);
@@ -188,7 +206,12 @@ impl<'a> Plan<'a> {
     }
 
     /// Predicts the node of a server's next pod, if it will have fewer neighbours there.
-    fn destination(&self, id: ServerId, has_new_disk: bool) -> Option<&'a str> {
+    fn destination(
+        &self,
+        id: ServerId,
+        has_new_disk: bool,
+        winning_zone: Option<&str>,
+    ) -> Option<&'a str> {
         let current = *self.nodes.get(&id)?;
         let vacant = self.room.iter().filter(|(name, node)| {
             let arrived = |ids: &[ServerId]| {
@@ -210,6 +233,7 @@ impl<'a> Plan<'a> {
         nodes.retain(|it| self.is_allowed(id, it));
         let lowest = nodes.iter().map(|it| self.penalty(id, it)).min()?;
         nodes.retain(|it| self.penalty(id, it) == lowest);
+        nodes.sort_by_key(|it| self.label(it, ZONE) != winning_zone);
         let neighbours = |node| {
             self.others(id)
                 .filter(|it| self.place(self.domain, it) == self.place(self.domain, node))
@@ -224,27 +248,11 @@ impl<'a> Plan<'a> {
             .filter(|_| nodes.iter().copied().all(is_better))
     }
 
-    /// Whether required anti-affinity and the topology spread constraint allow a server on a node.
+    /// Whether required anti-affinity allows a server on a node.
     fn is_allowed(&self, id: ServerId, node: &str) -> bool {
-        let Placement {
-            anti_affinity,
-            topology_keys,
-            topology_spread,
-            ..
-        } = &self.placement;
-        let required = topology_keys
-            .first()
-            .filter(|_| *anti_affinity == AntiAffinity::Required);
-        let fewest = |key| {
-            self.room
-                .keys()
-                .filter_map(|it| self.sharing(id, it, key))
-                .min()
-        };
-        required.is_none_or(|key| self.sharing(id, node, key).unwrap_or(0) == 0)
-            && topology_spread
-                .as_deref()
-                .is_none_or(|key| self.sharing(id, node, key) == fewest(key))
+        let key = self.placement.topology_keys.first();
+        key.filter(|_| self.placement.anti_affinity == AntiAffinity::Required)
+            .is_none_or(|key| self.sharing(id, node, key).unwrap_or(0) == 0)
     }
 
     /// The first topology key has twice the weight of the others (`manifest::scheduling`).

@@ -33,12 +33,25 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::room::NodeRoom;
 use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::room::ZONE;
+use crate::plan::create::scheduling::tolerates;
 
 /// The most nodes of one zone whose pods are listed in the search for room.
 const MAX_NODES_PER_ZONE: usize = 20;
 
 /// The labels of the servers' nodes, by node name.
 pub(crate) type NodeLabels = BTreeMap<String, Labels>;
+
+/// Whether a node takes a server and has no untolerated taint. For the scheduler, even
+/// `PreferNoSchedule` outweighs preferred anti-affinity.
+fn welcomes(node: &Node, ensemble: &Ensemble) -> bool {
+    let node = cluster_inventory::node(node.clone());
+    let tolerations = &ensemble.placement.tolerations;
+    node.takes(ensemble)
+        && node
+            .taints
+            .iter()
+            .all(|taint| tolerations.iter().any(|it| tolerates(it, taint)))
+}
 
 impl Cluster {
     /// Returns the zone of each server whose node has one. Unknown without permission to get nodes.
@@ -65,11 +78,11 @@ impl Cluster {
             .collect())
     }
 
-    /// Whether the cluster is known to have no zone but these. It reads at most one node.
+    /// Whether the cluster is known to have no zone but these.
     pub(crate) async fn has_only_zones(&self, zones: &[&str]) -> bool {
         let others = zones.iter().map(|zone| format!("{ZONE}!={zone}"));
         let terms: Vec<String> = others.chain([ZONE.to_owned()]).collect();
-        let params = ListParams::default().labels(&terms.join(",")).limit(1);
+        let params = ListParams::default().labels(&terms.join(",")).match_any();
         let found = Api::<Node>::all(self.client.clone())
             .list_metadata(&params)
             .await;
@@ -87,7 +100,14 @@ impl Cluster {
             .admitted_pod(seen)
             .await
             .ok_or_else(|| unread("list", "pods"))?;
-        let zones = self.eligible_nodes(seen, ensemble, &pod).await?;
+        let mut zones = self.eligible_nodes(seen, ensemble, &pod).await?;
+        let shares_node = current.len() < seen.members.len();
+        let used = current.values().filter_map(|it| it.get(ZONE));
+        let usable: BTreeSet<&String> = used.chain(zones.keys().flatten()).collect();
+        // With fewer than three zones, one of them always has half of the voters.
+        if !shares_node && usable.len() < 3 {
+            zones.clear();
+        }
         let searches = zones
             .into_values()
             .map(|nodes| self.vacant_nodes(seen, &pod, nodes));
@@ -172,7 +192,7 @@ impl Cluster {
             servers(&it.name_any()) < most
                 && object_facts::node_trouble(it).is_none()
                 && scheduling::has_affinity(pod, it)
-                && cluster_inventory::node(it.clone()).takes(ensemble)
+                && welcomes(it, ensemble)
         });
         nodes.sort_by_key(|it| servers(&it.name_any()));
         let mut zones = BTreeMap::<_, Vec<Node>>::new();
@@ -198,9 +218,12 @@ impl Cluster {
                 "spec.nodeName={},status.phase!=Succeeded,status.phase!=Failed",
                 node.name_any()
             );
-            let running = list(&api, &ListParams::default().fields(&fields)).await;
+            // The API server's cache indexes pods by node. With a page size, kube would bypass it.
+            let running = api
+                .list(&ListParams::default().fields(&fields).match_any())
+                .await;
             let running = running.map_err(|_| unread("list", "pods of all namespaces"))?;
-            let count = scheduling::fitting_pods(pod, &node, &running);
+            let count = scheduling::fitting_pods(pod, &node, &running.items);
             vacant.extend((0 < count).then_some((node, count)));
             if seen.members.len() <= vacant.len() + 1 {
                 break;

@@ -46,8 +46,9 @@ fn no_cpu_request(seen: &Observed) -> Vec<Case> {
         return Vec::new();
     }
     let what = format!(
-        "no CPU is requested for {}: on a busy node, other pods can starve a server until it leaves the quorum",
-        servers(ids.iter().copied())
+        "no CPU is requested for {}: on a busy node, other pods can starve a server until it leaves the quorum{}",
+        servers(ids.iter().copied()),
+        caution(seen)
     );
     vec![
         Case::new(what)
@@ -70,10 +71,18 @@ fn old_defaults(seen: &Observed) -> Vec<Case> {
         return Vec::new();
     }
     let what = format!(
-        "the ensemble lacks settings with which new ones fail over sooner or serve faster: {}",
-        missing.join(", ")
+        "the ensemble lacks settings with which new ones fail over sooner or serve faster: {}{}",
+        missing.join(", "),
+        caution(seen)
     );
     vec![Case::new(what).with_fix(fix(seen))]
+}
+
+fn caution(seen: &Observed) -> &'static str {
+    cpu_flag(seen).map_or(
+        "",
+        |_| "; if --cpu leaves a pod Pending on a full node, run `update --undo`",
+    )
 }
 
 fn fix(seen: &Observed) -> Option<String> {
@@ -154,5 +163,17 @@ mod tests {
         assert!(finding_lines(&NO_CPU_REQUEST, &seen)[0].ends_with("zk --cpu 200m -n default]"));
         fixture::make_unmanaged(&mut seen);
         assert!(finding_lines(&NO_CPU_REQUEST, &seen)[0].ends_with("[-]"));
+    }
+
+    #[test]
+    fn a_fix_that_requests_cpu_warns_of_full_nodes() {
+        for rule in [NO_CPU_REQUEST, OLD_DEFAULTS] {
+            let said = finding_lines(&rule, &without_request()).concat();
+            assert!(
+                said.contains("Pending") && said.contains("--undo"),
+                "{said}"
+            );
+        }
+        assert!(!finding_lines(&OLD_DEFAULTS, &fixture::ensemble(3, 3))[0].contains("Pending"));
     }
 }

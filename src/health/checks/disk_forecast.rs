@@ -96,11 +96,25 @@ struct Forecast {
 impl Forecast {
     /// Assumes that the data keeps its size, and that writes keep their mean rate since the election.
     fn of(seen: &Observed) -> Option<Self> {
+        Self::with_transactions(seen, seen.leader()?.1.zxid.counter().into())
+    }
+
+    /// Ignores the writes until their mean covers a purge interval, because they may be a bulk
+    /// import, and an expanded disk cannot shrink.
+    fn for_sizing(seen: &Observed) -> Option<Self> {
+        let uptime = seen.leader()?.1.monitor.as_ref()?.uptime?;
+        if u128::from(uptime / 1000) < Retention::of(seen.ensemble()?)?.purge_seconds {
+            Self::with_transactions(seen, 0)
+        } else {
+            Self::of(seen)
+        }
+    }
+
+    fn with_transactions(seen: &Observed, transactions: u128) -> Option<Self> {
         let (leader, answer) = seen.leader()?;
         let (writes, monitor) = (seen.metrics_of(leader.id)?.writes, answer.monitor.as_ref()?);
         let retention = Retention::of(seen.ensemble()?)?;
         let window = u128::from(monitor.uptime? / 1000).max(MIN_WINDOW_SECONDS);
-        let transactions = u128::from(answer.zxid.counter());
         // Some transactions, such as those of sessions, change no znode.
         let payload =
             (transactions * u128::from(writes.mean(1).unwrap_or(0))).min(writes.sum.into());
@@ -130,6 +144,10 @@ impl Forecast {
     fn fills(&self, capacity: Option<u128>) -> bool {
         capacity.is_some_and(|it| high_usage_percent(self.peak(), it).is_some())
     }
+
+    fn fills_a_claim(&self, seen: &Observed) -> bool {
+        seen.members.values().any(|it| self.fills(claim_size(it)))
+    }
 }
 
 fn disk_peak(seen: &Observed) -> Vec<Case> {
@@ -144,21 +162,30 @@ fn disk_peak(seen: &Observed) -> Vec<Case> {
     if ids.is_empty() {
         return Vec::new();
     }
-    let (note, fix) = advice(seen, &forecast);
-    let what = format!(
-        "at the current write rate, the files between two purges will take {figures}{note}"
-    );
+    let (note, fix) = advice(seen);
+    let what =
+        format!("at the mean write rate, the files between two purges will take {figures}{note}");
     vec![Case::new(what).about(ids).with_fix(fix)]
 }
 
 /// Returns a message suffix, and the command for disks that the peak fills to two thirds.
-fn advice(seen: &Observed, forecast: &Forecast) -> (&'static str, Option<String>) {
+fn advice(seen: &Observed) -> (&'static str, Option<String>) {
     if !needs_larger_disks(seen) {
         return (
             "; the claims are large enough, but a file system has less room",
             None,
         );
     }
+    let Some(forecast) = Forecast::for_sizing(seen).filter(|it| it.fills_a_claim(seen)) else {
+        return (
+            "; that rate covers less than one purge interval, so check again later",
+            None,
+        );
+    };
+    let has_room = seen
+        .members
+        .values()
+        .all(|it| !forecast.fills(measured_room(seen, it).or_else(|| claim_size(it))));
     let sizes = seen.members.values().filter_map(claim_size);
     let size = sizes
         .fold(forecast.peak() * 3 / 2, Ord::max)
@@ -166,6 +193,10 @@ fn advice(seen: &Observed, forecast: &Forecast) -> (&'static str, Option<String>
     let update = |flag: &str| update_command(seen, &format!(" --storage {size}Gi{flag}"));
     match seen.extension().and_then(|it| it.can_expand_disks) {
         Some(true) => ("", update("")),
+        _ if has_room => (
+            "; the file systems have more room than the claims request",
+            None,
+        ),
         Some(false) if seen.ensemble().is_some_and(|it| it.replicas.get() < 3) => (
             "; the StorageClass cannot expand a disk, and replacing one takes three voters, so scale up and check again",
             Some(in_namespace(
@@ -186,11 +217,7 @@ fn advice(seen: &Observed, forecast: &Forecast) -> (&'static str, Option<String>
 
 /// Whether the predicted peak nearly fills a claim.
 pub(crate) fn needs_larger_disks(seen: &Observed) -> bool {
-    Forecast::of(seen).is_some_and(|forecast| {
-        seen.members
-            .values()
-            .any(|it| forecast.fills(claim_size(it)))
-    })
+    Forecast::of(seen).is_some_and(|it| it.fills_a_claim(seen))
 }
 
 pub(super) fn measurement(seen: &Observed) -> Option<String> {
@@ -219,6 +246,13 @@ fn figures(seen: &Observed) -> Option<String> {
 
 /// Returns the claim's size, or the room on its file system if that was measured and is less.
 fn capacity(seen: &Observed, member: &Member) -> Option<u128> {
+    measured_room(seen, member)
+        .into_iter()
+        .chain(claim_size(member))
+        .min()
+}
+
+fn measured_room(seen: &Observed, member: &Member) -> Option<u128> {
     let volumes = seen
         .volumes
         .as_ref()
@@ -228,7 +262,6 @@ fn capacity(seen: &Observed, member: &Member) -> Option<u128> {
         .flatten()
         .filter(|it| it.path == "/data");
     data.map(|it| u128::from(it.files) + u128::from(it.available))
-        .chain(claim_size(member))
         .min()
 }
 
@@ -270,6 +303,16 @@ mod tests {
         };
         seen.extension_mut().metrics = [(ServerId::any(1), metrics)].into();
         seen
+    }
+
+    fn measure(seen: &mut Observed, available: u64) {
+        let volume = Volume {
+            path: "/data".to_owned(),
+            available,
+            ..Volume::default()
+        };
+        let ids = seen.members.keys();
+        seen.volumes = Some(ids.map(|id| (*id, Ok(vec![volume.clone()]))).collect());
     }
 
     #[test]
@@ -325,7 +368,7 @@ mod tests {
         assert_eq!(
             finding_lines(&DISK_PEAK, &seen),
             [
-                "disk-peak: at the current write rate, the files between two purges will take about 6556Mi of 8192Mi: 4 snapshots of 1623Mi and 64Mi of logs [kubectl zk update zk --storage 10Gi -n default]"
+                "disk-peak: at the mean write rate, the files between two purges will take about 6556Mi of 8192Mi: 4 snapshots of 1623Mi and 64Mi of logs [kubectl zk update zk --storage 10Gi -n default]"
             ]
         );
         seen.extension_mut().can_expand_disks = Some(false);
@@ -338,20 +381,38 @@ mod tests {
     fn the_smaller_of_claim_and_file_system_counts() {
         let with = |data, available| {
             let mut seen = loaded(data, 0);
-            let volume = Volume {
-                path: "/data".to_owned(),
-                available,
-                ..Volume::default()
-            };
-            seen.volumes = Some(
-                seen.members
-                    .keys()
-                    .map(|id| (*id, Ok(vec![volume.clone()])))
-                    .collect(),
-            );
+            measure(&mut seen, available);
             finding_lines(&DISK_PEAK, &seen).concat()
         };
         assert!(with(1900, 1 << 40).contains("7664Mi of 8192Mi"));
         assert!(with(300, 1 << 30).ends_with("a file system has less room [-]"));
+    }
+
+    #[test]
+    fn the_rate_sizes_no_disk_before_one_purge_interval() {
+        for (data, uptime, ending) in [
+            (600, 3_599_000, "check again later [-]"),
+            (600, 3_600_000, "--storage 14Gi -n default]"),
+            (1623, 60_000, "--storage 10Gi -n default]"),
+        ] {
+            let mut seen = loaded(data, 750_000);
+            let leader = fixture::response_mut(seen.members.values_mut().next().unwrap());
+            leader.monitor.as_mut().unwrap().uptime = Some(uptime);
+            let said = finding_lines(&DISK_PEAK, &seen).concat();
+            assert!(said.ends_with(ending), "{said}");
+        }
+    }
+
+    #[test]
+    fn no_disk_is_replaced_whose_file_system_holds_the_peak() {
+        for can_expand in [Some(false), None] {
+            for (available, replaces) in [(1 << 40, false), (7 << 30, true)] {
+                let mut seen = loaded(1900, 0);
+                measure(&mut seen, available);
+                seen.extension_mut().can_expand_disks = can_expand;
+                let said = finding_lines(&DISK_PEAK, &seen).concat();
+                assert_eq!(said.contains("--replace-disks"), replaces, "{said}");
+            }
+        }
     }
 }

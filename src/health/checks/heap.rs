@@ -81,7 +81,7 @@ fn fit_heap_command(seen: &Observed, ensemble: &Ensemble, limit: &Quantity) -> O
     let works = admitted.validate().is_ok()
         && admitted.check_jvm_heap().is_ok()
         && heap::max_from_flags(&ensemble.jvm_flags).is_none()
-        && data_and_heap(seen).is_none_or(|(data, _)| HEAP_PER_DATA * i128::from(data) < size);
+        && data_and_heap(seen).is_some_and(|(data, _)| HEAP_PER_DATA * i128::from(data) < size);
     update_command(seen, &format!(" --heap {size}Mi")).filter(|_| works)
 }
 
@@ -100,10 +100,15 @@ pub(crate) const BYTES_PER_SUMMARY: u64 = 22_000;
 /// The share of the heap at which the metrics are reported. The data may take another third.
 pub(crate) const METRICS_PERCENT: u64 = 25;
 
+/// The number of names that is reported with any heap. About twice as many exceed the size of
+/// `mntr` that the plugin reads.
+const MAX_NAMES: u64 = 10_000;
+
 /// The heap that one server's metrics take.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct MetricsUsage {
     percent: u64,
+    names: u64,
     text: String,
     id: ServerId,
 }
@@ -116,16 +121,15 @@ impl MetricsUsage {
             .and_then(|it| u64::try_from(it.effective_heap_mebibytes() << 20).ok());
         let heap = intended.or(metrics.heap)?;
         let bytes = (metrics.read_names + metrics.written_names) * BYTES_PER_SUMMARY;
-        let names = count(
-            metrics.read_names.max(metrics.written_names),
-            "top-level name",
-        );
+        let names = metrics.read_names.max(metrics.written_names);
         Some(Self {
             percent: (100 * bytes).checked_div(heap)?,
+            names,
             text: format!(
-                "about {}Mi of a heap of {}Mi for {names}",
+                "about {}Mi of a heap of {}Mi for {}",
                 bytes >> 20,
-                heap >> 20
+                heap >> 20,
+                count(names, "top-level name")
             ),
             id,
         })
@@ -137,12 +141,14 @@ impl MetricsUsage {
 }
 
 fn growing_metrics(seen: &Observed) -> Vec<Case> {
-    let high = || MetricsUsage::all(seen).filter(|it| METRICS_PERCENT <= it.percent);
+    let high = || {
+        MetricsUsage::all(seen).filter(|it| METRICS_PERCENT <= it.percent || MAX_NAMES <= it.names)
+    };
     let Some(MetricsUsage { text, id, .. }) = high().max() else {
         return Vec::new();
     };
     let what = format!(
-        "the Prometheus metrics of server {id} take {text}, and deleting a znode frees nothing: give clients a chroot and restart the servers, or turn the metrics off, which ends all alerts"
+        "the Prometheus metrics of server {id} take {text}, and deleting a znode frees nothing: give clients a chroot and restart the servers, or turn the metrics off, but first remove the alert rules, or ZooKeeperNotScraped keeps firing"
     );
     let fix = seen
         .ensemble()
@@ -224,5 +230,27 @@ mod tests {
         assert_eq!(with(3658), "");
         assert!(with(3659).starts_with("growing-metrics: the Prometheus metrics of server 1 take about 153Mi of a heap of 614Mi for 3659 top-level names"));
         assert!(with(3659).ends_with("[kubectl zk update zk --metrics=false -n default]"));
+    }
+
+    #[test]
+    fn no_heap_is_advised_for_data_of_unknown_size() {
+        let mut seen = server("600Mi", 0, 0);
+        fixture::response_mut(seen.members.values_mut().next().unwrap()).monitor = None;
+        assert!(finding_lines(&HEAP_OVER_LIMIT, &seen)[0].ends_with("[-]"));
+    }
+
+    #[test]
+    fn the_alert_rules_go_before_the_metrics() {
+        let said = finding_lines(&GROWING_METRICS, &server("1Gi", 0, 4000)).concat();
+        assert!(said.contains("first remove the alert rules"), "{said}");
+    }
+
+    #[test]
+    fn metrics_in_a_large_heap_are_reported_while_they_can_be_read() {
+        for (names, findings) in [(9_999, 0), (10_000, 1)] {
+            let mut seen = server("16Gi", 0, names);
+            fixture::intent_mut(&mut seen).memory = "16Gi".parse().unwrap();
+            assert_eq!(finding_lines(&GROWING_METRICS, &seen).len(), findings);
+        }
     }
 }

@@ -136,7 +136,12 @@ fn unfinished_update(seen: &Observed) -> Vec<Case> {
     } else {
         (format!("to go back: {undo}"), update)
     };
-    let what = format!("an update is not finished{left}; {other}");
+    let loss = if seen.is_moving_disks() {
+        "; both commands delete disks, one at a time, and copy the data from the other servers"
+    } else {
+        ""
+    };
+    let what = format!("an update is not finished{left}{loss}; {other}");
     vec![Case::new(what).about(old).with_fix(fix)]
 }
 

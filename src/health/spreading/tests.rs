@@ -203,3 +203,22 @@ fn no_command_that_would_refuse_or_do_something_else() {
         assert_eq!(command(&seen), "");
     }
 }
+
+/// The scheduler may count a zone whose nodes are all full, which the room does not show.
+#[test]
+fn a_spread_constraint_could_leave_a_server_pending() {
+    let mut seen = placed("a1 a1 b1", "a2", LOCAL);
+    assert_eq!(command(&seen), "replace zk --id 2");
+    fixture::intent_mut(&mut seen).placement.topology_spread = Some(ZONE.to_owned());
+    assert_eq!(command(&seen), "");
+}
+
+#[test]
+fn every_tied_node_must_keep_the_zones_safe() {
+    let update = format!("update zk --topology-key kubernetes.io/hostname --topology-key {ZONE}");
+    for (empty, expected) in [("a2 c2", "restart zk --id 2"), ("a2 b3", update.as_str())] {
+        let mut seen = placed("a1 a1 b1 b2 c1", empty, NETWORK);
+        fixture::intent_mut(&mut seen).placement.topology_keys.pop();
+        assert_eq!(command(&seen), expected);
+    }
+}

@@ -190,7 +190,7 @@ fn reached_thresholds() -> Vec<Scenario> {
         healthy().with("connection_rejected", "0+1x25").fires("ClientsRefused", 11, FIRST_POD, "Server 1 refuses connections because of a limit such as maxClientCnxns"),
         open_files("80+0x25").fires("OpenFiles", 10, FIRST_POD, "Server 1 uses 80 % of its file descriptors"),
 used_heap("80+0x25", "0+1x25").fires("HeapAlmostFull", 6, "server=1 pod_uid=1-0 area=heap", "Server 1 uses 80 % of its heap despite garbage collections"),
-        top_level_names("264000+0x25").fires("MetricsGrowing", 2, "", "The metrics of top-level znodes take about 25 % of the heap; give clients a chroot and restart the servers, or update with --metrics=false"),
+        top_level_names("264000+0x25").fires("MetricsGrowing", 2, "", "The metrics of top-level znodes take about 25 % of the heap; give clients a chroot and restart the servers, or first remove these alert rules and then update with --metrics=false"),
         large_reply("-1 838859 838860"),
         late(backups(None, 86_400, false), 60),
         late(backups(Some(-86_400), 86_400, false), 60),

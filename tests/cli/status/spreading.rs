@@ -1,5 +1,7 @@
 //! `status` reads nodes, volumes and StorageClasses to find the command that spreads servers.
 
+use std::time::Duration;
+
 use serde_json::Value;
 use serde_json::json;
 
@@ -193,4 +195,33 @@ async fn a_zone_is_a_finding_only_if_there_are_enough_others() {
         fix(&world).await,
         "replace zk --id 1 -n default && kubectl zk replace zk --id 3 -n default"
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_node_that_the_scheduler_avoids_does_not_count() {
+    let (world, mut empty) = (crowded(HOSTNAME).await, node("n2", "a"));
+    empty["spec"] = json!({"taints": [{"key": "spot", "effect": "PreferNoSchedule"}]});
+    put(&world, "nodes", empty);
+    assert_eq!(fix(&world).await, "");
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_pods_are_listed_for_two_zones() {
+    let world = placed(["n1", "n2", "n3"], ZONE).await;
+    put(&world, "nodes", node("n4", "b"));
+    status(&world).await;
+    assert!(!world.api.log().contains("spec.nodeName"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_watch_searches_the_cache_of_the_api_server_once_a_minute() {
+    for (seconds, expected) in [(9, 1), (69, 2)] {
+        let world = crowded(HOSTNAME).await;
+        let watch = tokio::time::timeout(Duration::from_secs(seconds), world.zk("status zk -w"));
+        assert!(watch.await.is_err());
+        let log = world.api.log();
+        let mut lists = log.lines().filter(|it| it.contains("spec.nodeName=n2"));
+        assert_eq!(lists.clone().count(), expected);
+        assert!(lists.all(|it| it.contains("resourceVersion=0")));
+    }
 }

@@ -19,7 +19,8 @@ fn growing_metrics_and_a_small_disk() {
         &[
             "--replicas=1",
             "--storage-class=expandable",
-            "--config=autopurge.snapRetainCount=200",
+            // The snapshots alone must fill the disk, because a new server's write rate sizes none.
+            "--config=autopurge.snapRetainCount=1500",
         ],
     );
     let prometheus = Prometheus::start(&zk, Timing::Shortened);
