@@ -189,6 +189,7 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         force,
         how,
         disks,
+        change,
         ..
     } = args;
     let options = UpdateOptions {
@@ -197,6 +198,8 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         force_conflicts,
         force,
         replace_disks: disks.replace_disks,
+        sets_disk_size: change.storage.is_some(),
+        follows_changes: false,
         missing_rights: MissingRights::Named,
         how,
     };

@@ -23,6 +23,21 @@ use crate::error::Kind;
 use crate::manifest::predicted_pod_and_claim;
 use crate::plan::step::Step;
 
+/// Parts of the messages of Kubernetes' validation and built-in admission, which treat the user and
+/// the StatefulSet controller alike.
+const BUILT_IN_REJECTIONS: [&str; 7] = [
+    " is invalid",
+    " per Container",
+    " per Pod",
+    "violates PodSecurity",
+    FAILED_QUOTA,
+    "error looking up service account",
+    "no PriorityClass with name",
+];
+
+/// A quota requires a request or limit that the pod lacks.
+const FAILED_QUOTA: &str = "failed quota: ";
+
 /// The pod templates that a change gives to the servers.
 pub(crate) type Templates = BTreeMap<ServerId, Box<PodTemplateSpec>>;
 
@@ -41,6 +56,8 @@ pub(crate) struct PodChange<'a> {
     pub(crate) templates: &'a Templates,
     /// Whether the change may be the way out of a failure, so that an objection is only a warning.
     pub(crate) is_corrective: bool,
+    /// Whether the command may have changed something already.
+    pub(crate) follows_changes: bool,
     pub(crate) missing_rights: MissingRights,
 }
 
@@ -66,6 +83,7 @@ pub(crate) async fn check_unchanged(
         desired,
         templates: &Templates::new(),
         is_corrective: false,
+        follows_changes: false,
         missing_rights: if how.is_dry_run() {
             MissingRights::Named
         } else {
@@ -82,7 +100,11 @@ pub(crate) async fn check(context: &Context<'_>, change: &PodChange<'_>) -> Resu
         Ok(None) => {}
         Ok(Some(Objection { why, .. })) if change.is_corrective => context.ui.warning(&why),
         Ok(Some(Objection { why, hint })) => {
-            let text = format!("nothing was changed, because {why}");
+            let text = if change.follows_changes {
+                format!("the servers cannot be restarted, because {why}")
+            } else {
+                format!("nothing was changed, because {why}")
+            };
             return Err(Error::new(Kind::Refused, text).hint(hint));
         }
         Err(Fault::Forbidden(denied)) if denied.right.is_named() => {
@@ -133,17 +155,16 @@ async fn find_objection(
         usage.extend(requested);
         return check_quotas(context, change, usage, &limits).await;
     }
-    let is_rejected = match &fault {
-        // A webhook or a policy may object to the user, while it accepts the same pod from the controller.
-        _ if message.contains("denied the request") || message.contains("denied request") => {
-            !cluster
-                .as_admitted(&present)
-                .await
-                .is_err_and(|it| it.to_string() == message)
-        }
-        Fault::Forbidden(denied) => !denied.right.is_named(),
-        other => matches!(other, Fault::Invalid(_)),
-    };
+    let is_by_policy = message.contains("denied the request") || message.contains("denied request");
+    let is_denial = is_by_policy
+        || match &fault {
+            Fault::Forbidden(denied) => !denied.right.is_named(),
+            other => matches!(other, Fault::Invalid(_)),
+        };
+    let is_built_in = !is_by_policy && BUILT_IN_REJECTIONS.iter().any(|it| message.contains(it));
+    // A webhook, policy or proxy may object to the user, and accept the same pod from the controller.
+    let is_rejected =
+        is_denial && (is_built_in || next != present && passes_policies(context, &present).await);
     if !is_rejected {
         return Err(fault);
     }
@@ -158,6 +179,12 @@ async fn find_objection(
             "fix the cause and run the same command again, or update the ensemble to settings that are allowed".to_owned()
         },
     }))
+}
+
+/// Returns whether the pod is admitted or fails only on a quota, which is checked last.
+async fn passes_policies(context: &Context<'_>, pod: &Pod) -> bool {
+    let fault = context.cluster.as_admitted(pod).await.err();
+    fault.is_none_or(|it| it.is_quota_exceeded() || it.to_string().contains(FAILED_QUOTA))
 }
 
 /// Returns the servers in the order in which they first get a new pod.

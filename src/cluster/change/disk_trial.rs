@@ -93,6 +93,13 @@ impl Cluster {
         })
     }
 
+    /// Returns whether Kubernetes has asked a provisioner for the trial's volume.
+    pub(crate) async fn is_trial_provisioned(&self, name: &EnsembleName) -> Result<bool, Fault> {
+        let claim = self.trial_object::<PersistentVolumeClaim>(name).await?;
+        let mut keys = claim.iter().flat_map(|it| it.annotations().keys());
+        Ok(keys.any(|it| it.ends_with(".kubernetes.io/storage-provisioner")))
+    }
+
     /// Starts the deletion of the trial. Returns the name of its volume if that may remain.
     pub(crate) async fn remove_trial(&self, name: &EnsembleName) -> Result<Option<String>, Fault> {
         let claim = self.trial_object::<PersistentVolumeClaim>(name).await?;

@@ -286,6 +286,6 @@ impl Cluster {
 }
 
 /// Returns the storage request of a claim, if it can be parsed.
-pub(super) fn requested_quantity(claim: &PersistentVolumeClaim) -> Option<Quantity> {
+pub(crate) fn requested_quantity(claim: &PersistentVolumeClaim) -> Option<Quantity> {
     storage_request(claim)?.parse().ok()
 }

@@ -96,7 +96,9 @@ fn next_unusable(roll: &Rollout<'_>, left: &BTreeSet<ServerId>, run: &Run) -> Op
     if is_deleted || run.emptied == Some(id) {
         return Some(Next::Wait(Reason::Ending([id].into())));
     }
-    let wait = roll.wait_for_termination();
+    let wait = roll
+        .wait_for_termination()
+        .filter(|_| !replace::needs_force(id, roll.seen));
     Some(wait.unwrap_or_else(|| replace::give_up_disk(id, roll.seen)))
 }
 

@@ -156,10 +156,15 @@ pub(super) fn give_up_disk(id: ServerId, seen: &Observed) -> Next {
 }
 
 fn empty(id: ServerId, seen: &Observed) -> Next {
+    let force = needs_force(id, seen);
+    Next::Do(Step::Empty { server: id, force })
+}
+
+/// Whether the server's node cannot be expected to stop its pod.
+pub(super) fn needs_force(id: ServerId, seen: &Observed) -> bool {
     let pod = seen.members.get(&id).and_then(|it| it.pod.as_ref());
     let overdue = |pod: &Pod| pod.due.is_some_and(|due| due + OVERDUE_SECONDS < seen.now);
-    let force = pod.is_some_and(|pod| pod.node_trouble.is_some() || overdue(pod));
-    Next::Do(Step::Empty { server: id, force })
+    pod.is_some_and(|pod| pod.node_trouble.is_some() || overdue(pod))
 }
 
 /// Waits until the server is serving and in sync.

@@ -26,6 +26,7 @@ use crate::manifest::identity_secret::PASSWORD;
 use crate::plan::rolling::restart;
 use crate::plan::run_state::Run;
 use crate::plan::simulate;
+use crate::workflow::pod_admission;
 use crate::workflow::security::acl_rewrite;
 use crate::workflow::security::required_secrets;
 use crate::workflow::update;
@@ -165,7 +166,10 @@ impl<'a> Account<'a> {
         match simulate::plan(seen.clone(), Run::default(), |seen, run| {
             restart::next(&restart::Targets::All, seen, run)
         }) {
-            Ok(_) => Ok(()),
+            Ok(plan) => {
+                let how = RollingFlags::with_timeout(self.timeout);
+                pod_admission::check_unchanged(context, seen, &plan.steps, &how).await
+            }
             Err(refusal) => Err(refusal_error(context, seen, &refusal, &attempt).await),
         }
     }

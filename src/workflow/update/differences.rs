@@ -60,9 +60,13 @@ pub(super) async fn changes(
     } else {
         update::left(seen, &templates)
     };
-    // The disks of an unfinished move are left to the command that continues it.
+    // The old disks of an unfinished move are left to the command that continues it.
     let is_paused = seen.is_moving_disks() && !options.replace_disks;
-    let is_kept = |id| !is_paused && !old_disks.contains_key(&id);
+    let unmoved = match seen.ensemble().filter(|_| is_paused) {
+        Some(current) => Box::pin(context.cluster.disks_to_replace(current)).await?,
+        None => Vec::new(),
+    };
+    let is_kept = |id| !old_disks.contains_key(&id) && unmoved.iter().all(|(it, _)| *it != id);
     let new_templates = compared
         .iter()
         .filter_map(|it| it.template.clone())

@@ -7,6 +7,7 @@ use crate::cluster::change::disk_move::class_of;
 use crate::cluster::change::disk_move::is_larger;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::change::quota_room::claim_usage;
+use crate::cluster::change::update::requested_quantity;
 use crate::cluster::server::probe_options::Depth;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
@@ -67,10 +68,13 @@ pub(super) async fn with_named_class(
     desired: &Ensemble,
 ) -> Result<Ensemble, Error> {
     let mut named = desired.clone();
-    if let Some(Storage::Claim { class: Some(_), .. }) = seen.ensemble().map(|it| &it.storage)
+    if let Some(Storage::Claim {
+        class: Some(present),
+        ..
+    }) = seen.ensemble().map(|it| &it.storage)
         && let Storage::Claim {
             class: class @ None,
-            ..
+            size,
         } = &mut named.storage
         && let Some(mut claim) = manifest::disk_trial::claim(desired)
     {
@@ -81,6 +85,20 @@ pub(super) async fn with_named_class(
             refusal(&desired.name, "the cluster has no default StorageClass")
                 .hint("name a class with --storage-class")
         })?;
+        if default == present {
+            let name = &desired.name;
+            let why = format!(
+                "the previous settings name no class, and the default is now {present}, the class to leave"
+            );
+            let back = format!(
+                "kubectl zk update {name} --storage-class CLASS --storage {size} --replace-disks"
+            );
+            let hint = format!(
+                "name the class to go back to: {}",
+                context.in_namespace(&back)
+            );
+            return Err(refusal(name, &why).hint(hint));
+        }
         *class = Some(default.to_owned());
     }
     Ok(named)
@@ -134,9 +152,18 @@ impl<'a> DiskMove<'a> {
             return Ok(None);
         }
         require_permissions(context, desired, &[NEEDS], ROLE).await?;
+        self.check_shrink(seen)?;
         self.check_fit(seen).await?;
-        if !options.how.is_dry_run() {
-            // The trial of a killed command counts against the quotas.
+        self.warn_of_retained_disks(seen);
+        // Another trial counts against the quotas, but its command may still be running.
+        let confirms_first = !options.how.is_dry_run()
+            && !context
+                .cluster
+                .is_trial_gone(&options.name)
+                .await
+                .unwrap_or(false);
+        if confirms_first {
+            self.confirm(steps)?;
             disk_trial::remove(context, &options.name).await?;
             poll::within(options.how.timeout, || {
                 disk_trial::poll_removal(context, &options.name)
@@ -145,28 +172,38 @@ impl<'a> DiskMove<'a> {
         }
         let usage: Vec<_> = self.old.iter().map(|(_, it)| claim_usage(it)).collect();
         let trial = Box::pin(disk_trial::prepare(context, seen, desired, &usage)).await?;
-        let roles = desired.roles();
+        if options.how.is_dry_run() {
+            if trial.is_some() {
+                context
+                    .ui
+                    .status("before these steps, a temporary claim and pod try a new disk");
+            }
+        } else if !confirms_first {
+            self.confirm(steps)?;
+        }
+        Ok(trial)
+    }
+
+    fn warn_of_retained_disks(&self, seen: &Observed) {
+        let roles = self.desired.roles();
         let retained: Vec<ServerId> = seen
             .disks
             .iter()
             .copied()
             .filter(|id| !roles.contains_key(id))
             .collect();
-        if !retained.is_empty() {
-            context.ui.warning(&format!(
-                "retained disks are not replaced; after a scale brings back {}: {}",
-                servers(retained.into_iter()),
-                context.in_namespace(&options.command())
-            ));
+        if retained.is_empty() {
+            return;
         }
-        if !options.how.is_dry_run() {
-            self.confirm(steps)?;
-        } else if trial.is_some() {
-            context
-                .ui
-                .status("before these steps, a temporary claim and pod try a new disk");
-        }
-        Ok(trial)
+        let command = match self.smaller_size() {
+            Some(size) => format!("{} --storage {size}", self.options.command()),
+            None => self.options.command(),
+        };
+        self.context.ui.warning(&format!(
+            "retained disks are not replaced; after a scale brings back {}: {}",
+            servers(retained.into_iter()),
+            self.context.in_namespace(&command)
+        ));
     }
 
     /// Removes what a killed move has left, runs the trial, and records the move.
@@ -257,13 +294,37 @@ impl<'a> DiskMove<'a> {
         }
     }
 
-    /// Refuses a smaller disk unless the data is known to fit.
+    /// Returns the new size if an old disk is larger.
+    fn smaller_size(&self) -> Option<&Quantity> {
+        disk_size(self.desired).filter(|size| self.old.iter().any(|(_, it)| is_larger(it, size)))
+    }
+
+    /// Refuses to begin a shrink that no flag asks for. A claim may have been expanded by hand.
+    fn check_shrink(&self, seen: &Observed) -> Result<(), Error> {
+        let is_continued = seen.is_moving_disks()
+            && seen.ensemble().map(|it| &it.storage) == Some(&self.desired.storage);
+        let is_asked = self.options.sets_disk_size || self.options.undo || is_continued;
+        let sizes = self.old.iter().filter_map(|(_, it)| requested_quantity(it));
+        match self.smaller_size().zip(sizes.max()) {
+            Some((size, largest)) if !is_asked => {
+                let why = format!(
+                    "a disk of {largest} would shrink to {size}, the size in the ensemble's settings"
+                );
+                Err(refusal(&self.options.name, &why)
+                    .hint(format!("to keep its size, add --storage {largest}"))
+                    .hint(format!("to shrink it, add --storage {size}")))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Refuses if the data does not fit, or if its size is unknown and a disk shrinks. The data may
+    /// exceed even the old size, because some classes do not enforce it.
     async fn check_fit(&self, seen: &Observed) -> Result<(), Error> {
         let Self {
             context, desired, ..
         } = *self;
-        let shrinks = |size: &&Quantity| self.old.iter().any(|(_, it)| is_larger(it, size));
-        let Some(size) = disk_size(desired).filter(shrinks) else {
+        let Some(size) = disk_size(desired) else {
             return Ok(());
         };
         let name = &desired.name;
@@ -283,7 +344,9 @@ impl<'a> DiskMove<'a> {
                     .hint(format!("to leave room for growth: --storage {roomy}")))
             }
             // A move that is continued during an election was checked when it began.
-            None if !(seen.is_moving_disks() && seen.ensemble() == Some(desired)) => {
+            None if self.smaller_size().is_some()
+                && !(seen.is_moving_disks() && seen.ensemble() == Some(desired)) =>
+            {
                 let status = context.in_namespace(&format!("kubectl zk status {name}"));
                 Err(refusal(name, "no server reports the size of the data").hint(status))
             }
@@ -295,6 +358,17 @@ impl<'a> DiskMove<'a> {
         let (ui, cluster) = (self.context.ui, self.context.cluster);
         for step in steps {
             ui.status(&format!("  {step}"));
+        }
+        if let Storage::Claim { size, class } = &self.desired.storage {
+            for (id, claim) in &self.old {
+                ui.status(&format!(
+                    "{}: {} {} -> {} {size}",
+                    self.options.name.claim(*id),
+                    class_of(claim).unwrap_or("<none>"),
+                    requested_quantity(claim).map_or_else(|| "<none>".to_owned(), String::from),
+                    class.as_deref().unwrap_or("<default>"),
+                ));
+            }
         }
         let question = format!(
             "Move {} of ensemble {} in namespace {}, context {}, to new disks? EACH OLD DISK WILL BE DELETED, and its server copies the data from the others.",

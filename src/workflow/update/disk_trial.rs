@@ -40,6 +40,8 @@ const CLEANUP_TIMEOUT: Duration = Duration::from_secs(5);
 pub(super) struct Trial {
     claim: PersistentVolumeClaim,
     pod: Pod,
+    /// Whether only the trial can show that the class has a provisioner.
+    is_class_unknown: bool,
 }
 
 /// Makes the checks that create nothing. `old` has the usage of each claim to replace. Returns no
@@ -92,17 +94,28 @@ pub(super) async fn prepare(
         );
     }
     let class = class_of(&admitted).unwrap_or_default();
-    if has_manual_volumes(context, name, (class, size), old.len()).await? {
+    let provisioning = cluster.provisioning(class).await;
+    let provisioning = if_permitted(context, "the StorageClass has a provisioner", provisioning)?;
+    let is_class_unknown = provisioning.is_none();
+    if has_manual_volumes(context, name, provisioning, (class, size), old.len()).await? {
         return Ok(None);
     }
     // A LimitRange may demand more than the small pod has.
     let small = disk_trial::shrunk(pod.clone());
     if cluster.as_admitted(&small).await.is_ok() {
-        return Ok(Some(Trial { claim, pod: small }));
+        return Ok(Some(Trial {
+            claim,
+            pod: small,
+            is_class_unknown,
+        }));
     }
     match cluster.as_admitted(&pod).await {
         Err(fault) if !fault.is_already_exists() => Err(rejection(context, name, fault)),
-        _ => Ok(Some(Trial { claim, pod })),
+        _ => Ok(Some(Trial {
+            claim,
+            pod,
+            is_class_unknown,
+        })),
     }
 }
 
@@ -110,11 +123,11 @@ pub(super) async fn prepare(
 async fn has_manual_volumes(
     context: &Context<'_>,
     name: &EnsembleName,
+    provisioning: Option<Provisioning>,
     (class, size): (&str, &Quantity),
     needed: usize,
 ) -> Result<bool, Error> {
-    let provisioning = context.cluster.provisioning(class).await;
-    let lack = match if_permitted(context, "the StorageClass has a provisioner", provisioning)? {
+    let lack = match provisioning {
         None | Some(Provisioning::Dynamic) => return Ok(false),
         Some(Provisioning::Manual) => "has no provisioner",
         Some(Provisioning::NoClass) => "does not exist",
@@ -147,7 +160,13 @@ impl Trial {
             let owner = cluster.create_marker(desired, name.disk_trial()).await?;
             cluster.create_dependent(&owner, self.claim.clone()).await?;
             let pod = cluster.create_dependent(&owner, self.pod.clone()).await?;
-            wait_for_write(context, lease, name, &pod, timeout).await
+            wait_for_write(context, lease, name, &pod, timeout).await?;
+            if self.is_class_unknown && !cluster.is_trial_provisioned(name).await? {
+                let why =
+                    "the trial took an existing volume, so there may not be one for each server";
+                return Err(refusal(name, why).hint("to have the volumes counted, run the same command with the right to list storageclasses and persistentvolumes"));
+            }
+            Ok(())
         };
         if let Err(error) = Box::pin(tried).await {
             // The next update or delete removes what this cannot.

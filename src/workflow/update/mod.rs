@@ -98,12 +98,15 @@ pub(crate) async fn run_without_output(
         output: &options.how.output,
     };
     let (seen, plan) = drive.preview(&aim, first).await?;
+    let may_repair = options.undo || seen.members.values().any(|it| it.answer().is_none());
+    let empties_serving = old_disks.keys().any(|id| seen.response_of(*id).is_some());
     let pods = PodChange {
         seen: &seen,
         steps: &plan.steps,
         desired: &pass,
         templates: &templates,
-        is_corrective: options.undo || seen.members.values().any(|it| it.answer().is_none()),
+        is_corrective: may_repair && !empties_serving,
+        follows_changes: options.follows_changes,
         missing_rights: options.missing_rights,
     };
     pod_admission::check(context, &pods).await?;

@@ -14,6 +14,10 @@ pub(crate) struct UpdateOptions {
     pub(crate) force: bool,
     /// Whether disks that cannot be changed in place may be deleted.
     pub(crate) replace_disks: bool,
+    /// Whether `--storage` was given.
+    pub(crate) sets_disk_size: bool,
+    /// Whether the command may have changed something before this update.
+    pub(crate) follows_changes: bool,
     pub(crate) missing_rights: MissingRights,
     pub(crate) how: RollingFlags,
 }
@@ -27,6 +31,8 @@ impl UpdateOptions {
             force_conflicts: false,
             force: false,
             replace_disks: false,
+            sets_disk_size: false,
+            follows_changes: true,
             missing_rights: MissingRights::Expected,
             how,
         }

@@ -22,8 +22,17 @@ impl Store {
         }
     }
 
-    /// Gives the pod of a trial its outcome, which is success unless a test has set another.
+    /// Provisions the claim of a trial, and gives its pod its outcome, which is success unless a test
+    /// has set another.
     pub(crate) fn run_trial(&mut self, key: &Key) {
+        if key.0 == "persistentvolumeclaims"
+            && key.2.ends_with("-disk-trial")
+            && let Some(claim) = self.objects.get_mut(key)
+            && claim["spec"]["storageClassName"] != "manual"
+        {
+            claim["metadata"]["annotations"]["volume.kubernetes.io/storage-provisioner"] =
+                "csi".into();
+        }
         if key.0 == "pods"
             && key.2.ends_with("-disk-trial")
             && let Some(pod) = self.objects.get_mut(key)

@@ -9,7 +9,7 @@ use crate::fake::ensemble::Behaviour;
 use crate::rolling::ensemble;
 use crate::security::refusal;
 
-const TOO_LARGE: &str = "maximum memory usage per Container is 1Gi, but limit is 2Gi";
+pub(super) const TOO_LARGE: &str = "maximum memory usage per Container is 1Gi, but limit is 2Gi";
 
 fn memory(pod: &mut Value) -> &mut Value {
     &mut pod["spec"]["containers"][0]["resources"]["limits"]["memory"]
@@ -19,7 +19,7 @@ fn limit_range(pod: &mut Value) -> Option<&'static str> {
     (memory(pod) == "2Gi").then_some(TOO_LARGE)
 }
 
-fn admit(world: &World, policy: Admission) {
+pub(super) fn admit(world: &World, policy: Admission) {
     world
         .api
         .store(|it| it.admission = [("pods", policy)].into());
@@ -149,4 +149,52 @@ async fn a_webhook_that_denies_this_user_every_pod_proves_nothing() {
     refuses(&world, "update zk --memory 2Gi", DENIED).await;
     admit(&world, |_| Some(DENIED));
     succeeds_with(&world, "update zk --memory 2Gi", "pods is unknown").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_denial_of_both_pods_proves_nothing_whatever_its_wording() {
+    let policies: [Admission; 2] = [
+        |pod| {
+            let of_new = limit_range(pod).and(Some("webhook denied the request: id 1"));
+            of_new.or(Some("webhook denied the request: id 2"))
+        },
+        |_| Some("the proxy lets nobody create pods"),
+    ];
+    for policy in policies {
+        let world = ensemble(3, 0).await;
+        admit(&world, policy);
+        for line in ["restart zk", "update zk --memory 2Gi"] {
+            succeeds_with(&world, line, "pods is unknown").await;
+        }
+    }
+    let world = ensemble(3, 0).await;
+    admit(&world, |pod| {
+        let full = "exceeded quota: q, requested: pods=1, used: pods=3, limited: pods=3";
+        limit_range(pod).and(Some("too large")).or(Some(full))
+    });
+    refuses(&world, "update zk --memory 2Gi", "too large").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_sasl_user_keeps_its_secret_if_the_servers_cannot_restart() {
+    let world = ensemble(3, 0).await;
+    for line in ["update zk --sasl", "user create zk app"] {
+        world.zk(line).await.succeeded();
+    }
+    admit(&world, |_| Some(TOO_LARGE));
+    for line in ["user passwd zk app --yes", "user delete zk app --yes"] {
+        refuses(&world, line, TOO_LARGE).await;
+    }
+    let created = world.zk("user create zk other").await;
+    let said = &created.failed().stderr;
+    assert!(
+        said.contains("error: the servers cannot be restarted"),
+        "{said}"
+    );
+    world.api.deny("create pods");
+    let unchecked = world.zk("user passwd zk app --yes").await;
+    assert!(
+        !unchecked.succeeded().stderr.contains("unknown"),
+        "{unchecked}"
+    );
 }

@@ -10,6 +10,8 @@ use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 use crate::fake::objects::Store;
+use crate::rolling::admission::TOO_LARGE;
+use crate::rolling::admission::admit;
 use crate::rolling::admission::quota;
 use crate::rolling::admission::refuses;
 use crate::rolling::admission::succeeds_with;
@@ -336,4 +338,96 @@ async fn a_retained_disk_moves_after_its_server_returns() {
     assert_eq!(disks(&world), [NEW, NEW, NEW, OLD]);
     world.zk(&commands(&moved.stderr)[0]).await.succeeded();
     assert_eq!(disks(&world), [NEW; 4]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_data_must_fit_into_another_class_of_the_same_size() {
+    let world = created(3, 0).await;
+    let line = format!("{MOVE} --config autopurge.snapRetainCount=9000");
+    let said = refuses(&world, &line, "does not fit into 8Gi").await;
+    assert!(said.ends_with("--storage 18Gi\n"), "{said}");
+    world
+        .zk(&format!("{line} --storage 18Gi"))
+        .await
+        .succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn going_back_takes_no_disk_from_a_server_that_could_not_return() {
+    let world = half_moved().await;
+    admit(&world, |pod| {
+        (pod["metadata"]["name"] != "zk-disk-trial").then_some(TOO_LARGE)
+    });
+    refuses(&world, "update zk --undo --replace-disks --yes", TOO_LARGE).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn going_back_needs_a_class_if_the_new_one_is_now_the_default() {
+    let world = half_moved().await;
+    world.api.store(|it| it.default_class = Some("fast"));
+    let undo = "update zk --undo --replace-disks --yes";
+    let said = refuses(&world, undo, "--storage-class CLASS").await;
+    let back = commands(&said)[0].replace("CLASS", "standard");
+    world.zk(&back).await.succeeded();
+    assert_eq!(disks(&world), [OLD, "standard 8Gi #3", OLD]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_trial_must_be_provisioned_if_the_class_cannot_be_read() {
+    let world = created(3, 0).await;
+    world
+        .api
+        .fault(Trigger::Always("list storageclasses"), ApiFault::Forbidden);
+    let manual = world.zk(&MOVE.replace("fast", "manual")).await;
+    assert!(
+        manual.failed().stderr.contains("an existing volume"),
+        "{manual}"
+    );
+    assert_eq!(disks(&world), [OLD; 3]);
+    assert_eq!(leftovers(&world), 0);
+    succeeds_with(&world, MOVE, "has a provisioner is unknown").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_manually_expanded_disk_shrinks_only_on_request() {
+    for size in ["20Gi", "8Gi"] {
+        let world = created(3, 0).await;
+        world.api.store(|store| {
+            store.change(CLAIMS, "data-zk-server-3-0", |it| {
+                it["spec"]["resources"]["requests"]["storage"] = "20Gi".into();
+            });
+        });
+        refuses(&world, MOVE, &format!("add --storage {size}")).await;
+        let third = Trigger::Always("delete persistentvolumeclaims/data-zk-server-3");
+        world.api.fault(third, ApiFault::Forbidden);
+        world.zk(&format!("{MOVE} --storage {size}")).await.failed();
+        world.api.reset();
+        let shown = format!("data-zk-server-3-0: standard 20Gi -> fast {size}");
+        succeeds_with(&world, "update zk --replace-disks --yes", &shown).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn new_disks_grow_while_a_move_is_paused() {
+    let world = half_moved().await;
+    world.zk("update zk --storage 9Gi").await.succeeded();
+    assert_eq!(disks(&world), [OLD, "fast 9Gi #2", OLD]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn another_trial_is_removed_only_after_the_confirmation() {
+    let world = created(3, 0).await;
+    world
+        .api
+        .fault(Trigger::Always("delete configmaps"), ApiFault::Drop);
+    world.zk(MOVE).await.failed();
+    refuses(&world, &MOVE.replace(" --yes", ""), "pass --yes").await;
+    assert_eq!(leftovers(&world), 3);
+    // The quota has room only once that trial is gone.
+    quota(&world, "persistentvolumeclaims", "4", "3");
+    let release = ApiFault::Meanwhile(|store| {
+        store.change("resourcequotas", "q", |it| it["status"] = json!({}));
+    });
+    world.api.fault(Trigger::Once("delete configmaps"), release);
+    world.zk(MOVE).await.succeeded();
 }

@@ -11,7 +11,11 @@ use crate::plan::rolling::tests::model::IMAGE;
 use crate::plan::rolling::tests::model::NEWER;
 use crate::plan::rolling::tests::model::StartupFailure;
 use crate::plan::rolling::tests::model::World;
+use crate::plan::rolling::tests::request::Request;
 use crate::plan::rolling::tests::request::move_with;
+use crate::plan::run_state::Run;
+use crate::plan::step::Next;
+use crate::plan::step::Reason;
 use crate::plan::step::Step;
 
 fn new_disks(world: &World) -> usize {
@@ -69,4 +73,27 @@ fn a_terminating_claim_goes_first_even_if_its_server_leads() {
             force: false
         }
     );
+}
+
+#[test]
+fn a_pod_that_its_node_does_not_stop_is_deleted_by_force() {
+    let mut world = World::new(goal(3, 0), id(1));
+    world.servers.get_mut(&id(3)).unwrap().disk.deleting = true;
+    world.observe();
+    let request = Request::Move(Box::new(world.intent().clone()));
+    let forced = Step::Empty {
+        server: id(3),
+        force: true,
+    };
+    for (overdue, expected) in [
+        (0, Next::Wait(Reason::Ending([id(3)].into()))),
+        (60, Next::Do(forced)),
+    ] {
+        let mut seen = world.seen.clone();
+        let pod = seen.members.get_mut(&id(3)).unwrap().pod.as_mut().unwrap();
+        pod.deleting = true;
+        pod.due = Some(seen.now - overdue);
+        let next = request.next(&world.changes_of(&request), &seen, &Run::default());
+        assert_eq!(next, expected);
+    }
 }
