@@ -25,7 +25,7 @@ use crate::plan::step::Step;
 
 /// Parts of the messages of Kubernetes' validation and built-in admission, which treat the user and
 /// the StatefulSet controller alike.
-const BUILT_IN_REJECTIONS: [&str; 7] = [
+const BUILT_IN_REJECTIONS: [&str; 10] = [
     " is invalid",
     " per Container",
     " per Pod",
@@ -33,6 +33,9 @@ const BUILT_IN_REJECTIONS: [&str; 7] = [
     FAILED_QUOTA,
     "error looking up service account",
     "no PriorityClass with name",
+    "pod rejected: RuntimeClass",
+    "pod node label selector",
+    "namespace whitelist",
 ];
 
 /// A quota requires a request or limit that the pod lacks.

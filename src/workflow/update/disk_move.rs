@@ -16,6 +16,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
+use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::Storage;
 use crate::error::Error;
@@ -85,7 +86,12 @@ pub(super) async fn with_named_class(
             refusal(&desired.name, "the cluster has no default StorageClass")
                 .hint("name a class with --storage-class")
         })?;
-        if default == present {
+        // An interrupted rollback has already named the default class in the intent.
+        let is_going_back = seen
+            .change
+            .as_ref()
+            .is_some_and(|it| it.aim.verb == Operation::Undo && it.aim.replaces_disks());
+        if default == present && !is_going_back {
             let name = &desired.name;
             let why = format!(
                 "the previous settings name no class, and the default is now {present}, the class to leave"
@@ -340,8 +346,14 @@ impl<'a> DiskMove<'a> {
                     needed.mebibytes, needed.why
                 );
                 let roomy = Quantity::from_mebibytes((2 * needed.mebibytes + 1023) / 1024 * 1024);
-                Err(refusal(name, &why)
-                    .hint(format!("to leave room for growth: --storage {roomy}")))
+                let instead = if self.options.undo {
+                    ", replace --undo with --storage-class and"
+                } else {
+                    ""
+                };
+                Err(refusal(name, &why).hint(format!(
+                    "to leave room for growth{instead}: --storage {roomy}"
+                )))
             }
             // A move that is continued during an election was checked when it began.
             None if self.smaller_size().is_some()

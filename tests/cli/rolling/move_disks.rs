@@ -318,8 +318,8 @@ async fn going_back_replaces_a_claim_that_never_got_a_volume() {
     world.servers.set_behaviour(2, Behaviour::Refuses);
     world.api.store(|store| {
         store.change(CLAIMS, "data-zk-server-2-0", |it| {
-            it["status"]["phase"] = "Pending".into()
-        })
+            it["status"]["phase"] = "Pending".into();
+        });
     });
     world
         .zk("update zk --undo --replace-disks --yes")
@@ -369,6 +369,18 @@ async fn going_back_needs_a_class_if_the_new_one_is_now_the_default() {
     let said = refuses(&world, undo, "--storage-class CLASS").await;
     let back = commands(&said)[0].replace("CLASS", "standard");
     world.zk(&back).await.succeeded();
+    assert_eq!(disks(&world), [OLD, "standard 8Gi #3", OLD]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_interrupted_rollback_continues_with_the_same_command() {
+    let world = half_moved().await;
+    let undo = "update zk --undo --replace-disks --yes";
+    let second = Trigger::Always("delete persistentvolumeclaims/data-zk-server-2");
+    world.api.fault(second, ApiFault::Forbidden);
+    world.zk(undo).await.failed();
+    world.api.reset();
+    world.zk(undo).await.succeeded();
     assert_eq!(disks(&world), [OLD, "standard 8Gi #3", OLD]);
 }
 
