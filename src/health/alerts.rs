@@ -14,13 +14,11 @@ use crate::health::checks::heap::METRICS_PERCENT;
 use crate::health::checks::load::FILLING_HEAP;
 use crate::health::checks::load::HEAP_PER_DATA;
 use crate::health::checks::load::SLOW_DISK;
-use crate::health::checks::load::SLOW_FSYNC_MS;
 use crate::health::checks::load::ZNODE_OVERHEAD;
 use crate::health::checks::membership::TWO_LEADERS;
 use crate::health::checks::saturation::MAX_OUTSTANDING;
 use crate::health::checks::saturation::OPEN_FILES;
 use crate::health::checks::saturation::RECENT_ELECTION;
-use crate::health::checks::saturation::SLOW_WRITE_MS;
 use crate::health::checks::saturation::SLOW_WRITES;
 use crate::health::checks::saturation::WAITING_REQUESTS;
 use crate::health::checks::saturation::WARN_PERCENT;
@@ -32,6 +30,8 @@ use crate::health::checks::stalled_leader::LEADER_STALLED;
 use crate::health::checks::volumes::FILLING_VOLUME;
 use crate::health::checks::znodes::LARGE_ZNODE;
 use crate::health::finding::Severity;
+use crate::health::mean_latency::SLOW_FSYNC_MS;
+use crate::health::mean_latency::SLOW_WRITE_MS;
 use crate::health::rule::Rule;
 
 /// The number of voters that are in sync with the leader, including the leader. Only the leader has this series.

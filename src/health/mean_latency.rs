@@ -1,13 +1,20 @@
-//! Judges the latencies of servers without the Prometheus provider, which report only totals.
+//! The latency limits, and how they apply to servers without the Prometheus provider, which report
+//! only totals.
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::server_metrics::Latency;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
-use crate::health::checks::load::SLOW_FSYNC_MS;
-use crate::health::checks::saturation::SLOW_WRITE_MS;
 use crate::health::finding::Severity;
 use crate::health::rule::Case;
+
+/// The fsync latency to report, in milliseconds. Every write waits for an fsync on a majority of
+/// the disks.
+pub(crate) const SLOW_FSYNC_MS: u64 = 100;
+
+/// The write latency to report, in milliseconds. Clients with short timeouts are then close to
+/// losing their sessions.
+pub(crate) const SLOW_WRITE_MS: u64 = 1_000;
 
 /// The fewest observations for a mean during the check, and since the server's start.
 const MIN_CURRENT: u64 = 3;

@@ -137,7 +137,7 @@ fn unfinished_update(seen: &Observed) -> Vec<Case> {
         (format!("to go back: {undo}"), update)
     };
     let loss = if seen.is_moving_disks() {
-        "; both commands delete disks, one at a time, and copy the data from the other servers"
+        "; it moves the servers to new disks, so continuing and going back both delete disks, one at a time"
     } else {
         ""
     };

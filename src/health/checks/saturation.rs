@@ -10,6 +10,7 @@ use crate::ensemble::observed::Monitor;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::mean_latency;
+use crate::health::mean_latency::SLOW_WRITE_MS;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -121,10 +122,6 @@ pub(crate) const SLOW_WRITES: Rule = Rule {
     sees: &[Source::Answers, Source::Latencies],
     check: slow_writes,
 };
-
-/// The write latency to report, in milliseconds. Clients with short timeouts are then close to
-/// losing their sessions.
-pub(crate) const SLOW_WRITE_MS: u64 = 1_000;
 
 /// Reports servers with a high p99 latency of recent writes.
 fn slow_writes(seen: &Observed) -> Vec<Case> {

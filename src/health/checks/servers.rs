@@ -47,8 +47,8 @@ fn not_serving(seen: &Observed) -> Vec<Case> {
             Severity::Warning
         };
         let limit = resource_limits::low_limit_clause(member, seen).unwrap_or_default();
-        let cause = resource_limits::full_heap_clause(member, seen);
-        let what = format!("server {}: {}{limit}{cause}", member.id, trouble.what);
+        let heap = resource_limits::full_heap_clause(member, seen);
+        let what = format!("server {}: {}{limit}{heap}", member.id, trouble.what);
         let raise = resource_limits::raise_command(member, &trouble, seen);
         let fix = raise.or_else(|| Some(in_namespace(seen, &trouble.fix?)));
         // The stalled leader prevents the server from joining, so its own fix would not help.

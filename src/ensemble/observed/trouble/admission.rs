@@ -90,6 +90,6 @@ fn diagnose_scc_rejection(objections: &str, seen: &Observed, describe: String) -
 
 /// Whether a quota rejects a server of a sealed ensemble because it has no CPU request.
 fn needs_cpu_request(why: &str, seen: &Observed) -> bool {
-    let has_none = seen.ensemble().is_some_and(|it| it.cpu.is_none());
+    let has_none = seen.ensemble().is_some_and(|it| it.cpu_request().is_none());
     has_none && seen.sealed.is(&true) && why.contains("requests.cpu for: zookeeper-server-")
 }

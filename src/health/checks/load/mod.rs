@@ -15,6 +15,7 @@ use crate::health::finding::in_namespace;
 use crate::health::max_buffer::MaxBuffer;
 use crate::health::max_buffer::raise_buffer_command;
 use crate::health::mean_latency;
+use crate::health::mean_latency::SLOW_FSYNC_MS;
 use crate::health::resource_limits::raise_memory_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
@@ -66,10 +67,6 @@ pub(crate) const SLOW_DISK: Rule = Rule {
     sees: &[Source::Answers, Source::Latencies],
     check: slow_disk,
 };
-
-/// The fsync latency to report, in milliseconds. Every write waits for an fsync on a majority of
-/// the disks.
-pub(crate) const SLOW_FSYNC_MS: u64 = 100;
 
 fn slow_disk(seen: &Observed) -> Vec<Case> {
     let case = |(member, monitor): (&Member, &Monitor)| {

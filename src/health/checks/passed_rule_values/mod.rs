@@ -121,14 +121,19 @@ fn waiting_requests(seen: &Observed) -> Option<String> {
 }
 
 fn writes(seen: &Observed) -> Option<String> {
-    latency(seen, "p99", |it| it.slow_write, saturation::SLOW_WRITE_MS).or_else(|| {
-        mean_latency::measurement(seen, |it| it.write_latency, saturation::SLOW_WRITE_MS)
+    latency(seen, "p99", |it| it.slow_write, mean_latency::SLOW_WRITE_MS).or_else(|| {
+        mean_latency::measurement(seen, |it| it.write_latency, mean_latency::SLOW_WRITE_MS)
     })
 }
 
 fn syncs(seen: &Observed) -> Option<String> {
-    latency(seen, "median", |it| it.slow_sync, load::SLOW_FSYNC_MS)
-        .or_else(|| mean_latency::measurement(seen, |it| it.sync_latency, load::SLOW_FSYNC_MS))
+    latency(
+        seen,
+        "median",
+        |it| it.slow_sync,
+        mean_latency::SLOW_FSYNC_MS,
+    )
+    .or_else(|| mean_latency::measurement(seen, |it| it.sync_latency, mean_latency::SLOW_FSYNC_MS))
 }
 
 /// A latency of 0 means that the server had too few writes to measure it.

@@ -52,7 +52,7 @@ fn an_unfinished_move_to_new_disks_keeps_its_flag() {
     assert_eq!(
         finding_lines(&UNFINISHED_UPDATE, &seen),
         [
-            "unfinished-update: an update is not finished; both commands delete disks, one at a time, and copy the data from the other servers; to go back: kubectl zk update zk --replace-disks --undo -n default [kubectl zk update zk --replace-disks -n default]"
+            "unfinished-update: an update is not finished; it moves the servers to new disks, so continuing and going back both delete disks, one at a time; to go back: kubectl zk update zk --replace-disks --undo -n default [kubectl zk update zk --replace-disks -n default]"
         ]
     );
 }
