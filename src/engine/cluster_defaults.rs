@@ -10,7 +10,6 @@ use crate::ensemble::intent::variable_defaults;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
-use crate::manifest;
 use crate::plan::create::cpu_request;
 
 /// Sets the network policy, the CPU request and the user id that suit the namespace, unless flags
@@ -65,7 +64,7 @@ async fn default_cpu_request(
         Ok(Some(request)) => ui.status(&format!(
             "each server requests {request} of CPU instead of {usual}, to fit the namespace's LimitRange or ResourceQuota"
         )),
-        Ok(None) => ui.status("the CPU request is left to the namespace's LimitRange or admission policy"),
+        Ok(None) => ui.status("the namespace's LimitRange sets the servers' CPU request"),
         Err(right) => {
             ui.warning(&format!("no CPU request is added, because it is unknown whether the namespace allows one; this right is missing: {right}"));
             let update = context.in_namespace(&format!("kubectl zk update {name} --cpu {usual}"));
@@ -81,35 +80,8 @@ async fn fit_cpu_request(
 ) -> Result<Option<Quantity>, Fault> {
     let range = context.cluster.cpu_limit_range().await?;
     let quota = context.cluster.remaining_cpu_quota().await?;
-    let request = cpu_request::default_request(ensemble.roles().len(), range, quota);
-    // A policy such as GKE Autopilot's supplies a missing request, but rejects a small one.
-    // The last attempt rules out a passing cause, such as a new namespace without a ServiceAccount.
-    let is_cause_of_rejection = !is_admitted(context, ensemble, request.clone()).await?
-        && is_admitted(context, ensemble, None).await?
-        && !is_admitted(context, ensemble, request.clone()).await?;
-    Ok(request.filter(|_| !is_cause_of_rejection))
-}
-
-/// Creates a StatefulSet and its pod with this default request in a dry run, as far as the user's
-/// permissions allow.
-async fn is_admitted(
-    context: &Context<'_>,
-    ensemble: &Ensemble,
-    request: Option<Quantity>,
-) -> Result<bool, Fault> {
-    let mut candidate = ensemble.clone();
-    candidate.defaults_mut().cpu = request;
-    let objects = manifest::build(&candidate);
-    let Some(set) = objects.stateful_sets.first() else {
-        return Ok(true);
-    };
-    let passes = |result: Result<(), Fault>| match result {
-        Err(Fault::Forbidden(denied)) => Ok(denied.right.is_named()),
-        Err(fault) if fault.is_transient() => Err(fault),
-        result => Ok(result.is_ok()),
-    };
-    Ok(passes(context.cluster.admit(Some(set.clone())).await)?
-        && passes(context.cluster.admit_pod(set).await)?)
+    let servers = ensemble.roles().len();
+    Ok(cpu_request::default_request(servers, range, quota))
 }
 
 /// Fills omitted settings from the existing ensemble of the same name, if any.

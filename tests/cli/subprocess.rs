@@ -127,6 +127,7 @@ spec:
     exporter exporter:1  
     --- stderr
     hint: no NetworkPolicy is printed; to close the quorum ports, add --network-policy=isolated if other policies select the pods, and --network-policy=open otherwise
+    hint: each pod requests 250m of CPU; if a LimitRange or quota forbids that, add --cpu 0
     hint: the Secret zk-identity is not printed: --with-identity prints a fresh one, and `kubectl zk create zk` creates one
     ");
     insta::assert_snapshot!(told(&line, "spec: {hostNetwork: true}"), @r"

@@ -198,13 +198,14 @@ async fn no_fault_anywhere_is_a_false_success() {
         ApiFault::Status(410, "Expired"),
         ApiFault::Status(500, "InternalError"),
     ];
-    for k in 1..=52 {
+    for k in 1..=55 {
         let how = &faults[k % faults.len()];
         let (world, outcome) = created(Trigger::At(k), how.clone()).await;
-        if outcome
-            .stderr
-            .contains("Warning: no NetworkPolicy is added")
-        {
+        let omissions = [
+            "Warning: no NetworkPolicy is added",
+            "Warning: no CPU request is added",
+        ];
+        if omissions.iter().any(|it| outcome.stderr.contains(it)) {
             assert!(
                 matches!(how, ApiFault::Forbidden),
                 "{how:?} at {k}: {outcome}"

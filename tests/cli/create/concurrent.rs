@@ -124,12 +124,12 @@ async fn of_two_wishes_the_first_is_fulfilled() {
         _ => (other, one),
     };
     one.succeeded();
-    insta::assert_snapshot!(other.failed(), @"
+    insta::assert_snapshot!(other.failed(), @r"
     exit 1
     --- stdout
     --- stderr
     error: cannot create ensemble zk: the ensemble already exists with different settings
-    hint: memory: 2Gi -> 1Gi (use `kubectl zk update`)
+    hint: memory: 1Gi -> 2Gi (use `kubectl zk update`)
     ");
     assert_eq!(world.api.changes().matches("patch statefulsets").count(), 3);
 }

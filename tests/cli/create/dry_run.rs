@@ -30,8 +30,9 @@ async fn a_dry_run_of_the_client_needs_no_server() {
     statefulset.apps/zk-server-3
     ");
     let yaml = world.zk("create zk --replicas 3 --dry-run -o yaml").await;
-    insta::assert_snapshot!(yaml.succeeded().stderr, @"
+    insta::assert_snapshot!(yaml.succeeded().stderr, @r"
     hint: no NetworkPolicy is printed; to close the quorum ports, add --network-policy=isolated if other policies select the pods, and --network-policy=open otherwise
+    hint: each pod requests 250m of CPU; if a LimitRange or quota forbids that, add --cpu 0
     hint: the Secret zk-identity is not printed: --with-identity prints a fresh one, and `kubectl zk create zk` creates one
     ");
     assert_eq!(yaml.stdout.matches("\n---\n").count(), 12);
@@ -48,6 +49,7 @@ async fn what_is_unwise_is_said() {
     Warning: bitnami/zookeeper:3.9.3 is not configured in the way of the official image, and its servers will not start: use docker.io/library/zookeeper:3.9.3
     Warning: -XX:MaxRAMPercentage=50 has no effect: the servers are started with -Xmx614m; use --heap
     hint: no NetworkPolicy is printed; to close the quorum ports, add --network-policy=isolated if other policies select the pods, and --network-policy=open otherwise
+    hint: each pod requests 250m of CPU; if a LimitRange or quota forbids that, add --cpu 0
     hint: the Secret zk-identity is not printed: --with-identity prints a fresh one, and `kubectl zk create zk` creates one
     ");
 }

@@ -47,8 +47,6 @@ async fn makes_an_ensemble() {
     get configmaps/zk
     list limitranges
     list resourcequotas
-    create statefulsets/zk-server-1 dryRun=All
-    create pods/zk-server-1-0 dryRun=All
     get configmaps/zk
     list persistentvolumeclaims
     get configmaps/zk-founded

@@ -4,7 +4,6 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::admission::Admission;
 
 fn pod(world: &World, name: &str) -> Value {
     let set = world
@@ -118,23 +117,6 @@ async fn without_the_right_to_read_limit_ranges_a_hint_adds_the_request() {
     assert_eq!(cpu(&world, "zk"), json!([null, null]));
     type_hint(&world, &said.stderr, "to add it later").await;
     assert_eq!(cpu(&world, "zk"), json!(["250m", null]));
-}
-
-#[tokio::test(start_paused = true)]
-async fn a_request_that_a_policy_rejects_is_left_out() {
-    let policy: Admission = |it| {
-        it.to_string()
-            .contains("250m")
-            .then_some("the minimum is 500m")
-    };
-    for resource in ["statefulsets", "pods"] {
-        let world = World::default();
-        world
-            .api
-            .store(|store| store.admission.extend([(resource, policy)]));
-        world.zk("create zk").await.succeeded();
-        assert_eq!(cpu(&world, "zk"), json!([null, null]), "{resource}");
-    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -29,7 +29,7 @@ fn of_create() {
           --image <IMAGE>                   Container image: the official `zookeeper` or a compatible
                                             one [default: docker.io/library/zookeeper:3.9.7]
           --storage <SIZE>                  Size of each server's disk [default: 8Gi]
-          --cpu <CPU>                       CPU request of each server
+          --cpu <CPU>                       CPU request of each server, or 0 for none [default: 250m]
           --memory <SIZE>                   Memory request and limit of each server [default: 1Gi]
           --config <KEY=VALUE>              Setting for zoo.cfg (can be repeated)
           --config-file <FILE>              File with zoo.cfg settings, or - for standard input;
@@ -93,6 +93,9 @@ fn of_create() {
           --allow-from <SOURCE>
               Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace,
               NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)
+          --metrics[=<BOOL>]
+              Serve Prometheus metrics; without them, the servers are faster [default: true] [possible
+              values: true, false]
 
     Scheduling options:
           --anti-affinity <RULE>       Pod anti-affinity between the servers [default: preferred]

@@ -31,7 +31,7 @@ fn for_all_verbs() {
       resources: - configmaps - persistentvolumeclaims - pods - services
       verbs: - get - list - create - patch - delete
     - apiGroups: - ""
-      resources: - events
+      resources: - events - limitranges - resourcequotas
       verbs: - list
     - apiGroups: - ""
       resources: - pods/eviction

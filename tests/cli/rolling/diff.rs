@@ -205,7 +205,9 @@ async fn what_an_update_would_change() {
       spec.template.spec.volumes[0].configMap.name: zk-config-HASH -> zk-config-HASH
       spec.volumeClaimTemplates[0].spec.resources.requests.storage: 8Gi -> 9Gi
     ");
-    let unset = world.zk("diff zk --unset cpu --config tickTime-").await;
+    let unset = world
+        .zk("diff zk --unset cpu-limit --config tickTime-")
+        .await;
     assert_eq!(unset.succeeded().stdout, "");
 }
 

@@ -192,7 +192,8 @@ async fn settings() {
     configmap/zk-config-HASH deleted: no server runs it any more
     ensemble/zk updated
     ");
-    assert!(!kept(&world, "ensemble.json").contains("syncLimit"));
+    let intent: serde_json::Value = serde_json::from_str(&kept(&world, "ensemble.json")).unwrap();
+    assert_eq!(intent["config"], serde_json::json!({"tickTime": "3000"}));
     let unset = updated(&world, "--unset config").await;
     insta::assert_snapshot!(said(&unset), @"
     (1 of 5) save the settings: config.tickTime: 3000 -> <none>

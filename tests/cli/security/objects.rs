@@ -180,8 +180,9 @@ async fn a_client_dry_run_prints_secrets_only_on_request() {
     );
     let without = world.zk(line).await;
     assert!(!without.succeeded().stdout.contains("kind: Secret"));
-    insta::assert_snapshot!(without.stderr, @"
+    insta::assert_snapshot!(without.stderr, @r"
     hint: no NetworkPolicy is printed; to close the quorum ports, add --network-policy=isolated if other policies select the pods, and --network-policy=open otherwise
+    hint: each pod requests 250m of CPU; if a LimitRange or quota forbids that, add --cpu 0
     hint: the Secret zk-identity is not printed: --with-identity prints a fresh one, and `kubectl zk create zk` creates one
     hint: the same goes for the Secrets with certificates and SASL passwords
     ");

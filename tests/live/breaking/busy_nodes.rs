@@ -54,5 +54,7 @@ fn occupy_nodes(zk: &Ensemble<'_>) {
         }));
     }
     let wait = "wait pods --selector=app=busy --for=condition=Ready --timeout=2m";
-    zk.namespace.kubectl(&Vec::from_iter(wait.split(' '))).ok();
+    zk.namespace
+        .kubectl(&wait.split(' ').collect::<Vec<_>>())
+        .ok();
 }

@@ -86,7 +86,7 @@ fn scales_restarts_replaces_and_restores_over_a_slow_link() {
 /// Runs a command with its default timeout, and prints how long it took.
 #[track_caller]
 fn plugin(zk: &Ensemble<'_>, line: &str) -> String {
-    let args = Vec::from_iter(line.split(' '));
+    let args = line.split(' ').collect::<Vec<_>>();
     let command = zk.namespace.zk_command(testbed::kubeconfig(), &args);
     let start = Instant::now();
     let output = run(killed_after("1500", &command), None).ok();

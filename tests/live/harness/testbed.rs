@@ -188,8 +188,8 @@ pub(crate) fn slow_link(node: &str, rate: &str) -> Fault {
     );
     let remove = format!("node exec {node} tc qdisc del dev eth0 root");
     broken(
-        &Vec::from_iter(add.split(' ')),
-        &Vec::from_iter(remove.split(' ')),
+        &add.split(' ').collect::<Vec<_>>(),
+        &remove.split(' ').collect::<Vec<_>>(),
     )
 }
 
