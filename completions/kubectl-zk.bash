@@ -325,7 +325,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__adopt)
-            opts="-o -h -n -s -v -q -y --name --observe --undo --controller-stopped --save-to --no-backup --dns-delay --dry-run --output --timeout --replicas --observers --storage-class --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --tls --tls-secret --tls-name --sasl --require-auth --ephemeral --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --name --observe --undo --controller-stopped --save-to --no-backup --dns-delay --dry-run --output --timeout --replicas --observers --storage-class --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --ephemeral --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -492,6 +492,10 @@ _kubectl__zk() {
                     ;;
                 --allow-from)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --metrics)
+                    COMPREPLY=($(compgen -W "true false" -- "${cur}"))
                     return 0
                     ;;
                 --tls)
@@ -1294,7 +1298,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__check)
-            opts="-o -h -n -s -v -q -y --pre --df --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --tls --tls-secret --tls-name --sasl --require-auth --output --exit-code --fail-on --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --pre --df --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --output --exit-code --fail-on --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1430,6 +1434,10 @@ _kubectl__zk() {
                     ;;
                 --allow-from)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --metrics)
+                    COMPREPLY=($(compgen -W "true false" -- "${cur}"))
                     return 0
                     ;;
                 --tls)
@@ -1568,7 +1576,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__clone)
-            opts="-o -h -n -s -v -q -y --to-namespace --to-context --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --tls --tls-secret --tls-name --sasl --require-auth --allow-inexact --dry-run --output --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --to-namespace --to-context --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --allow-inexact --dry-run --output --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1712,6 +1720,10 @@ _kubectl__zk() {
                     ;;
                 --allow-from)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --metrics)
+                    COMPREPLY=($(compgen -W "true false" -- "${cur}"))
                     return 0
                     ;;
                 --tls)
@@ -2784,7 +2796,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__create)
-            opts="-o -h -n -s -v -q -y --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --tls --tls-secret --tls-name --sasl --require-auth --from --s3-endpoint --allow-inexact --discard-data --dry-run --with-identity --force-conflicts --output --wait --no-wait --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --from --s3-endpoint --allow-inexact --discard-data --dry-run --with-identity --force-conflicts --output --wait --no-wait --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -2920,6 +2932,10 @@ _kubectl__zk() {
                     ;;
                 --allow-from)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --metrics)
+                    COMPREPLY=($(compgen -W "true false" -- "${cur}"))
                     return 0
                     ;;
                 --tls)
@@ -3188,7 +3204,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__diff)
-            opts="-o -h -n -s -v -q -y --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --tls --tls-secret --tls-name --sasl --require-auth --unset --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --storage-class --replace-disks --unset --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -3310,6 +3326,10 @@ _kubectl__zk() {
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
+                --metrics)
+                    COMPREPLY=($(compgen -W "true false" -- "${cur}"))
+                    return 0
+                    ;;
                 --tls)
                     COMPREPLY=($(compgen -W "both only off" -- "${cur}"))
                     return 0
@@ -3328,6 +3348,10 @@ _kubectl__zk() {
                     ;;
                 --require-auth)
                     COMPREPLY=($(compgen -W "sasl x509 none" -- "${cur}"))
+                    return 0
+                    ;;
+                --storage-class)
+                    COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
                 --unset)
@@ -5678,7 +5702,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__update)
-            opts="-o -h -n -s -v -q -y --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --tls --tls-secret --tls-name --sasl --require-auth --unset --undo --force-conflicts --force --dry-run --output --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --storage-class --replace-disks --unset --undo --force-conflicts --force --dry-run --output --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -5800,6 +5824,10 @@ _kubectl__zk() {
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
+                --metrics)
+                    COMPREPLY=($(compgen -W "true false" -- "${cur}"))
+                    return 0
+                    ;;
                 --tls)
                     COMPREPLY=($(compgen -W "both only off" -- "${cur}"))
                     return 0
@@ -5818,6 +5846,10 @@ _kubectl__zk() {
                     ;;
                 --require-auth)
                     COMPREPLY=($(compgen -W "sasl x509 none" -- "${cur}"))
+                    return 0
+                    ;;
+                --storage-class)
+                    COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
                 --unset)

@@ -88,7 +88,7 @@ IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l storage -d 'Size of each server\'s disk [default: 8Gi]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l cpu -d 'CPU request of each server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l cpu -d 'CPU request of each server, or 0 for none [default: 250m]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l memory -d 'Memory request and limit of each server [default: 1Gi]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l heap -d 'JVM heap size [default: 60 % of the memory]' -r
@@ -121,6 +121,8 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
 only\t''
 off\t''"
@@ -222,7 +224,7 @@ IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l storage -d 'Size of each server\'s disk [default: 8Gi]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l cpu -d 'CPU request of each server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l cpu -d 'CPU request of each server, or 0 for none [default: 250m]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l memory -d 'Memory request and limit of each server [default: 1Gi]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l heap -d 'JVM heap size [default: 60 % of the memory]' -r
@@ -255,6 +257,8 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
 only\t''
 off\t''"
@@ -1227,7 +1231,7 @@ IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l storage -d 'Size of each server\'s disk [default: 8Gi]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l cpu -d 'CPU request of each server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l cpu -d 'CPU request of each server, or 0 for none [default: 250m]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l memory -d 'Memory request and limit of each server [default: 1Gi]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l heap -d 'JVM heap size [default: 60 % of the memory]' -r
@@ -1260,6 +1264,8 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
 only\t''
 off\t''"
@@ -1270,6 +1276,7 @@ false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]' -r -f -a "sasl\t''
 x509\t''
 none\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l storage-class -d 'StorageClass to move the disks to; requires --replace-disks' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l unset -d 'Reset a flag to its default (can be repeated)' -r -f -a "image\t'The plugin\'s default'
 image-pull-policy\t'Kubernetes\' default'
 image-pull-secret\t'None'
@@ -1323,6 +1330,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l admin-p
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l replace-disks -d 'Delete disks that cannot be changed in place, one at a time; each server copies the data to a new disk'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l undo -d 'Roll back to the settings before the last update; the size is unchanged'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l force-conflicts -d 'Take ownership of fields that other field managers own'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l force -d 'Change the TLS mode or the required login even if connected clients are cut off'
@@ -1337,7 +1345,7 @@ IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l storage -d 'Size of each server\'s disk [default: 8Gi]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l cpu -d 'CPU request of each server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l cpu -d 'CPU request of each server, or 0 for none [default: 250m]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l memory -d 'Memory request and limit of each server [default: 1Gi]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l heap -d 'JVM heap size [default: 60 % of the memory]' -r
@@ -1370,6 +1378,8 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
 only\t''
 off\t''"
@@ -1380,6 +1390,7 @@ false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]' -r -f -a "sasl\t''
 x509\t''
 none\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l storage-class -d 'StorageClass to move the disks to; requires --replace-disks' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l unset -d 'Reset a flag to its default (can be repeated)' -r -f -a "image\t'The plugin\'s default'
 image-pull-policy\t'Kubernetes\' default'
 image-pull-secret\t'None'
@@ -1429,6 +1440,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l admin-por
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l replace-disks -d 'Delete disks that cannot be changed in place, one at a time; each server copies the data to a new disk'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l disable-compression -d 'Do not request compressed responses'
@@ -1561,7 +1573,7 @@ IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l storage -d 'Size of each server\'s disk [default: 8Gi]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cpu -d 'CPU request of each server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cpu -d 'CPU request of each server, or 0 for none [default: 250m]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l memory -d 'Memory request and limit of each server [default: 1Gi]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l heap -d 'JVM heap size [default: 60 % of the memory]' -r
@@ -1594,6 +1606,8 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
 only\t''
 off\t''"
@@ -1655,7 +1669,7 @@ IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l storage -d 'Size of each server\'s disk [default: 8Gi]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l cpu -d 'CPU request of each server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l cpu -d 'CPU request of each server, or 0 for none [default: 250m]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l memory -d 'Memory request and limit of each server [default: 1Gi]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l heap -d 'JVM heap size [default: 60 % of the memory]' -r
@@ -1688,6 +1702,8 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
 only\t''
 off\t''"
