@@ -15,6 +15,7 @@ use tokio::io::AsyncRead;
 use tokio::io::AsyncWrite;
 use tokio::io::ReadBuf;
 
+use crate::fake::closed_port::ClosedPort;
 use crate::fake::request::Request;
 use crate::fake::session;
 use crate::search::helper_connection::Transfer;
@@ -53,7 +54,13 @@ impl Dial for ModelDialer {
             return Box::pin(async { Ok(vec![Box::new(transfer?) as Box<dyn Stream>]) });
         }
         let there = self.world.lock().disks.process(pod).is_some();
-        let wire = |_| Box::new(self.wire(pod)) as Box<dyn Stream>;
+        let wire = |port: &u16| -> Box<dyn Stream> {
+            match port {
+                // The model has no AdminServer.
+                8080 => Box::new(ClosedPort),
+                _ => Box::new(self.wire(pod)),
+            }
+        };
         let wires = ports.iter().map(wire).collect();
         Box::pin(async move {
             if there {
