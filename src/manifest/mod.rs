@@ -19,6 +19,7 @@ pub mod scheduling;
 mod secret_volumes;
 pub mod services;
 pub mod stateful_set;
+pub(crate) mod user_records;
 pub(crate) mod yaml_input;
 
 use k8s_openapi::api::apps::v1::StatefulSet;

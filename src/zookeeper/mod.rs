@@ -24,6 +24,7 @@ pub mod message;
 pub(crate) mod quota;
 pub mod session;
 pub mod snapshot;
+pub(crate) mod user_acls;
 pub(crate) mod walk;
 pub(crate) mod zxid_from_logged_votes;
 

@@ -13,6 +13,7 @@ pub(crate) mod evictions;
 pub(crate) mod failure_causes;
 pub(crate) mod group_by_ensemble;
 pub(crate) mod identity_secret;
+pub(crate) mod known_users;
 pub mod lists;
 pub(crate) mod load_sampler;
 pub mod logs;

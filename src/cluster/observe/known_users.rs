@@ -1,0 +1,68 @@
+//! Reads what an ensemble's Secrets say about its users, for a comparison with ACLs.
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use k8s_openapi::api::core::v1::Secret;
+
+use crate::cluster::Cluster;
+use crate::cluster::fault::Fault;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::security::SUPERUSER;
+use crate::manifest::credential_secrets::password_revision;
+use crate::manifest::identity_secret;
+use crate::manifest::user_records;
+use crate::zookeeper::user_acls::KnownUsers;
+
+#[derive(Default)]
+pub(crate) struct UserSecrets {
+    /// The users, including the superuser.
+    pub(crate) users: KnownUsers,
+    /// The revision of each user's password.
+    pub(crate) revisions: BTreeMap<String, u32>,
+    /// The names of the Secrets that may not be read.
+    pub(crate) forbidden: BTreeSet<String>,
+}
+
+impl Cluster {
+    /// Returns no users for an ensemble without an identity.
+    pub(crate) async fn known_users(&self, name: &EnsembleName) -> Result<UserSecrets, Fault> {
+        let mut found = UserSecrets::default();
+        let identity = self.secret_if_allowed(&name.identity(), &mut found.forbidden);
+        let Some(identity) = identity.await? else {
+            return Ok(found);
+        };
+        found.users.deleted = user_records::deleted_users(&identity);
+        let ids = user_records::digest_ids(SUPERUSER, &identity);
+        found.users.digest_ids.insert(SUPERUSER.to_owned(), ids);
+        for secret in identity_secret::registered(&identity) {
+            let Some(user) = name.user_of_secret(&secret) else {
+                continue;
+            };
+            let ids = found.users.digest_ids.entry(user.clone()).or_default();
+            if let Some(secret) = self
+                .secret_if_allowed(&secret, &mut found.forbidden)
+                .await?
+            {
+                *ids = user_records::digest_ids(&user, &secret);
+                found.revisions.insert(user, password_revision(&secret));
+            }
+        }
+        Ok(found)
+    }
+
+    /// Gets a Secret, or adds its name to `forbidden`.
+    pub(crate) async fn secret_if_allowed(
+        &self,
+        name: &str,
+        forbidden: &mut BTreeSet<String>,
+    ) -> Result<Option<Secret>, Fault> {
+        match self.get(name).await {
+            Err(fault) if fault.is_forbidden() => {
+                forbidden.insert(name.to_owned());
+                Ok(None)
+            }
+            found => found,
+        }
+    }
+}
