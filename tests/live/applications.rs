@@ -2,6 +2,7 @@
 //! prints.
 
 pub(crate) mod application;
+mod helix_and_solr_logins;
 mod journal;
 mod secure_kafka;
 mod solr_config_set;

@@ -132,6 +132,17 @@ fn password_login(
         Some(For::Clickhouse | For::SolrOperator) => (true, false),
         // These keep the digest login beside SASL, because their ACLs use it.
         Some(For::Solr | For::Druid | For::Patroni) => (true, requires(servers, AuthScheme::Sasl)),
+        // Helix does not count a session as connected after a DIGEST-MD5 login.
+        Some(For::Pinot) if is_tls => return Ok(None),
+        Some(For::Pinot) => {
+            let text = "Pinot can log in only with a client certificate, which needs TLS";
+            let hint = if args.security.plaintext {
+                "leave out --plaintext".to_owned()
+            } else {
+                context.in_namespace(&format!("kubectl zk update {name} --tls"))
+            };
+            return Err(Error::new(Kind::Refused, text).hint(hint));
+        }
         _ if has_sasl => (false, true),
         None | Some(For::Java | For::Curator | For::Env | For::ConfigMap | For::Secret) => {
             (true, false)

@@ -27,10 +27,16 @@ pub(super) fn print(
     if security.client.tls.is_some() {
         warn_of_tls(context, args, found, security);
     }
+    if args.form == Some(ClientFormat::Solr) && security.client.sasl_login().is_some() {
+        context.ui.warning("Solr's security policy forbids a SASL login: add SOLR_SECURITY_MANAGER_ENABLED=false to solr.in.sh, or use --require-auth x509");
+    }
     if requires(&security.servers, AuthScheme::Sasl) && security.client.sasl_login().is_none() {
         let remedy = match args.form {
             Some(ClientFormat::Clickhouse) => {
                 "ClickHouse has no SASL, but works with --require-auth x509"
+            }
+            Some(ClientFormat::Pinot) => {
+                "Pinot cannot use SASL DIGEST-MD5, but works with --require-auth x509"
             }
             Some(ClientFormat::SolrOperator) => "the Solr Operator has no setting for it",
             _ => "add --login USER",

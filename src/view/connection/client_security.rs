@@ -122,6 +122,15 @@ impl ClientSecurity {
         ))
     }
 
+    /// Returns the JVM flags, each followed by a space, with which the security policies of Solr 9
+    /// and 10 allow access to the TLS files.
+    pub(super) fn solr_policy_flags(&self) -> String {
+        self.tls.as_ref().map_or_else(String::new, |tls| {
+            let directory = &tls.directory;
+            format!("-Dsolr.allowPaths={directory} -Dsolr.security.allow.paths={directory} ")
+        })
+    }
+
     /// Returns the JVM flags for TLS and SASL, if any are needed. They never need quoting.
     pub(super) fn jvm_flags(&self) -> Option<String> {
         let tls = self.java_tls_properties().into_iter();

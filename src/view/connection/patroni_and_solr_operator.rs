@@ -57,6 +57,7 @@ pub(crate) fn solr_operator(string: &ConnectString, security: &ClientSecurity) -
     });
     let flags = security
         .jvm_flags()
+        .map(|flags| security.solr_policy_flags() + &flags)
         .map(|flags| format!("  solrZkOpts: {}\n", quoted(&flags)));
     format!(
         "spec:\n  zookeeperRef:\n    connectionInfo:\n      internalConnectionString: {}\n{}",

@@ -14,8 +14,10 @@ pub(crate) fn solr(string: &ConnectString, security: &ClientSecurity) -> String 
     if flags.is_empty() {
         return host;
     }
+    // These come first, so that they do not override the paths that the user has allowed.
+    let policy = security.solr_policy_flags();
     format!(
-        "{host}SOLR_ZK_CREDS_AND_ACLS=\"{}\"\nSOLR_OPTS=\"${{SOLR_OPTS:-}} $SOLR_ZK_CREDS_AND_ACLS\"\n",
+        "{host}SOLR_ZK_CREDS_AND_ACLS=\"{}\"\nSOLR_OPTS=\"{policy}${{SOLR_OPTS:-}} $SOLR_ZK_CREDS_AND_ACLS\"\n",
         flags.join(" ")
     )
 }

@@ -160,11 +160,11 @@ async fn settings_of_java_clients() {
     $ --for solr --login app --tls-dir /tls
     ZK_HOST="zk-client.default.svc:2182"
     SOLR_ZK_CREDS_AND_ACLS="[TLS] -DzkACLProvider=org.apache.solr.common.cloud.DigestZkACLProvider -DzkCredentialsProvider=org.apache.solr.common.cloud.DigestZkCredentialsProvider -DzkCredentialsInjector=org.apache.solr.common.cloud.VMParamsZkCredentialsInjector -DzkDigestUsername=app -DzkDigestPassword=${ZOOKEEPER_PASSWORD:?}"
-    SOLR_OPTS="${SOLR_OPTS:-} $SOLR_ZK_CREDS_AND_ACLS"
+    SOLR_OPTS="-Dsolr.allowPaths=/tls -Dsolr.security.allow.paths=/tls ${SOLR_OPTS:-} $SOLR_ZK_CREDS_AND_ACLS"
     note: set ZOOKEEPER_PASSWORD to the password in Secret zk-user-app
     $ --for pinot --login app --tls-dir /tls
     pinot.zk.server=zk-client.default.svc:2182
-    note: add to JAVA_OPTS: [TLS] [SASL]
+    note: add to JAVA_OPTS: [TLS]
     $ --for pulsar --login app --tls-dir /tls
     metadataStoreUrl=zk:zk-client.default.svc:2182
     configurationMetadataStoreUrl=zk:zk-client.default.svc:2182
@@ -261,7 +261,7 @@ async fn settings_in_xml_and_yaml() {
             secret: zk-user-app
             usernameKey: username
             passwordKey: password
-      solrZkOpts: "[TLS]"
+      solrZkOpts: "-Dsolr.allowPaths=/tls -Dsolr.security.allow.paths=/tls [TLS]"
     Warning: the Solr Operator's init container may not get the TLS files (apache/solr-operator#717); if it fails, the ensemble must admit plaintext clients, which --require-auth x509 does not
     $ --for patroni --login app --tls-dir /tls
     zookeeper:
@@ -383,6 +383,10 @@ async fn clients_that_the_ensemble_would_turn_away() {
     for (flags, remedy) in [
         ("kafka", Some("add --login USER")),
         (
+            "pinot",
+            Some("Pinot cannot use SASL DIGEST-MD5, but works with --require-auth x509"),
+        ),
+        (
             "clickhouse --login app",
             Some("ClickHouse has no SASL, but works with --require-auth x509"),
         ),
@@ -408,6 +412,26 @@ async fn clients_that_the_ensemble_would_turn_away() {
     error: ensemble zk requires a client certificate, which needs TLS
     hint: leave out --plaintext
     ");
+}
+
+#[tokio::test(start_paused = true)]
+async fn sasl_fails_in_pinot_and_under_the_security_policy_of_solr() {
+    let world = created("--sasl").await;
+    insta::assert_snapshot!(transcript(&world, &["--for pinot --login app"]).await, @r"
+    $ --for pinot --login app
+    error: Pinot can log in only with a client certificate, which needs TLS
+    hint: kubectl zk update zk --tls -n default
+    ");
+    require_auth(&world, "sasl");
+    let solr = world
+        .zk("connection-string zk --for solr --login app")
+        .await;
+    assert!(
+        solr.succeeded()
+            .stderr
+            .contains("SOLR_SECURITY_MANAGER_ENABLED=false"),
+        "{solr}"
+    );
 }
 
 #[tokio::test(start_paused = true)]

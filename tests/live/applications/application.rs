@@ -15,7 +15,7 @@ use crate::harness::subprocess::killed_after;
 use crate::harness::subprocess::run;
 use crate::harness::testbed;
 
-const APP: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/testbed/apps/app");
+pub(super) const APP: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/testbed/apps/app");
 
 /// Seconds until a process is killed, in case its test was killed first.
 const LIFETIME: &str = "2400";
@@ -57,13 +57,18 @@ pub(crate) const CONFIGURED_SOLR: Kind = Kind {
 };
 
 impl Kind {
-    /// Downloads it unless it is cached, with the user's environment: Maven, pip and apt may need a proxy.
     #[track_caller]
     pub(crate) fn fetch(&self) {
-        let mut fetch = command_within("1200", APP);
-        fetch.args(["fetch", self.name]).envs(std::env::vars_os());
-        run(fetch, None).ok();
+        fetch(self.name);
     }
+}
+
+/// Downloads an application unless it is cached, with the user's environment: Maven, pip and apt may need a proxy.
+#[track_caller]
+pub(super) fn fetch(name: &str) {
+    let mut fetch = command_within("1200", APP);
+    fetch.args(["fetch", name]).envs(std::env::vars_os());
+    run(fetch, None).ok();
 }
 
 /// A running application. Dropping it kills its processes, and prints their log tails if the test
