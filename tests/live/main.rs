@@ -48,6 +48,7 @@ mod lost_disk;
 mod manual_ensemble;
 mod manual_layouts;
 mod minimal_ensembles;
+mod model;
 mod monitoring;
 mod move_disks;
 mod pauses;
