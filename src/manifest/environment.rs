@@ -17,6 +17,8 @@ pub(crate) const NAME_VARIABLE: &str = "ZK_ENSEMBLE_NAME";
 pub(crate) const TLS_VARIABLE: &str = "ZK_TLS";
 pub(crate) const SASL_VARIABLE: &str = "ZK_SASL_USERS";
 pub(crate) const REQUIRE_AUTH_VARIABLE: &str = "ZK_REQUIRE_AUTH";
+/// Tells a pod whose script tests its Secrets from the pods of earlier releases.
+pub(crate) const TEST_SECRETS_VARIABLE: &str = "ZK_TEST_SECRETS";
 
 /// Builds a server's environment. `founders` are the ids in the bootstrap member list.
 pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) -> Vec<EnvVar> {
@@ -37,8 +39,13 @@ pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) ->
         variable("ZOO_LOG_DIR", "/logs".to_owned()),
     ];
     let security = &ensemble.security;
+    if security.needs_secrets() {
+        variables.push(variable(TEST_SECRETS_VARIABLE, "true".to_owned()));
+    }
     if security.tls.is_on() {
         variables.push(variable(TLS_VARIABLE, security.tls.as_str().to_owned()));
+        let external = security.tls_secret.clone();
+        variables.extend(external.map(|it| variable("ZK_TLS_SECRET", it)));
     }
     if security.has_sasl() {
         let users = security

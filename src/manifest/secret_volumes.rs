@@ -33,12 +33,14 @@ pub(super) fn build(ensemble: &Ensemble) -> Vec<(Volume, VolumeMount)> {
         ));
     }
     if security.tls.is_on() {
-        volumes.extend(TrustDomain::ALL.map(|it| (it.as_str(), secret(it.server_secret(name)))));
+        volumes
+            .extend(TrustDomain::ALL.map(|it| (it.as_str(), secret(it.server_secret(name), None))));
+        // Without the user's Secret, a new pod presents the plugin's certificate.
         volumes.extend(
             security
                 .tls_secret
                 .clone()
-                .map(|it| ("external", secret(it))),
+                .map(|it| ("external", secret(it, Some(true)))),
         );
     }
     if security.has_sasl() {
@@ -72,9 +74,10 @@ pub(super) fn build(ensemble: &Ensemble) -> Vec<(Volume, VolumeMount)> {
     volumes.into_iter().map(mounted).collect()
 }
 
-fn secret(name: String) -> Volume {
+fn secret(name: String, optional: Option<bool>) -> Volume {
     let source = SecretVolumeSource {
         secret_name: Some(name),
+        optional,
         ..SecretVolumeSource::default()
     };
     Volume {

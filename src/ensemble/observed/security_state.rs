@@ -18,6 +18,9 @@ pub struct ServerSecurity {
     /// The ensemble whose Secrets the server uses.
     pub(crate) ensemble: Option<EnsembleName>,
     pub(crate) tls: TlsStage,
+    /// Whether the pod normalises and tests its Secrets before the server loads them. The pods of
+    /// earlier releases do not.
+    pub(crate) tests_secrets: bool,
     pub(crate) has_sasl: bool,
     pub(crate) require_auth: Option<AuthScheme>,
 }

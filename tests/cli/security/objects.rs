@@ -87,6 +87,7 @@ async fn tls_modes() {
     insta::assert_snapshot!(difference("", "--tls").await, @"
     + command [bash,/zk/start,bash,/zk/secure]
     - command [bash,/zk/start]
+    + env {name:ZK_TEST_SECRETS,value:true}
     + env {name:ZK_TLS,value:both}
     + policy [{port:2181,protocol:TCP},{port:2182,protocol:TCP},{port:2888,protocol:TCP},{port:3888,protocol:TCP}]
     + policy [{port:2181,protocol:TCP},{port:2182,protocol:TCP}]
@@ -144,7 +145,8 @@ async fn tls_modes() {
     ");
     insta::assert_snapshot!(difference("--tls", "--tls --tls-secret own --require-auth x509 --config ssl.enabledProtocols=TLSv1.3").await, @"
     + env {name:ZK_REQUIRE_AUTH,value:x509}
-    + volume {name:kubectl-zk-external,secret:{secretName:own}}
+    + env {name:ZK_TLS_SECRET,value:own}
+    + volume {name:kubectl-zk-external,secret:{optional:true,secretName:own}}
     + volumeMounts {mountPath:/kubectl-zk/external,name:kubectl-zk-external,readOnly:true}
     + zoo.cfg enforce.auth.enabled=true
     + zoo.cfg enforce.auth.schemes=x509
@@ -160,6 +162,7 @@ async fn required_sasl() {
     - command [bash,/zk/start]
     + env {name:ZK_REQUIRE_AUTH,value:sasl}
     + env {name:ZK_SASL_USERS,value:kubectl-zk=1}
+    + env {name:ZK_TEST_SECRETS,value:true}
     + script secure
     + volume {emptyDir:{medium:Memory},name:kubectl-zk-stores}
     + volume {name:kubectl-zk-users,projected:{sources:[{secret:{items:[{key:password,path:kubectl-zk}],name:zk-user-kubectl-zk,optional:true}}]}}

@@ -12,6 +12,7 @@ use crate::ensemble::security::SERVER_LINE_CLIENT_PREFIX;
 use crate::manifest::environment::NAME_VARIABLE;
 use crate::manifest::environment::REQUIRE_AUTH_VARIABLE;
 use crate::manifest::environment::SASL_VARIABLE;
+use crate::manifest::environment::TEST_SECRETS_VARIABLE;
 use crate::manifest::environment::TLS_VARIABLE;
 
 /// Commands that start a server: ZooKeeper's, Kafka's, Pulsar's, and that of Kubernetes' tutorial.
@@ -126,6 +127,7 @@ pub(crate) fn security(container: &Container) -> ServerSecurity {
             .into_iter()
             .find(|it| value(TLS_VARIABLE) == Some(it.as_str()))
             .unwrap_or_default(),
+        tests_secrets: value(TEST_SECRETS_VARIABLE).is_some(),
         has_sasl: value(SASL_VARIABLE).is_some(),
         require_auth: AuthScheme::ALL
             .into_iter()
