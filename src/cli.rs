@@ -118,7 +118,9 @@ impl Cli {
                 .map(|()| Exit::Success)
                 .map_err(Error::from),
         };
-        result.unwrap_or_else(|error| report_error(ui, &error))
+        let exit = result.unwrap_or_else(|error| report_error(ui, &error));
+        ui.print_final_warning();
+        exit
     }
 }
 

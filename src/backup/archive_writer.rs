@@ -1,4 +1,5 @@
-//! Writes a backup file: a compressed tar archive of `manifest.json` and the snapshot.
+//! Writes a backup file: a compressed tar archive of `manifest.json` and the snapshot. An
+//! encrypted one also has `secrets.json`, which earlier releases ignore.
 
 use std::fs::File;
 use std::io;
@@ -13,9 +14,12 @@ use crate::backup::checksum;
 use crate::backup::compression::Compression;
 use crate::backup::compression::decompress;
 use crate::backup::container::file_listing::MANIFEST;
+use crate::backup::container::file_listing::SECRETS;
+use crate::backup::encryption::Recipients;
 use crate::backup::manifest;
 use crate::backup::manifest::Manifest;
 use crate::backup::read_error::ReadError;
+use crate::backup::saved_secrets::SavedSecrets;
 use crate::backup::temp_file::TempFile;
 use crate::view::backup_summary::Source;
 use crate::zookeeper::snapshot::exact_from_fuzzy;
@@ -36,6 +40,8 @@ pub(crate) struct Backup {
     pub(crate) manifest: Manifest,
     /// An unnamed file, positioned at its start.
     pub(crate) snapshot: File,
+    /// They stay in memory, and are written only to an encrypted archive.
+    pub(crate) secrets: Option<SavedSecrets>,
 }
 
 /// Writes a backup archive. Yields after each chunk, so that other tasks can run and the future can
@@ -45,12 +51,42 @@ pub(crate) async fn write<W: Write>(
     time: u64,
     backup: &mut Backup,
     compression: Compression,
+    recipients: Option<&Recipients>,
 ) -> io::Result<W> {
-    let Backup { manifest, snapshot } = backup;
+    let Some(recipients) = recipients else {
+        return write_tar(output, time, backup, compression, None).await;
+    };
+    let secrets = backup
+        .secrets
+        .as_ref()
+        .map(serde_json::to_vec_pretty)
+        .transpose()?;
+    let output = recipients.encrypt(output)?;
+    write_tar(output, time, backup, compression, secrets.as_deref())
+        .await?
+        .finish()
+}
+
+async fn write_tar<W: Write>(
+    output: W,
+    time: u64,
+    backup: &mut Backup,
+    compression: Compression,
+    secrets: Option<&[u8]>,
+) -> io::Result<W> {
+    let Backup {
+        manifest, snapshot, ..
+    } = backup;
+    manifest.secrets = secrets
+        .map(|it| checksum::describe(SECRETS, it))
+        .transpose()?;
     let mut builder = Builder::new(compression.compressor(output)?);
     let text = manifest::render(manifest)?;
     let header = header(MANIFEST, text.len() as u64, time)?;
     builder.append(&header, text.as_bytes())?;
+    if let Some(secrets) = secrets {
+        builder.append(&self::header(SECRETS, secrets.len() as u64, time)?, secrets)?;
+    }
     let file = &manifest.snapshot;
     builder.append(&self::header(&file.name, file.size, time)?, io::empty())?;
     let mut piece = vec![0; CHUNK_SIZE];
@@ -94,6 +130,7 @@ pub(crate) fn replay(
     Ok(Backup {
         manifest: Manifest::new(source, &exact, digest, snapshot),
         snapshot: file.finish()?,
+        secrets: None,
     })
 }
 

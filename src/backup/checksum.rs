@@ -40,6 +40,11 @@ pub(crate) fn write_hashed<W: Write + Send, T, E: From<io::Error>>(
     })
 }
 
+/// Reads `input` to its end, and returns its manifest entry.
+pub(crate) fn describe(name: &str, input: impl Read) -> io::Result<FileView> {
+    Ok(copy_hashed(input, io::sink())?.into_file(name.to_owned()).1)
+}
+
 fn copy_hashed<W: Write>(mut from: impl Read, to: W) -> io::Result<Sha256Stream<W>> {
     let mut to = BufWriter::with_capacity(BUFFER_SIZE, Sha256Stream::new(to));
     io::copy(&mut from, &mut to)?;

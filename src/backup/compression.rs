@@ -43,6 +43,7 @@ impl Compression {
     /// Returns the method that the file extension implies.
     pub(crate) fn from_path(path: &Path) -> Self {
         match path.extension().and_then(|it| it.to_str()) {
+            Some("age") => Self::from_path(&path.with_extension("")),
             Some("zst" | "tzst") => Self::Zstd,
             _ => Self::Gzip,
         }

@@ -4,6 +4,7 @@
 use std::fs::File;
 use std::fs::OpenOptions;
 use std::io;
+use std::io::Read as _;
 use std::io::Seek as _;
 use std::io::Write;
 use std::path::Path;
@@ -14,8 +15,12 @@ use tempfile::NamedTempFile;
 
 use crate::backup::archive_writer;
 use crate::backup::archive_writer::Backup;
+use crate::backup::checksum::Sha256Stream;
 use crate::backup::compression::Compression;
+use crate::backup::encryption::Recipients;
 use crate::backup::file_name;
+use crate::backup::file_name::EncryptedName;
+use crate::backup::format_detection::Format;
 use crate::backup::manifest::Manifest;
 use crate::backup::open_bucket;
 use crate::cluster::bucket::Bucket;
@@ -45,6 +50,7 @@ pub(crate) struct DestinationOptions {
     pub(crate) suffix: &'static str,
     pub(crate) compression: Option<Compression>,
     pub(crate) endpoint: S3EndpointFlags,
+    pub(crate) recipients: Option<Recipients>,
 }
 
 pub(crate) struct BackupDestination<'a> {
@@ -55,6 +61,7 @@ pub(crate) struct BackupDestination<'a> {
     pub(crate) temp_dir: PathBuf,
     pub(crate) sink: Sink,
     compression: Compression,
+    recipients: Option<Recipients>,
     /// The name used in a folder if the first is taken by a backup from the same second, possibly
     /// of another namespace.
     fallback_name: Option<String>,
@@ -133,6 +140,7 @@ impl<'a> BackupDestination<'a> {
             temp_dir,
             sink,
             compression,
+            recipients: options.recipients.clone(),
             fallback_name,
         })
     }
@@ -146,25 +154,37 @@ impl<'a> BackupDestination<'a> {
     ) -> Result<Option<u64>, Error> {
         let lost = |error| self.write_error(error);
         match &self.sink {
-            Sink::Stdout => self.pack(&mut Stdout(self.ui), backup, now).await?,
+            Sink::Stdout => drop(self.pack(&mut Stdout(self.ui), backup, now).await?),
             Sink::Stream => {
                 let file = OpenOptions::new().write(true).open(&self.path);
                 self.pack(&mut file.map_err(lost)?, backup, now).await?;
             }
             Sink::File => {
                 let mut file = output_path_checks::temp_file_beside(&self.path).map_err(lost)?;
-                self.pack(&mut file, backup, now).await?;
+                if let Some(name) = self.pack(&mut file, backup, now).await? {
+                    self.path.set_file_name(name);
+                }
                 return self
                     .persist(file, &backup.manifest)
                     .map_err(|it| self.write_error(it));
             }
-            Sink::Bucket { bucket, file, .. } => {
+            Sink::Bucket {
+                bucket,
+                named,
+                file,
+            } => {
                 let mut packed = tempfile::tempfile_in(&self.temp_dir).map_err(lost)?;
-                self.pack(&mut packed, backup, now).await?;
-                return self.upload(bucket, file, packed, &backup.manifest).await;
+                let name = self.pack(&mut packed, backup, now).await?;
+                let file = name.map_or_else(|| file.clone(), |it| named.join(&it));
+                self.path = file.to_string().into();
+                return self.upload(bucket, &file, packed, &backup.manifest).await;
             }
         }
         Ok(Some(0))
+    }
+
+    pub(crate) fn is_encrypted(&self) -> bool {
+        self.recipients.is_some()
     }
 
     /// Reports the backup that was written.
@@ -199,28 +219,56 @@ impl<'a> BackupDestination<'a> {
         // Some file systems reject `persist_noclobber` even if the name is free.
         match (self.path.try_exists()?, &self.fallback_name) {
             (true, Some(name)) => self.path.set_file_name(name),
-            (true, None) if !may_replace(made, self.existing()) => return Ok(None),
+            (true, None) if !may_replace(made, &self.existing_prefix()) => return Ok(None),
             _ => {}
         }
         refused.file.persist(&self.path)?;
         Ok(Some(size))
     }
 
-    fn existing(&self) -> Option<Manifest> {
-        File::open(&self.path)
-            .ok()
-            .and_then(archive_writer::read_manifest)
+    /// Returns as much of the start of the existing file as can be read.
+    fn existing_prefix(&self) -> Vec<u8> {
+        let mut prefix = Vec::new();
+        if let Ok(file) = File::open(&self.path) {
+            drop(
+                file.take(archive_writer::MANIFEST_PREFIX_SIZE)
+                    .read_to_end(&mut prefix),
+            );
+        }
+        prefix
     }
 
+    /// Writes the archive. Returns the name of an encrypted file in a folder, which depends on its content.
     async fn pack(
+        &self,
+        to: &mut dyn Write,
+        backup: &mut Backup,
+        now: Timestamp,
+    ) -> Result<Option<String>, Error> {
+        let Some(plain) = self.fallback_name.as_ref().filter(|_| self.is_encrypted()) else {
+            return self.write_archive(to, backup, now).await.map(|()| None);
+        };
+        let mut hashed = Sha256Stream::new(to);
+        self.write_archive(&mut hashed, backup, now).await?;
+        let (_, file) = hashed.into_file(String::new());
+        Ok(Some(EncryptedName::render(
+            plain,
+            &backup.manifest,
+            &file.sha256,
+        )))
+    }
+
+    async fn write_archive(
         &self,
         to: &mut dyn Write,
         backup: &mut Backup,
         now: Timestamp,
     ) -> Result<(), Error> {
         let time = now.as_second().unsigned_abs();
+        let write =
+            archive_writer::write(to, time, backup, self.compression, self.recipients.as_ref());
         tokio::select! {
-            done = archive_writer::write(to, time, backup, self.compression) => done.map(drop).map_err(|it| self.write_error(it)),
+            done = Box::pin(write) => done.map(drop).map_err(|it| self.write_error(it)),
             ended = signal() => Err(ended.into()),
         }
     }
@@ -233,12 +281,12 @@ impl<'a> BackupDestination<'a> {
         made: &Manifest,
     ) -> Result<Option<u64>, Error> {
         let failed = |why| open_bucket::to_error("write", to, why);
-        if !made.is_good() {
+        if !made.is_complete() {
             let begins = bucket
                 .read_prefix(&to.key, archive_writer::MANIFEST_PREFIX_SIZE)
                 .await;
             let existing = begins.map_err(failed)?;
-            if existing.is_some_and(|it| !may_replace(made, archive_writer::read_manifest(&*it))) {
+            if existing.is_some_and(|it| !may_replace(made, &it)) {
                 return Ok(None);
             }
         }
@@ -269,9 +317,13 @@ impl<'a> BackupDestination<'a> {
 }
 
 /// Returns true if the new backup may overwrite an existing file. One that may lack data overwrites
-/// nothing, and an inexact one never overwrites a good backup.
-fn may_replace(made: &Manifest, existing: Option<Manifest>) -> bool {
-    made.is_good() || made.verified != Some(false) && !existing.is_some_and(|it| it.is_good())
+/// nothing. One that is inexact or lacks Secrets overwrites neither a good backup nor an encrypted one.
+fn may_replace(made: &Manifest, existing: &[u8]) -> bool {
+    let may_be_good = || {
+        Format::of(existing) == Format::Age
+            || archive_writer::read_manifest(existing).is_some_and(|it| it.is_good())
+    };
+    made.is_complete() || made.verified != Some(false) && !may_be_good()
 }
 
 fn local_sink(ui: &Ui, path: PathBuf) -> Result<(PathBuf, Sink), Error> {

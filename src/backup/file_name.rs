@@ -2,8 +2,69 @@
 
 use clap::ValueEnum as _;
 use jiff::Timestamp;
+use jiff::civil::DateTime;
+use ring::digest::SHA256;
+use ring::digest::digest;
 
 use crate::backup::compression::Compression;
+use crate::backup::manifest::Manifest;
+use crate::ensemble::formatting::hex;
+
+/// The number of hexadecimal digits of each hash in a name.
+const HASH_DIGITS: usize = 12;
+
+/// What the name of an encrypted backup says, so that `--keep` needs no key. Its form is
+/// `STEM.OWNER-CHECKSUM[-partial].tgz.age`.
+pub(crate) struct EncryptedName {
+    pub(crate) taken_at: String,
+    /// The start of the SHA-256 of the encrypted file.
+    pub(crate) checksum: String,
+    pub(crate) is_complete: bool,
+}
+
+impl EncryptedName {
+    /// Returns the name of an encrypted backup that would otherwise be named `plain`.
+    pub(super) fn render(plain: &str, manifest: &Manifest, sha256: &str) -> String {
+        // An ensemble of another tool may have a dot in its name.
+        let time = plain.strip_prefix(&manifest.name).unwrap_or(plain);
+        let mark = if manifest.is_complete() {
+            ""
+        } else {
+            "-partial"
+        };
+        let label = format!(".{}-{sha256:.HASH_DIGITS$}{mark}.", owner(manifest));
+        format!("{}{}.age", manifest.name, time.replacen('.', &label, 1))
+    }
+
+    /// Returns `None` unless `file` is exactly a name that was generated for the ensemble of `made`.
+    pub(crate) fn parse(file: &str, made: &Manifest) -> Option<Self> {
+        let (stem, rest) = file.split_once(&format!(".{}-", owner(made)))?;
+        let (label, extension) = rest.strip_suffix(".age")?.split_once('.')?;
+        let (checksum, mark) = label.split_at_checked(HASH_DIGITS)?;
+        if !is_generated(&format!("{stem}.{extension}"), &made.name)
+            || !["", "-partial"].contains(&mark)
+        {
+            return None;
+        }
+        let time = stem
+            .rsplit_once("-backup-")?
+            .1
+            .get(.."00000000-000000".len())?;
+        let time: DateTime = time.replace('-', "T").parse().ok()?;
+        Some(Self {
+            taken_at: format!("{time}Z"),
+            checksum: checksum.to_owned(),
+            is_complete: mark.is_empty(),
+        })
+    }
+}
+
+/// Tells apart the ensembles of one name that share a folder.
+fn owner(manifest: &Manifest) -> String {
+    let uid = manifest.uid.as_deref().unwrap_or_default();
+    let text = format!("{}/{}/{uid}", manifest.namespace, manifest.name);
+    hex(&digest(&SHA256, text.as_bytes()).as_ref()[..HASH_DIGITS / 2])
+}
 
 /// Returns a stem such as `zk-backup-20261225-030000`.
 pub(crate) fn stem(ensemble: &str, now: Timestamp) -> String {

@@ -10,7 +10,7 @@ const HEAD: usize = 512;
 /// The signature of the stream format of snappy-java, in which ZooKeeper compresses snapshots.
 pub(super) const SNAPPY: &[u8] = b"\x82SNAPPY\0";
 
-const SIGNATURES: [(&[u8], Format); 14] = [
+const SIGNATURES: [(&[u8], Format); 15] = [
     (b"ZKSN", Format::Snapshot),
     (b"ZKLG", Format::Log),
     (b"\x1f\x8b", Format::Gzip),
@@ -24,7 +24,8 @@ const SIGNATURES: [(&[u8], Format); 14] = [
     (b"7z\xbc\xaf", Format::Foreign("a 7z archive")),
     (b"Rar!", Format::Foreign("a RAR archive")),
     (b"\x04\x22\x4d\x18", Format::Foreign("compressed with LZ4")),
-    (b"age-encryption", Format::Foreign("encrypted with age")),
+    (b"age-encryption", Format::Age),
+    (b"-----BEGIN AGE ENCRYPTED FILE-----", Format::Age),
     (b"Salted__", Format::Foreign("encrypted with OpenSSL")),
 ];
 
@@ -39,6 +40,7 @@ pub(crate) enum Format {
     Snappy,
     Xz,
     Bzip2,
+    Age,
     /// A format that another program must unpack or decrypt.
     Foreign(&'static str),
     /// Windows PowerShell converts whatever is redirected with `>` to this.
@@ -81,7 +83,11 @@ impl Format {
 
     /// Whether a file of this format may hold ZooKeeper data.
     pub(crate) fn is_readable(self) -> bool {
-        self.is_compressed() || matches!(self, Self::Snapshot | Self::Log | Self::Tar | Self::Zip)
+        self.is_compressed()
+            || matches!(
+                self,
+                Self::Snapshot | Self::Log | Self::Tar | Self::Zip | Self::Age
+            )
     }
 }
 
@@ -108,6 +114,7 @@ impl fmt::Display for Format {
             Self::Snappy => "a snappy file",
             Self::Xz => "an xz file",
             Self::Bzip2 => "a bzip2 file",
+            Self::Age => "an encrypted file",
             Self::Foreign(description) => description,
             Self::Utf16 => "UTF-16 text",
             Self::Text => "text",

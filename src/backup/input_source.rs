@@ -10,6 +10,7 @@ use std::io::Write as _;
 use std::path::Path;
 use std::path::PathBuf;
 
+use crate::backup::encryption::Keys;
 use crate::backup::format_detection;
 use crate::backup::format_detection::Format;
 use crate::backup::open_bucket;
@@ -21,6 +22,7 @@ use crate::cluster::bucket::BucketError;
 use crate::cluster::bucket::s3_url::Address;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::backup::DecryptFlags;
 use crate::flags::backup::S3EndpointFlags;
 use crate::flags::file_argument;
 use crate::ui::Progress;
@@ -32,6 +34,7 @@ pub(crate) struct BackupSource {
     /// The path as the user wrote it.
     pub(crate) path: PathBuf,
     open_file: Option<File>,
+    pub(super) keys: Keys,
 }
 
 impl BackupSource {
@@ -66,6 +69,7 @@ impl BackupSource {
         Self {
             path: path.to_owned(),
             open_file: None,
+            keys: Keys::default(),
         }
     }
 
@@ -74,7 +78,34 @@ impl BackupSource {
         Self {
             path: name.into(),
             open_file: Some(file),
+            keys: Keys::default(),
         }
+    }
+
+    /// Reads the keys with which the source is decrypted whenever it is read.
+    pub(crate) fn with_keys(self, flags: &DecryptFlags) -> Result<Self, Error> {
+        let is_piped = |path: &PathBuf| file_argument::is_standard_input(path);
+        if is_piped(&self.path) && flags.files.iter().any(is_piped) {
+            let text = "the backup and its key cannot both come from standard input";
+            return Err(Error::new(Kind::Usage, text).hint("name a file for one of them"));
+        }
+        Ok(Self {
+            keys: Keys::read(&flags.files)?,
+            ..self
+        })
+    }
+
+    /// Shares the keys of another source, because a key from a pipe can be read only once.
+    pub(crate) fn with_keys_of(self, other: &Self) -> Self {
+        Self {
+            keys: other.keys.clone(),
+            ..self
+        }
+    }
+
+    /// Returns the file's bytes, decrypted if necessary.
+    pub(crate) fn content(&self) -> Result<Box<dyn Read>, ReadError> {
+        self.keys.decrypt(self.open()?)
     }
 
     /// Returns the file, positioned at its start.

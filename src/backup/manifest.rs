@@ -1,5 +1,6 @@
 //! Writes and parses a backup's `manifest.json`, and checks it against the data.
 
+use std::collections::BTreeSet;
 use std::io;
 use std::io::Read;
 
@@ -12,7 +13,9 @@ use serde_json::Value;
 use crate::backup::container::file_listing::MAX_MANIFEST;
 use crate::backup::incomplete_data::Flaw;
 use crate::backup::read_error::ReadError;
+use crate::ensemble::Ensemble;
 use crate::ensemble::formatting::hex;
+use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ui::format::serialize;
 use crate::view::API_VERSION;
 use crate::view::backup_summary::BackupView;
@@ -61,6 +64,15 @@ pub(crate) struct Manifest {
     pub(crate) top: Vec<Subtree>,
     pub(crate) snapshot: FileView,
     pub(crate) ensemble: Option<Value>,
+    /// The users that the identity recorded, if it could be read.
+    #[serde(default, rename = "users", skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) user_names: BTreeSet<String>,
+    /// The file with the Secrets, which only an encrypted backup has.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) secrets: Option<FileView>,
+    /// The Secrets that an encrypted backup lacks because they could not be read.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) unread_secrets: Vec<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) checksum: Option<String>,
 }
@@ -102,8 +114,31 @@ impl Manifest {
                 .collect(),
             snapshot,
             ensemble: source.ensemble,
+            user_names: BTreeSet::new(),
+            secrets: None,
+            unread_secrets: Vec::new(),
             checksum: None,
         }
+    }
+
+    /// Returns the ensemble's settings, if the backup has them and this release can read them.
+    pub(crate) fn settings(&self) -> Option<Ensemble> {
+        serde_json::from_value(self.ensemble.clone()?).ok()
+    }
+
+    /// Returns the users that the ensemble is known to have had, without the plugin's own.
+    pub(crate) fn users(&self) -> BTreeSet<String> {
+        let mut users = self.user_names.clone();
+        if let Some(settings) = self.settings() {
+            users.extend(settings.security.sasl_users.keys().cloned());
+        }
+        users.remove(PLUGIN_USER);
+        users
+    }
+
+    /// Returns whether the backup is good, and has all Secrets that it was meant to have.
+    pub(crate) fn is_complete(&self) -> bool {
+        self.is_good() && self.unread_secrets.is_empty()
     }
 
     /// Returns whether the backup is exact and has not failed verification.
@@ -142,6 +177,7 @@ impl From<Manifest> for BackupView {
             snapshot,
             ensemble,
             checksum,
+            ..
         } = manifest;
         Self {
             api_version,

@@ -31,6 +31,13 @@ pub(crate) enum ReadError {
     Truncated(Format),
     #[error("it is {0} that is damaged")]
     Damaged(Format),
+    #[error("it is encrypted with age, and no key was given")]
+    NoKey,
+    #[error("it is not encrypted to any key that was given")]
+    WrongKey,
+    /// The cipher cannot tell a cut within a chunk from other damage.
+    #[error("it is an encrypted file that is cut short or damaged")]
+    Undecryptable,
     /// The input exceeds a limit in `docs/limits.md`.
     #[error("{0}")]
     Limit(String),
@@ -96,7 +103,10 @@ impl ReadError {
             Self::Io(error) if error.kind() == io::ErrorKind::UnexpectedEof => {
                 Self::Truncated(format)
             }
-            Self::Io(error) if error.raw_os_error().is_none() => Self::Damaged(format),
+            Self::Io(error) if error.raw_os_error().is_none() => match format {
+                Format::Age => Self::Undecryptable,
+                _ => Self::Damaged(format),
+            },
             other => other,
         }
     }
@@ -113,7 +123,9 @@ impl ReadError {
     pub(crate) fn is_damage(&self) -> bool {
         match self {
             Self::InFile(_, inner) => inner.is_damage(),
-            Self::Io(_) | Self::TempFolder(..) | Self::Limit(_) => false,
+            Self::Io(_) | Self::TempFolder(..) | Self::Limit(_) | Self::NoKey | Self::WrongKey => {
+                false
+            }
             _ => true,
         }
     }
@@ -133,7 +145,7 @@ impl ReadError {
         let hint = match self {
             Self::Io(_) => return Vec::new(),
             Self::InFile(_, inner) => match **inner {
-                Self::Format(Format::Foreign(_)) => return inner.hints(path),
+                Self::Format(Format::Foreign(_) | Format::Age) => return inner.hints(path),
                 Self::Format(_) => COPY_AGAIN,
                 _ => return inner.hints(path),
             },
@@ -152,7 +164,13 @@ impl ReadError {
                 "set TMPDIR to a folder that has room for the uncompressed data"
             }
             Self::TempFolder(..) => "choose a folder that has room for twice the uncompressed data",
-            Self::Format(Format::Foreign(_)) => "unpack or decrypt it first, and name the result",
+            Self::NoKey => "add --decrypt-with FILE, with the key file that age-keygen wrote",
+            Self::WrongKey => {
+                "use the key file whose public key was given to --encrypt-to; `age-keygen -y FILE` prints a file's public key"
+            }
+            Self::Format(Format::Foreign(_) | Format::Age) | Self::Content(_, Format::Age) => {
+                "unpack or decrypt it first, and name the result"
+            }
             Self::Format(Format::Utf16) => {
                 "Windows PowerShell turns binary output into text when you redirect it with >: copy the data again with -o FILE or kubectl cp"
             }
@@ -189,6 +207,7 @@ impl ReadError {
             }
             Self::Truncated(_)
             | Self::Damaged(_)
+            | Self::Undecryptable
             | Self::ManifestAlone(_)
             | Self::Snapshot(_)
             | Self::Log(_) => COPY_AGAIN,

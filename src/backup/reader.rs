@@ -6,10 +6,12 @@ use std::path::Path;
 
 use crate::backup::archive_writer;
 use crate::backup::archive_writer::Backup;
+use crate::backup::checksum;
 use crate::backup::checksum::Sha256Stream;
 use crate::backup::container::Container;
 use crate::backup::container::file_listing::Entry;
 use crate::backup::container::file_listing::Listing;
+use crate::backup::container::file_listing::SECRETS;
 use crate::backup::data_dir;
 use crate::backup::data_dir::Diagnosis;
 use crate::backup::format_detection::Format;
@@ -22,10 +24,13 @@ use crate::backup::manifest;
 use crate::backup::manifest::Manifest;
 use crate::backup::manifest::Tally;
 use crate::backup::read_error::ReadError;
+use crate::backup::saved_secrets::SavedSecrets;
 use crate::ensemble::formatting::abridged;
+use crate::ensemble::text_input;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::Ui;
+use crate::view::backup_summary::FileView;
 use crate::view::backup_summary::Source;
 use crate::zookeeper::snapshot::exact_from_fuzzy::TransactionTail;
 use crate::zookeeper::snapshot::file_format::Digest;
@@ -35,6 +40,9 @@ use crate::zookeeper::snapshot::tree_records::Part;
 
 /// The number of archives that may be wrapped around the one with the data.
 const MAX_WRAPPERS: usize = 2;
+
+/// The size limit of `secrets.json`, which is enough for thousands of users.
+const MAX_SECRETS_MIB: u64 = 64;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Form {
@@ -50,6 +58,7 @@ pub(crate) struct Dataset<'a> {
     container: Container<'a>,
     snapshot: Entry,
     manifest: Option<Manifest>,
+    secrets: Option<SavedSecrets>,
     diagnosis: Diagnosis,
 }
 
@@ -59,6 +68,8 @@ pub(crate) struct Summary {
     pub(crate) name: String,
     /// A single snapshot has none.
     pub(crate) manifest: Option<Manifest>,
+    /// Only a backup that was written encrypted has them.
+    pub(crate) secrets: Option<SavedSecrets>,
     /// The totals, without the figures for each child of the root.
     pub(crate) contents: Contents,
     pub(crate) digest: Option<Digest>,
@@ -101,6 +112,7 @@ impl<'a> Dataset<'a> {
                 container,
                 snapshot: entry.clone(),
                 manifest: None,
+                secrets: None,
                 diagnosis: Diagnosis::default(),
             }),
             Layout::Wrapper(_) if wrappers == MAX_WRAPPERS => Err(ReadError::Limit(format!(
@@ -108,7 +120,7 @@ impl<'a> Dataset<'a> {
             ))),
             Layout::Wrapper(entry) => {
                 let file = container.read(entry, |_, content| Ok(spool(content)?))?;
-                let inner = BackupSource::from_file(&entry.path, file);
+                let inner = BackupSource::from_file(&entry.path, file).with_keys_of(source);
                 Self::open_wrapped(ui, &inner, name, wrappers + 1)
                     .map_err(|why| why.in_file(&entry.path))
             }
@@ -134,12 +146,32 @@ impl<'a> Dataset<'a> {
                 .warnings
                 .push("no checksum covers the settings in its manifest.json".to_owned());
         }
+        let is_secrets = |it: &&Entry| it.folder() == entry.folder() && it.name() == SECRETS;
+        let secrets = match (&manifest.secrets, listing.entries.values().find(is_secrets)) {
+            (Some(expected), Some(file)) => {
+                Some(container.read(file, |_, content| read_secrets(content, expected))?)
+            }
+            (Some(_), None) => {
+                diagnosis.warnings.push(format!(
+                    "its {SECRETS} was removed, so it has no CAs or passwords"
+                ));
+                None
+            }
+            (None, _) => None,
+        };
+        if !manifest.unread_secrets.is_empty() {
+            diagnosis.warnings.push(format!(
+                "it is incomplete, because these Secrets could not be read when it was taken: {}",
+                manifest.unread_secrets.join(", ")
+            ));
+        }
         Ok(Self {
             form: Form::Backup,
             name,
             container,
             snapshot,
             manifest: Some(manifest),
+            secrets,
             diagnosis,
         })
     }
@@ -153,6 +185,7 @@ impl<'a> Dataset<'a> {
             container,
             snapshot,
             manifest: Some(backup.manifest),
+            secrets: backup.secrets,
             diagnosis: Diagnosis::default(),
         }
     }
@@ -211,6 +244,7 @@ impl<'a> Dataset<'a> {
         Ok(Summary {
             name: self.name.clone(),
             manifest: self.manifest.clone(),
+            secrets: self.secrets.clone(),
             contents: tally.contents,
             digest,
             zxid: digest
@@ -244,6 +278,14 @@ impl<'a> Dataset<'a> {
         };
         Ok((backup, summary))
     }
+}
+
+/// The parser's own error is dropped, because it could quote a secret.
+fn read_secrets(content: &mut dyn Read, expected: &FileView) -> Result<SavedSecrets, ReadError> {
+    let bytes = text_input::read_at_most(content, MAX_SECRETS_MIB)?;
+    let is_intact = checksum::describe(SECRETS, &*bytes)? == *expected;
+    let secrets = serde_json::from_slice(&bytes).ok().filter(|_| is_intact);
+    secrets.ok_or(ReadError::ManifestMismatch("secrets"))
 }
 
 /// Returns the first znode whose ACL is missing, and the digest.

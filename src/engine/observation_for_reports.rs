@@ -252,6 +252,7 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
         }
         if depth >= Depth::Diagnostics {
             Box::pin(add_diagnostics(context, seen)).await;
+            Box::pin(cluster.add_schedule_access(seen)).await;
         }
         if let Depth::Volumes { always } = depth {
             add_volume_usage(context, seen, always).await;

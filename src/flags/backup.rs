@@ -13,11 +13,22 @@ pub(crate) struct S3EndpointFlags {
     pub(crate) url: Option<Uri>,
 }
 
+/// The keys of an encrypted backup.
+#[derive(Args, Clone, Debug, Default)]
+pub(crate) struct DecryptFlags {
+    /// File with the private age key of an encrypted backup, or - for standard input (can be repeated)
+    #[arg(long = "decrypt-with", id = "decrypt_with", value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
+    pub(crate) files: Vec<PathBuf>,
+}
+
 /// How the backup of --from is read.
 #[derive(Args, Debug, Default)]
+#[command(group(clap::ArgGroup::new("decryption").arg("decrypt_with").requires("from")))]
 pub(crate) struct BackupReadFlags {
     #[command(flatten)]
     pub(crate) endpoint: S3EndpointFlags,
+    #[command(flatten)]
+    pub(crate) keys: DecryptFlags,
     /// Accept an inexact backup, which mixes older and newer znodes or may lack data
     #[arg(long, requires = "from")]
     pub(crate) allow_inexact: bool,

@@ -25,16 +25,21 @@ pub(crate) fn display_name(path: &Path) -> String {
 /// # Errors
 /// Fails if the file cannot be read, is too large, or is not text.
 pub(crate) fn read_text(path: &Path) -> Result<String, Error> {
+    text_input::decode(&read_bytes(path)?).map_err(|error| read_error(path, error))
+}
+
+/// Like [`read_text`], without decoding.
+pub(crate) fn read_bytes(path: &Path) -> Result<Vec<u8>, Error> {
     let bytes = if is_standard_input(path) {
         text_input::read_at_most(io::stdin(), MAX_SIZE_MIB)
     } else {
         File::open(path).and_then(|file| text_input::read_at_most(file, MAX_SIZE_MIB))
     };
-    bytes
-        .and_then(|bytes| text_input::decode(&bytes))
-        .map_err(|error| {
-            Error::new(Kind::Usage, format!("cannot read {}", display_name(path))).caused_by(error)
-        })
+    bytes.map_err(|error| read_error(path, error))
+}
+
+fn read_error(path: &Path, error: io::Error) -> Error {
+    Error::new(Kind::Usage, format!("cannot read {}", display_name(path))).caused_by(error)
 }
 
 pub(crate) fn write_error(path: &Path, error: io::Error) -> Error {

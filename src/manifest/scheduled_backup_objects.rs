@@ -25,9 +25,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use crate::ensemble;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::labels;
-use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::backup_schedule::LastBackup;
 use crate::manifest::env_escape::escape_expansion;
 use crate::manifest::pod::container_security;
@@ -35,6 +33,8 @@ use crate::manifest::pod::helper_metadata;
 use crate::manifest::pod::non_empty;
 use crate::manifest::pod::pod_security;
 use crate::manifest::pod::pull_secrets;
+use crate::manifest::scheduled_backup_record::SCHEDULE_KEY;
+use crate::manifest::scheduled_backup_record::ScheduleRecord;
 use crate::manifest::scheduling;
 
 /// The mount path of the backup claim.
@@ -78,6 +78,19 @@ pub(crate) fn read_last_backup(record: &ConfigMap) -> Option<LastBackup> {
     serde_json::from_str(record.data.as_ref()?.get(LAST_BACKUP_KEY)?).ok()
 }
 
+/// Returns whether the pods of a schedule would inherit different settings from these two states.
+pub(crate) fn inherited_settings_differ(before: &Ensemble, after: &Ensemble) -> bool {
+    let inherited = |it: &Ensemble| {
+        (
+            helper_metadata(it),
+            pull_secrets(it),
+            it.placement.node_selector.clone(),
+            scheduling::tolerations(&it.placement),
+        )
+    };
+    inherited(before) != inherited(after)
+}
+
 /// The parameters of a backup schedule.
 pub(crate) struct Schedule<'a> {
     pub(crate) ensemble: &'a EnsembleName,
@@ -98,12 +111,13 @@ pub(crate) struct Schedule<'a> {
 impl Schedule<'_> {
     /// Builds the ConfigMap in which jobs record the last backup. It has the ensemble's labels, so
     /// `status` needs no extra request for it.
-    pub(crate) fn record_config_map(&self) -> ConfigMap {
+    pub(crate) fn record_config_map(&self, record: &ScheduleRecord) -> ConfigMap {
         let mut metadata = self.metadata();
         let of = (labels::INSTANCE.to_owned(), self.ensemble.to_string());
         metadata.labels.get_or_insert_default().extend([of]);
         ConfigMap {
             metadata,
+            data: Some([(SCHEDULE_KEY.to_owned(), record.to_json())].into()),
             ..ConfigMap::default()
         }
     }
@@ -115,21 +129,6 @@ impl Schedule<'_> {
             resources: Some(vec!["configmaps".to_owned()]),
             resource_names: Some(vec![self.ensemble.backup_job()]),
             verbs: vec!["patch".to_owned()],
-            ..PolicyRule::default()
-        }
-    }
-
-    /// Returns the rule that lets jobs read the credentials that TLS and required logins call for.
-    pub(crate) fn credentials_rule(&self) -> PolicyRule {
-        let mut names = TrustDomain::ALL
-            .map(|it| it.server_secret(self.ensemble))
-            .to_vec();
-        names.push(self.ensemble.user_secret(PLUGIN_USER));
-        PolicyRule {
-            api_groups: Some(vec![String::new()]),
-            resources: Some(vec!["secrets".to_owned()]),
-            resource_names: Some(names),
-            verbs: vec!["get".to_owned()],
             ..PolicyRule::default()
         }
     }

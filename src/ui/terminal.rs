@@ -40,6 +40,8 @@ pub struct Ui {
     pub(crate) options: UiOptions,
     environment: Environment,
     screen: Mutex<Screen>,
+    /// The warning and the hint with which the command ends.
+    final_warning: Mutex<Option<(String, String)>>,
 }
 
 /// Why stdout could not be written.
@@ -91,6 +93,7 @@ impl Ui {
             options,
             environment,
             screen,
+            final_warning: Mutex::default(),
         }
     }
 
@@ -152,6 +155,22 @@ impl Ui {
     /// Warns on stderr: `Warning: …`.
     pub fn warning(&self, text: &str) {
         self.print_message("Warning:", text);
+    }
+
+    /// Keeps a warning and its hint for the end of the command, where a long output cannot bury
+    /// them. They replace an earlier pair.
+    pub(crate) fn warn_at_end(&self, warning: String, hint: String) {
+        if let Ok(mut kept) = self.final_warning.lock() {
+            *kept = Some((warning, hint));
+        }
+    }
+
+    /// Prints what `warn_at_end` kept.
+    pub(crate) fn print_final_warning(&self) {
+        if let Ok(Some((warning, hint))) = self.final_warning.lock().map(|mut it| it.take()) {
+            self.warning(&warning);
+            self.hint(&hint);
+        }
     }
 
     /// Prints a suggested next step to stderr: `hint: …`.

@@ -6,6 +6,7 @@ pub(super) mod diff;
 mod offline_dispatch_and_verify;
 mod prune;
 mod schedule;
+mod secrets;
 mod show;
 mod txn_log_inspection;
 
@@ -40,6 +41,10 @@ pub const VERB: VerbSpec = VerbSpec {
     place: 3,
     examples: &[
         ("Back up all data to a file", "backup zk -o zk.tgz"),
+        (
+            "Encrypt the backup, and include the CAs and users",
+            "backup zk -o zk.tgz.age --encrypt-to age1RECIPIENT",
+        ),
         (
             "Back up to a bucket and keep only the ten newest backups",
             "backup zk s3://backups/zk/ --keep 10",
@@ -109,7 +114,9 @@ pub async fn run(context: &Context<'_>, args: BackupArgs) -> Result<Exit, Error>
     match (&args.name, &args.schedule.at) {
         (None, _) => Ok(Exit::Success),
         (Some(name), Some(_)) => schedule::run(context, name, &args, &VERB).await,
-        (Some(name), None) => back_up(context, name, &args).await,
+        (Some(name), None) => back_up(context, name, &args)
+            .await
+            .map_err(|error| with_job_hint(context, name, args.record, error)),
     }
 }
 
@@ -119,7 +126,10 @@ async fn back_up(
     args: &BackupArgs,
 ) -> Result<Exit, Error> {
     let (ui, now) = (context.ui, Timestamp::now());
-    let mut place = BackupDestination::new(ui, &args.destination(), name.as_str(), now).await?;
+    let mut place = BackupDestination::new(ui, &args.destination()?, name.as_str(), now).await?;
+    if !place.is_encrypted() && place.path.extension().is_some_and(|it| it == "age") {
+        ui.warning("despite its name, the backup is not encrypted without --encrypt-to");
+    }
     let capture = BackupCapture {
         context,
         name,
@@ -131,15 +141,26 @@ async fn back_up(
     let (mut backup, disk) = match &args.from {
         Some(path) => {
             let (backup, summary) = capture
-                .copy_disk(&BackupSource::new(ui, path, &args.endpoint).await?)
+                .copy_disk(
+                    &BackupSource::new(ui, path, &args.endpoint)
+                        .await?
+                        .with_keys(&args.keys)?,
+                )
                 .await?;
             (backup, Some(summary))
         }
         None => (capture.copy_leader(args.timeout).await?, None),
     };
+    let secrets_error = if place.is_encrypted() {
+        secrets::include(context, name, &mut backup).await.err()
+    } else {
+        secrets::leave_out(context, &mut backup).await?;
+        None
+    };
     let written = place.write(&mut backup, now).await?;
     if written.is_some() {
         place.print_summary(&backup.manifest);
+        secrets::print_included(ui, backup.secrets.as_ref());
     }
     // A possibly incomplete backup is saved unless its name is taken, but the command fails.
     match disk {
@@ -147,12 +168,13 @@ async fn back_up(
         None => require_leaders_digest(&backup)?,
     }
     if written.is_none() {
-        return Err(not_replaced(&place));
+        let outcome = format!("{} is not replaced", place.path.display());
+        return Err(secrets_error.map_or_else(|| not_replaced(&place), |it| prefixed(&outcome, it)));
     }
     if args.record {
         require_exact(&backup)?;
     }
-    if let Some(size) = written.filter(|_| args.record) {
+    if let Some(size) = written.filter(|_| args.record && secrets_error.is_none()) {
         record(context, name, &place, now, size).await;
     }
     match prune(ui, &place, &backup.manifest, args.keep).await {
@@ -160,12 +182,42 @@ async fn back_up(
         Err(error) if args.record && error.kind == Kind::Cluster => ui.error(&error, &[]),
         pruned => pruned?,
     }
-    Ok(Exit::Success)
+    secrets_error.map_or(Ok(Exit::Success), |it| {
+        Err(prefixed("the backup has the data, but is incomplete", it))
+    })
+}
+
+fn prefixed(outcome: &str, error: Error) -> Error {
+    Error {
+        message: format!("{outcome}: {}", error.message),
+        ..error
+    }
+}
+
+/// Replaces the advice to grant a Role if a schedule's job was denied. Such a Role would open every
+/// Secret of the namespace to the job.
+fn with_job_hint(context: &Context<'_>, name: &EnsembleName, records: bool, error: Error) -> Error {
+    let account = format!("{}:{} ", context.cluster.namespace, name.backup_job());
+    let advises_role =
+        |hint: &String| hint.contains("kubectl zk rbac ") && (records || hint.contains(&account));
+    if !error.hints.iter().any(advises_role) {
+        return error;
+    }
+    let hint = format!(
+        "the schedule's Role is out of date; to see the `backup --schedule` command that repairs it: kubectl zk check {name}"
+    );
+    Error {
+        hints: vec![context.in_namespace(&hint)],
+        ..error
+    }
 }
 
 fn not_replaced(place: &BackupDestination<'_>) -> Error {
     let path = place.path.display();
-    let text = format!("{path} is not replaced: it is an exact backup, and the new copy is not");
+    let text = format!(
+        "{path} is not replaced: it {} an exact backup, and the new copy is not",
+        if place.is_encrypted() { "may be" } else { "is" }
+    );
     Error::new(Kind::Refused, text).hint("run the same command again, or name another file")
 }
 

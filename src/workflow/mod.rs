@@ -2,6 +2,7 @@
 //! workflow runs the checks and the planners.
 
 pub(crate) mod adopt;
+pub(crate) mod backup_schedule;
 pub(crate) mod create;
 pub(crate) mod pod_admission;
 pub(crate) mod restore;

@@ -13,6 +13,7 @@ use crate::ui::format::units::size;
 use crate::zookeeper::snapshot::txn_log;
 
 pub(crate) const MANIFEST: &str = "manifest.json";
+pub(crate) const SECRETS: &str = "secrets.json";
 
 /// The folder that a server creates in its `dataDir` and in its `dataLogDir`.
 pub(crate) const VERSION_2: &str = "version-2";
@@ -179,6 +180,7 @@ impl Listing {
         self.add_example(entry.path.clone());
         if entry.role != Role::Other
             || entry.format.is_readable()
+            || entry.name() == SECRETS
             || entry.name().starts_with("log.")
         {
             self.entries.insert(entry.path.clone(), entry);

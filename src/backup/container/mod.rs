@@ -18,6 +18,7 @@ use crate::backup::container::file_listing::Entry;
 use crate::backup::container::file_listing::Listing;
 use crate::backup::container::file_listing::Location;
 use crate::backup::container::zip::Zip;
+use crate::backup::encryption::Keys;
 use crate::backup::format_detection;
 use crate::backup::format_detection::Format;
 use crate::backup::input_source::BackupSource;
@@ -35,10 +36,10 @@ pub(super) struct Container<'a> {
 
 enum Kind {
     Folder,
-    Tar(File),
+    Tar(File, Keys),
     Zip(File),
     /// A snapshot or a log.
-    File(File),
+    File(File, Keys),
 }
 
 impl<'a> Container<'a> {
@@ -55,9 +56,12 @@ impl<'a> Container<'a> {
             ));
         }
         let outer = Format::of(&format_detection::head(source.open()?)?);
-        let (format, mut content) = decompress(Metered::new(ui, source.open()?))?;
+        let (format, mut content) = decompress(Metered::new(ui, source.content()?))?;
         let (listing, kind) = match format {
-            Format::Tar => (tar::list(content)?, Kind::Tar(source.open()?)),
+            Format::Tar => (
+                tar::list(content)?,
+                Kind::Tar(source.open()?, source.keys.clone()),
+            ),
             Format::Zip => {
                 let file = if outer == Format::Zip {
                     source.open()?
@@ -74,9 +78,9 @@ impl<'a> Container<'a> {
                     .to_string_lossy();
                 let mut listing = Listing::default();
                 listing.add_file(name.into_owned(), Location::Index(0), 0, content)?;
-                (listing, Kind::File(source.open()?))
+                (listing, Kind::File(source.open()?, source.keys.clone()))
             }
-            _ if outer.is_compressed() => {
+            _ if outer.is_compressed() || outer == Format::Age => {
                 // Damage near the start garbles the content, and the decoder often notices it only later.
                 io::copy(&mut (&mut content).take(16 << 20), &mut io::sink())?;
                 return Err(ReadError::Content(outer, format));
@@ -100,7 +104,7 @@ impl<'a> Container<'a> {
         (
             Self {
                 ui,
-                kind: Kind::File(file),
+                kind: Kind::File(file, Keys::default()),
                 has_checksum: true,
             },
             entry,
@@ -108,7 +112,7 @@ impl<'a> Container<'a> {
     }
 
     pub(super) fn is_single_file(&self) -> bool {
-        matches!(self.kind, Kind::File(_))
+        matches!(self.kind, Kind::File(..))
     }
 
     /// Reads one file, decompressed.
@@ -155,8 +159,8 @@ impl<'a> Container<'a> {
             }
         }
         match &self.kind {
-            Kind::Tar(file) if !pending.is_empty() => {
-                tar::walk(decompress(rewound(file)?)?.1, |member| {
+            Kind::Tar(file, keys) if !pending.is_empty() => {
+                tar::walk(decompress(keys.decrypt(rewound(file)?)?)?.1, |member| {
                     if let Some(entry) = pending.remove(&member.index) {
                         visit(entry, member.content)?;
                     }
@@ -173,12 +177,12 @@ impl<'a> Container<'a> {
                     visit(entry, &mut zip.content(index)?)?;
                 }
             }
-            Kind::File(file) => {
+            Kind::File(file, keys) => {
                 if let Some((_, entry)) = pending.pop_first() {
-                    visit(entry, &mut rewound(file)?)?;
+                    visit(entry, &mut keys.decrypt(rewound(file)?)?)?;
                 }
             }
-            Kind::Tar(_) | Kind::Folder => {}
+            Kind::Tar(..) | Kind::Folder => {}
         }
         pending.is_empty().then_some(results).ok_or_else(changed)
     }

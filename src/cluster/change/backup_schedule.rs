@@ -1,5 +1,6 @@
 //! Manages the objects of a backup schedule and the record of the last backup.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
 use k8s_openapi::api::batch::v1::CronJob;
@@ -23,11 +24,17 @@ use crate::cluster::observe::object_facts;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::backup_schedule::LastBackup;
+use crate::manifest::scheduled_backup_access;
 use crate::manifest::scheduled_backup_objects::LAST_BACKUP_KEY;
 use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
+use crate::manifest::scheduled_backup_record::SCHEDULE_KEY;
+use crate::manifest::scheduled_backup_record::ScheduleRecord;
 use crate::rights::Holder;
 use crate::rights::binding_name;
+
+/// The attempts at a write that races with other commands.
+const ATTEMPTS: usize = 5;
 
 /// An existing object with a name that the backup schedule uses.
 pub(crate) struct ScheduleObject {
@@ -89,11 +96,7 @@ impl Cluster {
         &self,
         ensemble: &EnsembleName,
     ) -> Result<Option<String>, Fault> {
-        let name = ensemble.backup_job();
-        let existing = self.api::<CronJob>().get_opt(&name).await?;
-        let ours = existing.filter(|it| {
-            object_facts::label(&it.metadata, labels::MANAGED_BY) == Some(labels::MANAGER)
-        });
+        let ours = self.schedule_cron_job(&self.namespace, ensemble).await?;
         Ok(ours.and_then(|job| {
             let containers = job.spec?.job_template.spec?.template.spec?.containers;
             containers.into_iter().find(|it| it.name == "backup")?.image
@@ -125,13 +128,17 @@ impl Cluster {
             .then(|| format!("{} {name:?}", kind.kind))
     }
 
-    /// Applies the objects. The last one, the CronJob, gets a dry run first, because only the API
-    /// server can validate its schedule.
+    /// Applies the objects. The CronJob and the Role get a dry run first, because only the API
+    /// server knows whether the schedule is valid, and whether the user may grant the Role.
     pub(crate) async fn apply_schedule(&self, documents: &[Value]) -> Result<(), Fault> {
         let params = PatchParams::apply(labels::MANAGER).force();
-        let tried = documents.last().map(|it| (it, params.clone().dry_run()));
+        let tried = documents
+            .iter()
+            .rev()
+            .filter(|it| it["kind"] == "CronJob" || it["kind"] == "Role")
+            .map(|it| (it, params.clone().dry_run()));
         let applied = documents.iter().map(|it| (it, params.clone()));
-        for (document, params) in tried.into_iter().chain(applied) {
+        for (document, params) in tried.chain(applied) {
             self.apply_schedule_object(document, &params).await?;
         }
         Ok(())
@@ -183,13 +190,57 @@ impl Cluster {
         }
     }
 
+    /// Adds these Secrets to those that the Role of the jobs allows them to read.
+    pub(crate) async fn grant_schedule_secrets(
+        &self,
+        ensemble: &EnsembleName,
+        secrets: &BTreeSet<String>,
+    ) -> Result<(), Fault> {
+        let (api, name) = (self.api::<Role>(), ensemble.backup_job());
+        let params = PatchParams {
+            field_manager: Some(labels::MANAGER.to_owned()),
+            ..PatchParams::default()
+        };
+        let mut attempts = 0;
+        loop {
+            let mut role = api.get(&name).await?;
+            scheduled_backup_access::allow(&mut role, secrets);
+            let version = role.metadata.resource_version;
+            let patch = json!({"metadata": {"resourceVersion": version}, "rules": role.rules});
+            attempts += 1;
+            match api
+                .patch(&name, &params, &Patch::Merge(patch))
+                .await
+                .map_err(Fault::from)
+            {
+                Err(fault) if fault.is_conflict() && attempts < ATTEMPTS => {}
+                result => return result.map(drop),
+            }
+        }
+    }
+
     /// Records the last backup for `status`.
     pub(crate) async fn record_backup(
         &self,
         name: &EnsembleName,
         last: &LastBackup,
     ) -> Result<(), Fault> {
-        let patch = Patch::Merge(json!({"data": {LAST_BACKUP_KEY: json!(last).to_string()}}));
+        self.write_record(name, LAST_BACKUP_KEY, &json!(last).to_string())
+            .await
+    }
+
+    /// Records the schedule for users who may not read its CronJob and Role.
+    pub(crate) async fn record_schedule(
+        &self,
+        name: &EnsembleName,
+        record: &ScheduleRecord,
+    ) -> Result<(), Fault> {
+        self.write_record(name, SCHEDULE_KEY, &record.to_json())
+            .await
+    }
+
+    async fn write_record(&self, name: &EnsembleName, key: &str, value: &str) -> Result<(), Fault> {
+        let patch = Patch::Merge(json!({"data": {key: value}}));
         let api = self.api::<ConfigMap>();
         api.patch(&name.backup_job(), &PatchParams::default(), &patch)
             .await?;

@@ -1,17 +1,159 @@
-//! Observes the backup CronJob. The Role for `status` does not cover it, so it may be unknown.
+//! Observes a backup schedule. No verb's Role covers its CronJob or its Role, so they may be unknown.
+
+use std::collections::BTreeSet;
 
 use k8s_openapi::api::batch::v1::CronJob;
+use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::api::core::v1::Secret;
+use k8s_openapi::api::rbac::v1::Role;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use kube::Api;
+use kube::api::ListParams;
 
 use crate::cluster::Cluster;
+use crate::cluster::fault::Fault;
 use crate::cluster::observe::object_facts;
+use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backup_schedule::Backups;
+use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::backup_schedule::max_schedule_interval;
+use crate::manifest::identity_secret;
+use crate::manifest::scheduled_backup_access;
+use crate::manifest::scheduled_backup_record::ScheduleRecord;
+use crate::manifest::scheduled_backup_record::encrypts;
+use crate::manifest::scheduled_backup_record::schedule_flags;
+
+/// A schedule, as far as the user may read it.
+pub(crate) struct ExistingSchedule {
+    /// The arguments of `backup NAME`, from the CronJob or else from the record.
+    pub(crate) flags: Option<Vec<String>>,
+    pub(crate) cron_job_fault: Option<Fault>,
+    pub(crate) role: Result<Option<Role>, Fault>,
+    pub(crate) record: Option<ScheduleRecord>,
+    /// The Secrets that the jobs are known to need.
+    pub(crate) needed: BTreeSet<String>,
+    knows_all_needed: bool,
+}
+
+impl ExistingSchedule {
+    /// Compares what the jobs need with their Role, or with the record if the Role cannot be read.
+    pub(crate) fn access(&self, name: &EnsembleName) -> ScheduleAccess {
+        let is_denied = |secret: &&String| match (&self.role, &self.record) {
+            (Ok(role), _) => !role
+                .as_ref()
+                .is_some_and(|it| scheduled_backup_access::allows(it, secret)),
+            (Err(_), record) => record
+                .as_ref()
+                .is_some_and(|it| !it.secrets.contains(*secret)),
+        };
+        let unknown = if self.role.is_err() {
+            Some(format!(
+                "Role {} could not be looked at (get roles)",
+                name.backup_job()
+            ))
+        } else {
+            (!self.knows_all_needed).then(|| {
+                format!(
+                    "Secret {} could not be looked at (get secrets)",
+                    name.identity()
+                )
+            })
+        };
+        ScheduleAccess {
+            flags: self.flags.clone(),
+            denied: self.needed.iter().filter(is_denied).cloned().collect(),
+            unknown,
+        }
+    }
+}
 
 impl Cluster {
+    /// Returns the schedule of an ensemble with these settings, or `None` if none can be seen.
+    pub(crate) async fn existing_schedule(
+        &self,
+        namespace: &str,
+        ensemble: &Ensemble,
+    ) -> Option<ExistingSchedule> {
+        let name = &ensemble.name;
+        let job = self.schedule_cron_job(namespace, name).await.transpose()?;
+        let map = self.schedule_config_map(namespace, name).await;
+        let record = map.as_ref().and_then(ScheduleRecord::read);
+        let flags = match &job {
+            Ok(job) => schedule_flags(job),
+            Err(_) if map.is_none() => return None,
+            Err(_) => record.as_ref().and_then(|it| it.flags.clone()),
+        };
+        let encrypts = flags.as_deref().is_some_and(encrypts);
+        let registered = if encrypts {
+            self.registered_secret_names(namespace, name).await
+        } else {
+            Ok(BTreeSet::new())
+        };
+        let roles: Api<Role> = Api::namespaced(self.client.clone(), namespace);
+        Some(ExistingSchedule {
+            flags,
+            cron_job_fault: job.err(),
+            role: roles.get_opt(&name.backup_job()).await.map_err(Fault::from),
+            record,
+            knows_all_needed: registered.is_ok(),
+            needed: scheduled_backup_access::job_secrets(
+                ensemble,
+                encrypts,
+                &registered.unwrap_or_default(),
+            ),
+        })
+    }
+
+    /// Adds whether the jobs of a schedule may read their Secrets, if they need any.
+    pub(crate) async fn add_schedule_access(&self, seen: &mut Observed) {
+        if (seen.has_backup_schedule() || matches!(seen.backups, Fact::Known(Some(_))))
+            && let Some(ensemble) = seen.ensemble()
+            && let Some(schedule) = self.existing_schedule(&seen.namespace, ensemble).await
+            && !schedule.needed.is_empty()
+        {
+            seen.extension_mut().schedule_access = Some(schedule.access(&seen.name));
+        }
+    }
+
+    /// Returns the schedule's CronJob, but not another that only has its name.
+    pub(crate) async fn schedule_cron_job(
+        &self,
+        namespace: &str,
+        name: &EnsembleName,
+    ) -> Result<Option<CronJob>, Fault> {
+        let jobs: Api<CronJob> = Api::namespaced(self.client.clone(), namespace);
+        let job = jobs.get_opt(&name.backup_job()).await?;
+        Ok(job.filter(|it| {
+            object_facts::label(&it.metadata, labels::MANAGED_BY) == Some(labels::MANAGER)
+        }))
+    }
+
+    /// Uses a list, which the Role of `check` allows.
+    async fn schedule_config_map(&self, namespace: &str, name: &EnsembleName) -> Option<ConfigMap> {
+        let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
+        let params = ListParams::default().fields(&format!("metadata.name={}", name.backup_job()));
+        let mut found = maps.list(&params).await.ok()?.into_iter();
+        found.find(|it| object_facts::is_ours(&it.metadata, name))
+    }
+
+    /// Returns the names of the Secrets that the identity records, without fetching its password.
+    pub(crate) async fn registered_secret_names(
+        &self,
+        namespace: &str,
+        name: &EnsembleName,
+    ) -> Result<BTreeSet<String>, Fault> {
+        let secrets: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
+        let found = secrets.get_metadata_opt(&name.identity()).await?;
+        Ok(identity_secret::registered(&Secret {
+            metadata: found.map(|it| it.metadata).unwrap_or_default(),
+            ..Secret::default()
+        }))
+    }
+
     /// Returns the status of scheduled backups, if there is a schedule.
     pub(crate) async fn backups(
         &self,

@@ -3,6 +3,9 @@
 use serde::Deserialize;
 use serde::Serialize;
 
+use crate::ensemble::EnsembleName;
+use crate::ensemble::shell;
+
 /// The last scheduled backup, as recorded by its job.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LastBackup {
@@ -28,6 +31,37 @@ pub struct Backups {
     /// The latest time at which the next backup is due. Kubernetes records nothing if it cannot
     /// create a job.
     pub next: Option<i64>,
+}
+
+/// Whether the jobs of a schedule may read the Secrets that they need.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ScheduleAccess {
+    /// The arguments of `backup NAME` that create the schedule again, if they are known.
+    pub(crate) flags: Option<Vec<String>>,
+    /// The Secrets that the jobs need, but may not read.
+    pub(crate) denied: Vec<String>,
+    /// The reason why `denied` may be incomplete.
+    pub(crate) unknown: Option<String>,
+}
+
+impl ScheduleAccess {
+    pub(crate) fn problem(&self) -> Option<String> {
+        let names = self.denied.join(", ");
+        (!names.is_empty()).then(|| {
+            format!("scheduled backups fail until their Role allows reading these Secrets: {names}")
+        })
+    }
+
+    /// Returns the command that renews the schedule's objects and keeps all of its flags.
+    pub(crate) fn command(&self, name: &EnsembleName) -> Option<String> {
+        let flags: Vec<String> = self
+            .flags
+            .as_ref()?
+            .iter()
+            .map(|it| shell::quote(it))
+            .collect();
+        Some(format!("kubectl zk backup {name} {}", flags.join(" ")))
+    }
 }
 
 /// A day, in seconds.

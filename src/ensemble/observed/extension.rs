@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::security_state::SecurityState;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
@@ -21,6 +22,8 @@ pub struct ObservedExtension {
     pub(crate) room: Option<Result<Room, String>>,
     /// All metrics of the servers that reported them. Observed only by `check`.
     pub(crate) metrics: BTreeMap<ServerId, ServerMetrics>,
+    /// Observed only by `check`, and only if the jobs of a backup schedule need Secrets.
+    pub(crate) schedule_access: Option<ScheduleAccess>,
     /// Whether the StorageClass allows expansion. Observed only if the disks are too small.
     pub(crate) can_expand_disks: Option<bool>,
 }

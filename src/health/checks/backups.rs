@@ -1,11 +1,13 @@
-//! The rule for scheduled backups, whose failures would otherwise go unnoticed until a restore.
+//! The rules for scheduled backups, whose failures would otherwise go unnoticed until a restore.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backup_schedule::DAY;
+use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
+use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
@@ -59,6 +61,39 @@ fn late_backup(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what).with_fix(in_namespace(seen, &seen.name.backup_now_command(seen.now)))]
 }
 
+pub(crate) const BACKUP_ACCESS: Rule = Rule {
+    id: "backup-access",
+    severity: Severity::Warning,
+    fine: "scheduled backups may read their Secrets",
+    sees: &[],
+    check: backup_access,
+};
+
+pub(super) const PRECONDITIONS: Preconditions = Preconditions {
+    rules: &[BACKUP_ACCESS],
+    applies: |_, seen| schedule_access(seen).is_some(),
+    unknown_reason: |_, seen| schedule_access(seen)?.unknown.clone(),
+};
+
+fn schedule_access(seen: &Observed) -> Option<&ScheduleAccess> {
+    seen.extension()?.schedule_access.as_ref()
+}
+
+/// Reports a schedule whose next job will be denied a Secret.
+fn backup_access(seen: &Observed) -> Vec<Case> {
+    let case = |access: &ScheduleAccess| {
+        let problem = access.problem()?;
+        Some(match access.command(&seen.name) {
+            Some(command) => Case::new(problem).with_fix(in_namespace(seen, &command)),
+            None => Case::new(format!(
+                "{problem}; run `backup --schedule` again with the flags of CronJob {}",
+                seen.name.backup_job()
+            )),
+        })
+    };
+    schedule_access(seen).and_then(case).into_iter().collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -82,6 +117,26 @@ mod tests {
             made,
             ..Backups::default()
         })
+    }
+
+    #[test]
+    fn a_denied_secret_is_reported_with_the_whole_command() {
+        let mut seen = fixture::ensemble(3, 3);
+        seen.extension_mut().schedule_access = Some(ScheduleAccess {
+            flags: Some(
+                ["--schedule", "0 3 * * *", "--keep=30"]
+                    .map(str::to_owned)
+                    .into(),
+            ),
+            denied: vec!["zk-user-app".to_owned()],
+            unknown: None,
+        });
+        assert_eq!(
+            finding_lines(&BACKUP_ACCESS, &seen),
+            [
+                "backup-access: scheduled backups fail until their Role allows reading these Secrets: zk-user-app [kubectl zk backup zk --schedule '0 3 * * *' --keep=30 -n default]"
+            ]
+        );
     }
 
     #[test]

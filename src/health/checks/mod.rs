@@ -123,6 +123,7 @@ pub const GROUPS: &[Group] = &[
             disruption_budget::LOW_BUDGET,
             disruption_budget::HIGH_BUDGET,
             backups::LATE_BACKUP,
+            backups::BACKUP_ACCESS,
             drift::STRANGER,
             rollout_and_placement::RIGHTS,
         ],
@@ -203,6 +204,7 @@ pub const GROUPS: &[Group] = &[
 
 const PRECONDITIONS: &[Preconditions] = &[
     security::PRECONDITIONS,
+    backups::PRECONDITIONS,
     defaults::PRECONDITIONS,
     disk_forecast::PRECONDITIONS,
     heap::PRECONDITIONS,

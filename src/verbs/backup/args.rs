@@ -11,9 +11,13 @@ use clap::ValueHint;
 
 use crate::backup::compression::Compression;
 use crate::backup::destination::DestinationOptions;
+use crate::backup::encryption::Recipients;
+use crate::backup::input_source::BackupSource;
 use crate::cluster::bucket::s3_url::Address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
+use crate::error::Error;
+use crate::flags::backup::DecryptFlags;
 use crate::flags::backup::S3EndpointFlags;
 use crate::flags::cron;
 use crate::flags::dry_run::DryRun;
@@ -23,6 +27,7 @@ use crate::flags::value_parsers::at_least_one;
 use crate::flags::value_parsers::duration;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::ui::Format;
+use crate::ui::Ui;
 
 /// The `--schedule` value that removes the schedule.
 pub(super) const NONE: &str = "none";
@@ -33,12 +38,14 @@ pub(super) const NONE: &str = "none";
 /// before the command started. The leader streams it as it would to a new observer, while clients
 /// keep writing; nothing is written to the servers' disks. If the leader does not accept observers,
 /// its AdminServer takes a snapshot instead, which stays on its disk and may be inexact; a warning
-/// is printed. The file includes the ensemble's settings, but not the superuser's password.
+/// is printed. The file includes the ensemble's settings, but not the superuser's password. It
+/// includes the CAs and the users' passwords only with --encrypt-to.
 ///
 /// With --schedule, creates a CronJob that takes the backups.
 #[derive(Args, Debug, Default)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 #[command(group(ArgGroup::new("place").args(["file", "folder", "at"])))]
+#[command(group(ArgGroup::new("decryption").arg("decrypt_with").requires("from").conflicts_with("at")))]
 pub struct BackupArgs {
     /// What is done with a backup that exists.
     #[command(subcommand)]
@@ -56,12 +63,19 @@ pub struct BackupArgs {
     /// Compression format [default: zstd if the file name ends in .zst, otherwise gzip]
     #[arg(long, value_name = "gzip|zstd", hide_possible_values = true)]
     pub(super) compression: Option<Compression>,
+    /// Encrypt the backup to this public age key (age1…), and include the CAs, the users' passwords
+    /// and the client certificates (can be repeated)
+    // A value parser's error would repeat a private key that was given by mistake.
+    #[arg(long, value_name = "RECIPIENT", allow_hyphen_values = true)]
+    pub(super) encrypt_to: Vec<String>,
     #[command(flatten)]
     pub(super) endpoint: S3EndpointFlags,
     /// Read from a server's data directory, or an archive of it, instead of from the leader; - for
     /// standard input
     #[arg(long, value_name = "FILE", value_hint = ValueHint::AnyPath, conflicts_with = "at")]
     pub(super) from: Option<PathBuf>,
+    #[command(flatten)]
+    pub(super) keys: DecryptFlags,
     #[command(flatten)]
     pub(super) keep: RetentionFlags,
     /// Maximum time for the leader to send the data; it buffers client writes in memory meanwhile
@@ -148,6 +162,8 @@ pub(crate) struct SourceArgs {
     pub(super) file: PathBuf,
     #[command(flatten)]
     pub(super) endpoint: S3EndpointFlags,
+    #[command(flatten)]
+    pub(super) keys: DecryptFlags,
 }
 
 /// The flags of `show`.
@@ -201,8 +217,8 @@ impl BackupArgs {
             .filter(|it| it.against_ensemble().is_none())
     }
 
-    pub(super) fn destination(&self) -> DestinationOptions {
-        DestinationOptions {
+    pub(super) fn destination(&self) -> Result<DestinationOptions, Error> {
+        Ok(DestinationOptions {
             path: self
                 .file
                 .clone()
@@ -213,7 +229,16 @@ impl BackupArgs {
             suffix: "",
             compression: self.compression,
             endpoint: self.endpoint.clone(),
-        }
+            recipients: Recipients::parse(&self.encrypt_to)?,
+        })
+    }
+}
+
+impl SourceArgs {
+    pub(super) async fn open(&self, ui: &Ui) -> Result<BackupSource, Error> {
+        BackupSource::new(ui, &self.file, &self.endpoint)
+            .await?
+            .with_keys(&self.keys)
     }
 }
 

@@ -51,7 +51,11 @@ pub(super) async fn with_ensemble(
 
     timeout: Duration,
 ) -> Result<Exit, Error> {
-    let before = BackupSource::new(context.ui, &before.file, &before.endpoint).await?;
+    let before = before.open(context.ui).await?;
+    // A missing or wrong key is reported before the leader sends its data.
+    if !before.is_folder() {
+        before.content().map_err(|why| before.unreadable(why))?;
+    }
     let capture = BackupCapture {
         context,
         name,

@@ -13,9 +13,9 @@ use crate::ui::Ui;
 use crate::ui::format::units::size;
 use crate::verbs::backup::VERB;
 use crate::verbs::backup::args::BackupCommand;
-use crate::verbs::backup::args::SourceArgs;
 use crate::verbs::backup::diff::diff;
 use crate::verbs::backup::schedule;
+use crate::verbs::backup::secrets;
 use crate::verbs::backup::show::show;
 use crate::verbs::backup::txn_log_inspection::TxnLog;
 use crate::zookeeper::snapshot::data_profiler::Profiler;
@@ -26,7 +26,6 @@ pub(super) async fn run(
     command: &BackupCommand,
 ) -> Result<Exit, Error> {
     let ui = invocation.ui;
-    let given = async |it: &SourceArgs| BackupSource::new(ui, &it.file, &it.endpoint).await;
     match command {
         BackupCommand::Schedule(args) => {
             schedule::print(
@@ -37,11 +36,11 @@ pub(super) async fn run(
             )?;
         }
         BackupCommand::Verify(named) => {
-            let file = given(named).await?;
+            let file = named.open(ui).await?;
             TxnLog::of(&file).map_or_else(|| verify(ui, &file), |log| log.verify(ui))?;
         }
         BackupCommand::Show(args) => {
-            let file = given(&args.backup).await?;
+            let file = args.backup.open(ui).await?;
             let wants_tree = args.path.is_some() || args.tree || args.output.is_some();
             let log = TxnLog::of(&file).filter(|_| !wants_tree);
             log.map_or_else(|| show(ui, &file, args), |log| log.show(ui))?;
@@ -57,7 +56,8 @@ pub(super) async fn run(
                 ui.status(&format!("comparing with ./{name} on this machine; for the ensemble, write ensemble/{name}"));
             }
             let after = BackupSource::new(ui, after, &before.endpoint).await?;
-            return diff(ui, &given(before).await?, &after);
+            let before = before.open(ui).await?;
+            return diff(ui, &before, &after.with_keys_of(&before));
         }
     }
     Ok(Exit::Success)
@@ -73,6 +73,7 @@ fn verify(ui: &Ui, file: &BackupSource) -> Result<(), Error> {
             restricted.describe()
         ));
     }
+    secrets::print_included(ui, summary.secrets.as_ref());
     let moment = match summary.digest {
         _ if summary.is_fuzzy => "of no single moment: clients wrote while it was written".into(),
         Some(digest) => format!("as after transaction {:#x}", digest.zxid),

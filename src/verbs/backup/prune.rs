@@ -1,5 +1,6 @@
 //! `--keep` and `--keep-days`: deletes an ensemble's oldest backups from a local or bucket folder.
-//! Ignores files without a generated name, and those whose manifest names another ensemble.
+//! Ignores files without a generated name, and those whose manifest names another ensemble. An
+//! encrypted backup is judged by its name, and only another encrypted backup displaces it.
 
 use std::fs::File;
 use std::io;
@@ -8,8 +9,10 @@ use std::num::NonZeroU32;
 use jiff::Timestamp;
 
 use crate::backup::archive_writer;
+use crate::backup::checksum;
 use crate::backup::destination::BackupDestination;
 use crate::backup::destination::Sink;
+use crate::backup::file_name::EncryptedName;
 use crate::backup::file_name::is_generated;
 use crate::backup::input_source::BackupSource;
 use crate::backup::input_source::fetch;
@@ -21,6 +24,23 @@ use crate::error::Kind;
 use crate::poll::signal;
 use crate::ui::Ui;
 use crate::verbs::backup::args::RetentionFlags;
+
+/// What decides whether a backup is retained.
+#[derive(Clone)]
+struct Candidate {
+    taken_at: String,
+    /// Whether it is exact, and lacks neither data nor Secrets.
+    is_complete: bool,
+}
+
+impl From<&Manifest> for Candidate {
+    fn from(manifest: &Manifest) -> Self {
+        Self {
+            taken_at: manifest.taken_at.clone(),
+            is_complete: manifest.is_complete(),
+        }
+    }
+}
 
 /// Deletes the backups that `keep` does not retain. `made` is the backup just written to `place`.
 pub(super) async fn prune(
@@ -40,7 +60,7 @@ pub(super) async fn prune(
         let own = place.path.file_name().unwrap_or_default().to_string_lossy();
         let mut older = other_backups(ui, place, made).await?;
         // Concurrent backups must not delete each other.
-        older.retain(|(name, it)| sort_key(name, it) < sort_key(&own, made));
+        older.retain(|(name, it)| sort_key(name, it) < sort_key(&own, &made.into()));
         for name in expired_after_verifying(ui, place, older, made, keep).await? {
             remove(place, &name).await?;
             ui.status(&format!(
@@ -62,22 +82,22 @@ pub(super) async fn prune(
 async fn expired_after_verifying(
     ui: &Ui,
     place: &BackupDestination<'_>,
-    mut older: Vec<(String, Manifest)>,
+    mut older: Vec<(String, Candidate)>,
     made: &Manifest,
     keep: RetentionFlags,
 ) -> Result<Vec<String>, BucketError> {
-    if expired(older.clone(), made, keep).is_empty() {
+    if expired(older.clone(), &made.into(), keep).is_empty() {
         return Ok(Vec::new());
     }
     let own = place.path.file_name().unwrap_or_default().to_string_lossy();
-    if let Some(why) = damage(ui, place, &own).await? {
+    if let Some(why) = damage(ui, place, &own, made).await? {
         return Err(io::Error::other(format!("{own} does not verify: {why}")).into());
     }
     rank(&mut older);
-    let places = keep.count.map_or(1, NonZeroU32::get) - u32::from(made.exact);
+    let places = keep.count.map_or(1, NonZeroU32::get) - u32::from(made.is_complete());
     let mut verified = 0;
     while verified < older.len().min(places as usize) {
-        match damage(ui, place, &older[verified].0).await? {
+        match damage(ui, place, &older[verified].0, made).await? {
             Some(why) => ui.warning(&format!(
                 "{} does not count as a backup, and is not deleted: {why}",
                 older.remove(verified).0
@@ -85,13 +105,14 @@ async fn expired_after_verifying(
             None => verified += 1,
         }
     }
-    Ok(expired(older, made, keep))
+    Ok(expired(older, &made.into(), keep))
 }
 
 async fn damage(
     ui: &Ui,
     place: &BackupDestination<'_>,
     name: &str,
+    made: &Manifest,
 ) -> Result<Option<String>, BucketError> {
     let source = match &place.sink {
         Sink::Bucket { bucket, named, .. } => {
@@ -99,9 +120,17 @@ async fn damage(
         }
         _ => BackupSource::from_path(&place.temp_dir.join(name)),
     };
-    let damage = match Dataset::open(ui, &source).and_then(|it| it.scan(drop)) {
-        Ok(summary) => summary.diagnosis.flaws.first().map(ToString::to_string),
-        Err(why) => Some(why.to_string()),
+    let damage = if let Some(expected) = EncryptedName::parse(name, made) {
+        match source.open().and_then(|it| checksum::describe(name, it)) {
+            Ok(file) if file.sha256.starts_with(&expected.checksum) => None,
+            Ok(_) => Some("it does not have the checksum in its name".to_owned()),
+            Err(why) => Some(why.to_string()),
+        }
+    } else {
+        match Dataset::open(ui, &source).and_then(|it| it.scan(drop)) {
+            Ok(summary) => summary.diagnosis.flaws.first().map(ToString::to_string),
+            Err(why) => Some(why.to_string()),
+        }
     };
     // This lets a signal end the command between two files.
     tokio::task::yield_now().await;
@@ -109,27 +138,27 @@ async fn damage(
 }
 
 /// Puts the exact and complete backups first, and among equals the newest.
-fn rank(backups: &mut [(String, Manifest)]) {
+fn rank(backups: &mut [(String, Candidate)]) {
     backups.sort_by(|(name, it), (other_name, other)| {
-        (other.is_good(), sort_key(other_name, other)).cmp(&(it.is_good(), sort_key(name, it)))
+        (other.is_complete, sort_key(other_name, other)).cmp(&(it.is_complete, sort_key(name, it)))
     });
 }
 
 /// Returns the sort key: the capture time, then the name to order backups within one second.
-fn sort_key<'a>(name: &'a str, backup: &'a Manifest) -> (&'a str, Option<&'a str>) {
+fn sort_key<'a>(name: &'a str, backup: &'a Candidate) -> (&'a str, Option<&'a str>) {
     (&backup.taken_at, name.split('.').next())
 }
 
 /// Returns the names of the backups to delete. Exact and complete backups are retained first,
 /// newest first. An inexact new backup never displaces a good one.
 fn expired(
-    mut others: Vec<(String, Manifest)>,
-    made: &Manifest,
+    mut others: Vec<(String, Candidate)>,
+    made: &Candidate,
     keep: RetentionFlags,
 ) -> Vec<String> {
     rank(&mut others);
-    let goes = |(before, (name, it)): (u32, (String, Manifest))| {
-        let newer = before + u32::from(made.exact || !it.is_good());
+    let goes = |(before, (name, it)): (u32, (String, Candidate))| {
+        let newer = before + u32::from(made.is_complete || !it.is_complete);
         (0 < newer && !is_retained(keep, newer, &it.taken_at, &made.taken_at)).then_some(name)
     };
     (0..).zip(others).filter_map(goes).collect()
@@ -146,18 +175,29 @@ fn is_retained(keep: RetentionFlags, newer: u32, taken_at: &str, now: &str) -> b
             .is_some_and(|days| age <= i64::from(days.get()) * 24 * 60 * 60)
 }
 
-/// Lists the ensemble's other backups with their manifests.
+/// Lists the ensemble's other backups.
 async fn other_backups(
     ui: &Ui,
     place: &BackupDestination<'_>,
     made: &Manifest,
-) -> Result<Vec<(String, Manifest)>, BucketError> {
+) -> Result<Vec<(String, Candidate)>, BucketError> {
     let of = |it: &Manifest| (it.name.clone(), it.namespace.clone(), it.uid.clone());
     let mut others = Vec::new();
     for name in names(place).await? {
-        if is_generated(&name, &made.name) && !place.path.ends_with(&name) {
+        if place.path.ends_with(&name) {
+            continue;
+        }
+        if let Some(it) = EncryptedName::parse(&name, made).filter(|_| place.is_encrypted()) {
+            others.push((
+                name,
+                Candidate {
+                    taken_at: it.taken_at,
+                    is_complete: it.is_complete,
+                },
+            ));
+        } else if is_generated(&name, &made.name) {
             match manifest(place, &name).await {
-                Ok(Some(manifest)) if of(&manifest) == of(made) => others.push((name, manifest)),
+                Ok(Some(manifest)) if of(&manifest) == of(made) => others.push((name, (&manifest).into())),
                 Ok(Some(_)) => {}
                 Ok(None) => ui.warning(&format!("{name} does not count as a backup, and is not deleted: its manifest cannot be read")),
                 Err(why) => ui.warning(&format!("{name} stays, as it cannot be read: {why}")),
@@ -238,11 +278,11 @@ mod tests {
             let taken_at = format!("2026-12-0{day}T00:00:00Z");
             (
                 day.to_string(),
-                Manifest {
+                Candidate::from(&Manifest {
                     taken_at,
                     exact,
                     ..any.clone()
-                },
+                }),
             )
         };
         let others = || vec![on(1, true), on(2, true), on(3, false)];

@@ -2,6 +2,7 @@
 
 mod job_image;
 
+use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 use std::time::Duration;
 
@@ -9,6 +10,7 @@ use clap::ValueEnum as _;
 use serde::Serialize;
 use serde_json::Value;
 
+use crate::backup::encryption::Recipients;
 use crate::cluster::change::backup_schedule::ScheduleObject;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
@@ -22,8 +24,12 @@ use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
+use crate::manifest::scheduled_backup_access;
 use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
+use crate::manifest::scheduled_backup_record::ScheduleRecord;
+use crate::manifest::scheduled_backup_record::encrypts;
+use crate::manifest::scheduled_backup_record::schedule_flags;
 use crate::rights::Grant;
 use crate::rights::Holder;
 use crate::rights::RbacObjects;
@@ -36,6 +42,7 @@ use crate::verbs::backup::args::NONE;
 use crate::verbs::backup::args::RetentionFlags;
 use crate::verbs::backup::schedule::job_image::JobImage;
 use crate::verbs::backup::schedule::job_image::RELEASE_IMAGE;
+use crate::verbs::backup::secrets;
 
 const DEFAULT_KEEP_COUNT: Option<NonZeroU32> = NonZeroU32::new(7);
 
@@ -106,7 +113,12 @@ pub(super) fn print(
     };
     let format = args.output.as_ref().unwrap_or(&Format::Yaml);
     value_parsers::check_image(schedule.image)?;
-    let documents = documents(&schedule, &Ensemble::new(args.name.clone()), verb)?;
+    let documents = documents(
+        &schedule,
+        &Ensemble::new(args.name.clone()),
+        &BTreeSet::new(),
+        verb,
+    )?;
     Ok(ui.data(&manifest_output::render_documents(&documents, format)?)?)
 }
 
@@ -139,7 +151,8 @@ async fn apply_schedule(
     value_parsers::check_image(schedule.image)?;
     let name = schedule.ensemble;
     let settings = settings(context, name, dry_run == DryRun::Client).await?;
-    let documents = documents(schedule, &settings, verb)?;
+    let registered = registered_secrets(context, schedule, dry_run).await?;
+    let documents = documents(schedule, &settings, &registered, verb)?;
     let print = || {
         Ok(context.ui.data(&manifest_output::render_documents(
             &documents,
@@ -159,6 +172,7 @@ async fn apply_schedule(
         context.print_api_warnings();
         return print();
     }
+    check_omitted_flags(context, schedule, args).await?;
     context.cluster.apply_schedule(&documents).await?;
     context.print_api_warnings();
     let (at, store, flags) = (schedule.cron, schedule.store, schedule.flags.join(" "));
@@ -168,6 +182,10 @@ async fn apply_schedule(
     if let Some(notice) = image.notice() {
         context.ui.status(&notice);
     }
+    if !encrypts(&schedule.flags) {
+        secrets::warn_of_omitted(context.ui, &settings, &registered);
+    }
+    secrets::warn_of_external_secret(context.ui, &settings);
     if matches!(store, Store::Bucket(_)) && args.endpoint.url.is_none() {
         context.ui.hint("the jobs do not get your AWS settings: they write to AWS, unless you add --s3-endpoint, or their Secret has AWS_ENDPOINT_URL");
     }
@@ -175,6 +193,62 @@ async fn apply_schedule(
         "make one now, to see that it works: {}",
         context.in_namespace(&name.backup_now_command(context.cluster.now()))
     ));
+    Ok(())
+}
+
+/// Returns the Secrets that the identity records. Only the Role of jobs that encrypt depends on them.
+async fn registered_secrets(
+    context: &Context<'_>,
+    schedule: &Schedule<'_>,
+    dry_run: DryRun,
+) -> Result<BTreeSet<String>, Error> {
+    let read = context
+        .cluster
+        .registered_secret_names(schedule.namespace, schedule.ensemble);
+    match (encrypts(&schedule.flags), dry_run == DryRun::Client) {
+        (false, true) => Ok(BTreeSet::new()),
+        (false, false) => Ok(read.await.unwrap_or_default()),
+        (true, false) => Ok(read.await?),
+        (true, true) => {
+            if let Ok(Ok(names)) = tokio::time::timeout(DRY_RUN_TIMEOUT, read).await {
+                return Ok(names);
+            }
+            context.ui.warning("the ensemble's users could not be read, so the Role may lack their Secrets: run `kubectl zk check` after you apply it");
+            Ok(BTreeSet::new())
+        }
+    }
+}
+
+/// An omitted flag returns to its default. Asks before that ends encryption, and warns if it changes the retention.
+async fn check_omitted_flags(
+    context: &Context<'_>,
+    schedule: &Schedule<'_>,
+    args: &BackupArgs,
+) -> Result<(), Error> {
+    let job = context
+        .cluster
+        .schedule_cron_job(schedule.namespace, schedule.ensemble)
+        .await?;
+    let earlier = job.as_ref().and_then(schedule_flags).unwrap_or_default();
+    let dropped = |prefix: &str| {
+        let flags = earlier
+            .iter()
+            .filter(|it| it.starts_with(prefix) && !schedule.flags.contains(it));
+        flags.map(String::as_str).collect::<Vec<_>>().join(" ")
+    };
+    if encrypts(&earlier) && !encrypts(&schedule.flags) {
+        context.ui.warning(&format!("new backups would be unencrypted, and lack the CAs and users; to keep encrypting them, add {}", dropped("--encrypt-to")));
+        if !context
+            .ui
+            .confirm("Stop encrypting the scheduled backups?")?
+        {
+            return Err(Error::new(Kind::Refused, "nothing was changed"));
+        }
+    }
+    let retention = dropped("--keep");
+    if args.keep.flag().is_none() && !retention.is_empty() {
+        context.ui.warning(&format!("the schedule had {retention}; unless you add that again, the next job deletes the backups that the default does not keep"));
+    }
     Ok(())
 }
 
@@ -252,6 +326,12 @@ fn job_flags(args: &BackupArgs) -> Result<Vec<String>, Error> {
     let mut all = retention_flags(args.keep);
     all.extend(method.map(|it| format!("--compression={}", it.get_name())));
     all.extend(endpoint.map(|it| format!("--s3-endpoint={it}")));
+    Recipients::parse(&args.encrypt_to)?;
+    all.extend(
+        args.encrypt_to
+            .iter()
+            .map(|it| format!("--encrypt-to={}", it.trim())),
+    );
     all.push(format!("--timeout={}s", args.timeout.as_secs()));
     Ok(all)
 }
@@ -269,26 +349,32 @@ fn retention_flags(keep: RetentionFlags) -> Vec<String> {
 fn documents(
     schedule: &Schedule<'_>,
     settings: &Ensemble,
+    registered: &BTreeSet<String>,
     verb: &'static VerbSpec,
 ) -> Result<Vec<Value>, Error> {
+    let job = schedule.cron_job(settings);
+    let record = ScheduleRecord {
+        flags: schedule_flags(&job),
+        secrets: scheduled_backup_access::job_secrets(
+            settings,
+            encrypts(&schedule.flags),
+            registered,
+        ),
+    };
     let mut documents = vec![
-        to_document(&schedule.record_config_map())?,
+        to_document(&schedule.record_config_map(&record))?,
         to_document(&schedule.service_account())?,
     ];
     if let RbacObjects::Here(mut role, Some(mut binding)) = grant(schedule, verb).rbac_objects() {
         role.rules
             .get_or_insert_default()
             .push(schedule.record_rule());
-        if settings.security.needs_secrets() {
-            role.rules
-                .get_or_insert_default()
-                .push(schedule.credentials_rule());
-        }
+        scheduled_backup_access::allow(&mut role, &record.secrets);
         role.metadata.labels = schedule.metadata().labels;
         binding.metadata.labels = schedule.metadata().labels;
         documents.extend([to_document(&role)?, to_document(&binding)?]);
     }
-    documents.push(to_document(&schedule.cron_job(settings))?);
+    documents.push(to_document(&job)?);
     Ok(documents)
 }
 

@@ -28,7 +28,7 @@ pub(super) struct TxnLog<'a> {
 impl<'a> TxnLog<'a> {
     /// Returns `None` if the source is anything but a log.
     pub(super) fn of(source: &'a BackupSource) -> Option<Self> {
-        let (format, bytes) = decompress(source.open().ok()?).ok()?;
+        let (format, bytes) = decompress(source.content().ok()?).ok()?;
         (format == Format::Log).then_some(Self { source, bytes })
     }
 

@@ -17,6 +17,7 @@ use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
+use crate::workflow::backup_schedule;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::reserve_name::Reservation;
 use crate::workflow::security::required_secrets;
@@ -56,6 +57,9 @@ pub(super) async fn apply_objects(
                 &format!("the certificates and logins were not checked: {error}"),
             ),
             ensured => ensured?,
+        }
+        if ensemble.security.needs_secrets() {
+            backup_schedule::keep_working(context, (!is_new).then_some(&ensemble), &ensemble).await;
         }
     }
     let since = context.cluster.now();

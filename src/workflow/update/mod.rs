@@ -40,6 +40,7 @@ use crate::plan::simulate::Plan;
 use crate::plan::step::Next;
 use crate::plan::tls_migration;
 use crate::plan::tls_migration::next_pass;
+use crate::workflow::backup_schedule;
 use crate::workflow::pod_admission;
 use crate::workflow::pod_admission::PodChange;
 use crate::workflow::security::affected_clients;
@@ -129,6 +130,9 @@ pub(crate) async fn run_without_output(
     }
     warn_of_outage(context, first, &plan.steps);
     Box::pin(required_secrets::ensure(context, &pass, false)).await?;
+    if first.has_backup_schedule() || pass.security.needs_secrets() {
+        backup_schedule::keep_working(context, first.ensemble(), &pass).await;
+    }
     if is_idle(&seen, &plan) && pass == *desired && seen.disk_move_leftovers().is_empty() {
         return Ok(Some(DriveResult::unchanged(seen)));
     }

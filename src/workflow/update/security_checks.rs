@@ -79,9 +79,6 @@ pub(super) async fn check(
     } else if !current.has_sasl() && 1 < wanted.sasl_users.len() {
         ui.warning("a SASL login does not match ACL entries of the digest scheme; afterwards, run `user create` with --path again to add it to a user's znodes");
     }
-    if seen.has_backup_schedule() && wanted.needs_secrets() && !current.needs_secrets() {
-        ui.warning(&format!("scheduled backups need access to the new Secrets: run `kubectl zk backup {name} --schedule` again afterwards, with an image of this release"));
-    }
     if needs_confirmation
         && !options.how.is_dry_run()
         && !ui.confirm(&format!(

@@ -1,0 +1,85 @@
+//! Describes an existing schedule: the flags that create it again, and what its jobs may read.
+
+use std::collections::BTreeSet;
+
+use k8s_openapi::api::batch::v1::CronJob;
+use k8s_openapi::api::core::v1::ConfigMap;
+use serde::Deserialize;
+use serde::Serialize;
+
+/// The key of the [`ScheduleRecord`] in the schedule's ConfigMap.
+pub(crate) const SCHEDULE_KEY: &str = "schedule";
+
+/// A copy of what the CronJob and the Role say, for users who may read neither. The jobs can
+/// write it, so no permission is ever granted because of it.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct ScheduleRecord {
+    /// The arguments of `backup NAME`.
+    pub(crate) flags: Option<Vec<String>>,
+    /// The Secrets that the jobs may read.
+    pub(crate) secrets: BTreeSet<String>,
+}
+
+impl ScheduleRecord {
+    /// Returns `None` for a schedule of an earlier release.
+    pub(crate) fn read(map: &ConfigMap) -> Option<Self> {
+        serde_json::from_str(map.data.as_ref()?.get(SCHEDULE_KEY)?).ok()
+    }
+
+    pub(crate) fn to_json(&self) -> String {
+        serde_json::to_string(self).unwrap_or_default()
+    }
+}
+
+/// Returns the arguments of `backup NAME` that create this CronJob, or `None` if it runs another program.
+pub(crate) fn schedule_flags(job: &CronJob) -> Option<Vec<String>> {
+    let spec = job.spec.as_ref()?;
+    let pod = spec.job_template.spec.as_ref()?.template.spec.as_ref()?;
+    let container = pod.containers.iter().find(|it| it.name == "backup")?;
+    let words = container.command.iter().chain(&container.args).flatten();
+    let mut words = words.map(|it| it.replace("$$", "$"));
+    words.nth(1).filter(|it| it == "backup")?;
+    let (mut words, mut place, mut job_flags) = (words.skip(1), None, Vec::new());
+    while let Some(word) = words.next() {
+        match word.as_str() {
+            "-n" => drop(words.next()),
+            "-o" => place = words.next(),
+            "--record" => {}
+            _ => job_flags.push(word),
+        }
+    }
+    let claim = pod
+        .volumes
+        .iter()
+        .flatten()
+        .find_map(|it| it.persistent_volume_claim.as_ref());
+    let bucket = place.filter(|it| it.starts_with("s3://"));
+    let secret = container
+        .env_from
+        .iter()
+        .flatten()
+        .find_map(|it| it.secret_ref.as_ref());
+    let secret = secret.filter(|_| bucket.is_some());
+    let store = bucket.or_else(|| Some(format!("pvc/{}", claim?.claim_name)))?;
+    let limits = container
+        .resources
+        .as_ref()
+        .and_then(|it| it.limits.as_ref());
+    let storage = limits.and_then(|it| it.get("ephemeral-storage"));
+    let mut flags = vec![
+        "--schedule".to_owned(),
+        spec.schedule.clone(),
+        format!("--to={store}"),
+        format!("--image={}", container.image.as_ref()?),
+    ];
+    flags.extend(secret.map(|it| format!("--s3-secret={}", it.name)));
+    flags.extend(storage.map(|it| format!("--ephemeral-storage={}", it.0)));
+    flags.extend(job_flags);
+    Some(flags)
+}
+
+/// Returns whether a schedule with these flags encrypts its backups.
+pub(crate) fn encrypts(flags: &[String]) -> bool {
+    flags.iter().any(|it| it.starts_with("--encrypt-to"))
+}

@@ -1,0 +1,117 @@
+//! Adds an ensemble's Secrets to an encrypted backup, and names those that a backup leaves out.
+
+use std::collections::BTreeSet;
+use std::fs::File;
+use std::io::Seek as _;
+
+use crate::backup::archive_writer::Backup;
+use crate::backup::saved_secrets;
+use crate::backup::saved_secrets::SavedSecrets;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::observed::Intent;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::manifest::scheduled_backup_access::secrets_to_save;
+use crate::ui::Ui;
+use crate::zookeeper::snapshot::file_format::Reader;
+use crate::zookeeper::snapshot::tree_records::Part;
+
+const ENCRYPT_HINT: &str = "to include the CAs and users, encrypt the backup: create a key with `age-keygen -o key.txt`, and add --encrypt-to with its public key";
+
+/// Adds the Secrets that can be read, and fails if there are others. The backup is usable either way.
+pub(super) async fn include(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    backup: &mut Backup,
+) -> Result<(), Error> {
+    let (ui, settings) = (context.ui, backup.manifest.settings());
+    if settings.is_none() && matches!(context.cluster.intent(name).await, Ok((Intent::Absent, _))) {
+        ui.warning(&format!(
+            "the backup has no Secrets, because kubectl zk does not manage an ensemble {name}"
+        ));
+        return Ok(());
+    }
+    let ensemble = settings.unwrap_or_else(|| Ensemble::new(name.clone()));
+    let collected = saved_secrets::collect(context.cluster, &ensemble).await;
+    if !collected.missing.is_empty() {
+        let names = collected.missing.join(", ");
+        ui.warning(&format!(
+            "the backup lacks these Secrets, because they do not exist: {names}"
+        ));
+    }
+    warn_of_external_secret(ui, &ensemble);
+    let (manifest, readable) = (&mut backup.manifest, collected.require_readable());
+    manifest.unread_secrets = collected.unreadable_names();
+    let absent = collected.missing.iter().chain(&manifest.unread_secrets);
+    let absent = absent.filter_map(|it| name.user_of_secret(it));
+    manifest.user_names = absent
+        .chain(collected.secrets.users.keys().cloned())
+        .collect();
+    backup.secrets = Some(collected.secrets);
+    readable
+}
+
+/// Records only the users' names, and names the Secrets that the backup leaves out.
+pub(super) async fn leave_out(context: &Context<'_>, backup: &mut Backup) -> Result<(), Error> {
+    let (cluster, Some(ensemble)) = (context.cluster, backup.manifest.settings()) else {
+        return Ok(());
+    };
+    let name = &ensemble.name;
+    let registered = cluster
+        .registered_secret_names(&cluster.namespace, name)
+        .await;
+    if registered.is_err()
+        && (ensemble.security.needs_secrets() || has_digest_acl(&backup.snapshot)?)
+    {
+        context.ui.warning(&format!(
+            "the backup has no passwords or keys, and may not name every user, because Secret {} could not be read (get secrets)",
+            name.identity()
+        ));
+    }
+    let registered = registered.unwrap_or_default();
+    backup.manifest.user_names = registered
+        .iter()
+        .filter_map(|it| name.user_of_secret(it))
+        .collect();
+    warn_of_omitted(context.ui, &ensemble, &registered);
+    warn_of_external_secret(context.ui, &ensemble);
+    Ok(())
+}
+
+pub(super) fn print_included(ui: &Ui, secrets: Option<&SavedSecrets>) {
+    if let Some(secrets) = secrets.filter(|it| !it.is_empty()) {
+        let names = secrets.names().join(", ");
+        ui.status(&format!("the backup includes these Secrets: {names}"));
+    }
+}
+
+/// Names the Secrets that only an encrypted backup would have.
+pub(super) fn warn_of_omitted(ui: &Ui, ensemble: &Ensemble, registered: &BTreeSet<String>) {
+    let names: Vec<String> = secrets_to_save(ensemble, registered).into_keys().collect();
+    if !names.is_empty() {
+        ui.warning(&format!(
+            "an unencrypted backup leaves out these Secrets, and if they are lost, clients need new passwords or certificates: {}",
+            names.join(", ")
+        ));
+        ui.hint(ENCRYPT_HINT);
+    }
+}
+
+pub(super) fn warn_of_external_secret(ui: &Ui, ensemble: &Ensemble) {
+    if let Some(secret) = &ensemble.security.tls_secret {
+        ui.warning(&format!("no backup includes your own Secret {secret} (--tls-secret): it must exist before a restore"));
+    }
+}
+
+/// Reads the ACLs, which precede the znodes, and rewinds the file.
+fn has_digest_acl(mut snapshot: &File) -> Result<bool, Error> {
+    let found = Reader::new(snapshot).is_ok_and(|mut reader| {
+        std::iter::from_fn(|| reader.part().ok())
+            .take_while(|it| matches!(it, Part::Session(..) | Part::Acl(..)))
+            .any(|it| matches!(it, Part::Acl(_, acl) if acl.iter().any(|it| it.scheme == "digest")))
+    });
+    let failed = |why| Error::new(Kind::Internal, "cannot read a temporary file").caused_by(why);
+    snapshot.rewind().map(|()| found).map_err(failed)
+}
