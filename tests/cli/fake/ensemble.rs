@@ -30,6 +30,7 @@ use crate::fake::objects::Key;
 use crate::fake::operations;
 use crate::fake::operations::Client;
 use crate::fake::request::Request;
+use crate::fake::sasl::SaslState;
 use crate::fake::server::Server;
 use crate::fake::server::Writes;
 use crate::fake::server::id;
@@ -72,6 +73,7 @@ struct Inner {
     tree: Tree,
     traffic: Traffic,
     tls: TlsState,
+    sasl: SaslState,
     /// The member list, if reconfiguration is simulated.
     members: Option<Members>,
     /// The running servers, if `members` is set.
@@ -119,6 +121,9 @@ impl FakeServers {
     /// Passes a new or changed Secret or pod on to the servers.
     pub(crate) fn notice(&self, (resource, _, name): &Key, object: &Value) {
         let inner = &mut *self.0.lock().unwrap();
+        if resource == "pods" {
+            inner.sasl.start(name, object, &inner.tls.secrets);
+        }
         match (resource.as_str(), id(name).parse()) {
             ("secrets", _) => drop(inner.tls.secrets.insert(name.clone(), object.clone())),
             ("pods", Ok(id)) if name.starts_with("zk-server-") => {
@@ -328,6 +333,11 @@ impl FakeServers {
             inner.note(format!("{pod} {request}"));
             match (request.kind, &mut inner.members) {
                 ("reconfig", Some(members)) => operations::reconfigured(members, &request.path),
+                ("sasl", _) => {
+                    let (answer, user) = inner.sasl.answer(pod, &request.text());
+                    client.sasl = user;
+                    Some(answer)
+                }
                 _ => inner
                     .traffic
                     .answer(&mut inner.tree, &mut client, request, outbox),

@@ -24,6 +24,7 @@ pub(crate) mod permissions;
 pub(crate) mod pod_delays;
 pub(crate) mod preconditions;
 pub(crate) mod request;
+pub(crate) mod sasl;
 pub(crate) mod schema;
 pub(crate) mod server;
 pub(crate) mod server_responses;

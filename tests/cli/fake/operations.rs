@@ -31,6 +31,7 @@ const ADMIN: i32 = 16;
 pub(crate) struct Client {
     /// Each login as `USER:HASH`.
     digests: Vec<String>,
+    pub(crate) sasl: Option<String>,
     is_superuser: bool,
 }
 
@@ -94,6 +95,7 @@ impl Client {
             "whoami" => {
                 let mut all = vec![("ip", "127.0.0.1")];
                 all.extend(self.digests.iter().map(|it| ("digest", user(it))));
+                all.extend(self.sasl.as_deref().map(|it| ("sasl", it)));
                 all.extend(self.is_superuser.then_some(("super", "")));
                 out.int(int(all.len()));
                 for (scheme, id) in all {
@@ -193,7 +195,9 @@ impl Client {
     fn access<'a>(&self, tree: &'a Tree, path: &str, perms: i32) -> Result<&'a Znode, i32> {
         let znode = tree.nodes.get(path).ok_or(NO_NODE)?;
         let grants = |it: &Acl| {
-            it.perms & perms != 0 && (it.scheme == "world" || self.digests.contains(&it.id))
+            let is_sasl_user = it.scheme == "sasl" && self.sasl.as_ref() == Some(&it.id);
+            it.perms & perms != 0
+                && (it.scheme == "world" || is_sasl_user || self.digests.contains(&it.id))
         };
         require(self.is_superuser || znode.acl.iter().any(grants), NO_AUTH)?;
         Ok(znode)

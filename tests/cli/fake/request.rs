@@ -55,6 +55,7 @@ impl Request {
             16 => ("reconfig", "change"),
             21 => ("create", "path data acl mode ttl"),
             100 => ("auth", "mode scheme data"),
+            102 => ("sasl", "data"),
             104 => ("descendants", "path"),
             106 => ("watch", "path mode"),
             107 => ("whoami", ""),
