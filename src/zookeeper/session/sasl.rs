@@ -34,14 +34,8 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         let mut random = [0; 16];
         getrandom::fill(&mut random).map_err(|_| Code::AuthFailed)?;
         let client_nonce = hex(&random);
-        let prove = |method: &str| {
-            proof(
-                &format!("{user}:{REALM}:{password}"),
-                nonce,
-                &client_nonce,
-                &format!("{method}:{URI}"),
-            )
-        };
+        let secret = [user, REALM, password].map(encode).join(&b':');
+        let prove = |method: &str| proof(&secret, nonce, &client_nonce, &format!("{method}:{URI}"));
         let response = format!(
             r#"charset=utf-8,username="{user}",realm="{REALM}",nonce="{nonce}",nc=00000001,cnonce="{client_nonce}",digest-uri="{URI}",response={},qop=auth"#,
             prove("AUTHENTICATE")
@@ -79,8 +73,15 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
     }
 }
 
+/// Encodes a name or a password in ISO 8859-1 if possible, and otherwise in UTF-8, as RFC 2831
+/// requires and Java does.
+fn encode(text: &str) -> Vec<u8> {
+    let latin1: Result<Vec<u8>, _> = text.chars().map(u8::try_from).collect();
+    latin1.unwrap_or_else(|_| text.as_bytes().to_vec())
+}
+
 /// Computes the `response-value` of RFC 2831, section 2.1.2.1.
-fn proof(secret: &str, nonce: &str, client_nonce: &str, request: &str) -> String {
+fn proof(secret: &[u8], nonce: &str, client_nonce: &str, request: &str) -> String {
     let key = Md5::new()
         .chain_update(Md5::digest(secret))
         .chain_update(format!(":{nonce}:{client_nonce}"));
@@ -95,10 +96,16 @@ mod tests {
     use super::*;
 
     #[test]
+    fn only_a_text_that_fits_latin1_is_encoded_in_it() {
+        assert_eq!(encode("päÿ"), b"p\xe4\xff");
+        assert_eq!(encode("pä€"), b"p\xc3\xa4\xe2\x82\xac");
+    }
+
+    #[test]
     fn matches_the_example_of_rfc_2831() {
         let prove = |request| {
             proof(
-                "chris:elwood.innosoft.com:secret",
+                b"chris:elwood.innosoft.com:secret",
                 "OA6MG9tEQGm2hh",
                 "OA6MHXh6VqTrRk",
                 request,
