@@ -182,7 +182,13 @@ impl<'a> Account<'a> {
     }
 
     pub(super) async fn rewrite_acls(&self, root: &str, edit: AclEdit<'_>) -> Result<(), Error> {
-        Box::pin(acl_rewrite::rewrite(self.context, &self.seen, root, edit)).await
+        Box::pin(acl_rewrite::rewrite(
+            self.context,
+            &self.seen,
+            root,
+            &|acl| edit.apply(acl),
+        ))
+        .await
     }
 
     /// With SASL, restarts the servers that do not have the current users. `is_deleted` leaves this
