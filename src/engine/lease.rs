@@ -6,6 +6,7 @@ use std::cell::RefCell;
 use std::time::Duration;
 
 use jiff::Timestamp;
+use tokio::time::Instant;
 
 use crate::cluster::Fault;
 use crate::cluster::change::lease_and_fencing::Fence;
@@ -23,6 +24,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
 use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::ChangeDetail;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::LEASE_DURATION_SECS;
 use crate::ensemble::announcement::Operation;
@@ -45,10 +47,23 @@ pub(crate) async fn acquire<'a>(
     scope: FenceScope,
     attempt: &Attempt<'_>,
 ) -> Result<ChangeLease<'a>, Error> {
-    let last_fault = LastTransientFault::default();
+    acquire_within(context, name, goal, scope, attempt, Duration::ZERO).await
+}
+
+/// Like `acquire`, but waits up to `patience` for a running change that keeps the data.
+pub(crate) async fn acquire_within<'a>(
+    context: &'a Context<'a>,
+    name: &'a EnsembleName,
+    goal: &ChangeGoal,
+    scope: FenceScope,
+    attempt: &Attempt<'_>,
+    patience: Duration,
+) -> Result<ChangeLease<'a>, Error> {
+    let (last_fault, began) = (LastTransientFault::default(), Instant::now());
     // Not `until`: nothing has started yet, so a signal may end the process immediately.
-    let lease = poll::within(LEASE_TIMEOUT, || async {
-        last_fault.record(announce(context, name, goal, attempt).await?)
+    let lease = poll::within(patience.saturating_add(LEASE_TIMEOUT), || async {
+        let waits = began.elapsed() < patience;
+        last_fault.record(announce(context, name, goal, attempt, waits).await?)
     });
     let lease = lease
         .await
@@ -66,6 +81,13 @@ pub(crate) async fn acquire<'a>(
         FenceScope::Disks
     };
     lease.abandon_on_error(lease.fence(scope)).await?;
+    if let Some(before) = before.filter(|_| !goes_on)
+        && let ChangeDetail::User(preempted) = before.aim.detail()
+    {
+        let (secret, id) = (name.user_secret(&preempted.user), lease.id());
+        let fence = || async { context.cluster.fence_secret(&secret, &id).await.map(Some) };
+        lease.abandon_on_error(retry_transient(fence)).await?;
+    }
     Ok(lease)
 }
 
@@ -75,13 +97,14 @@ struct Acquisition {
     before: Option<Announcement>,
 }
 
-/// Observes and makes one attempt to announce. Returns `None` after losing a race, so that the
-/// caller retries.
+/// Observes and makes one attempt to announce. Returns `None` after losing a race, or if it
+/// `waits` for its turn, so that the caller retries.
 async fn announce(
     context: &Context<'_>,
     name: &EnsembleName,
     goal: &ChangeGoal,
     attempt: &Attempt<'_>,
+    waits: bool,
 ) -> Result<Result<Option<Acquisition>, Fault>, Error> {
     let seen = match Box::pin(observe_change(context, name)).await {
         Ok(Some(seen)) => seen,
@@ -90,6 +113,9 @@ async fn announce(
     };
     let resolution = conflict::resolve_observed(goal, &seen);
     if let Resolution::Refused(why) = resolution {
+        if waits && conflict::can_wait_for_turn(&seen) {
+            return Ok(Ok(None));
+        }
         let refusal = busy_refusal(context, &seen, why);
         return Err(refusal_error(context, &seen, &refusal, attempt).await);
     }
@@ -368,6 +394,37 @@ impl<'a> ChangeLease<'a> {
             .cluster
             .announce(self.name, Some(existing), Some(&change))
             .await;
+    }
+
+    /// Renews the lease while `work` runs, and cancels `work` if the lease is lost.
+    pub(crate) async fn hold_during<T>(
+        &self,
+        work: impl Future<Output = Result<T, Error>>,
+    ) -> Result<T, Error> {
+        let (id, cluster) = (self.id(), self.context.cluster);
+        let renewed = |existing| {
+            Some(Announcement {
+                seen: cluster.now(),
+                left: false,
+                ..existing
+            })
+        };
+        let lost = async {
+            loop {
+                tokio::time::sleep(Duration::from_secs(RENEW_SECONDS.unsigned_abs())).await;
+                let renewal = cluster
+                    .replace_announced(self.fence_token(&id), renewed)
+                    .await;
+                if renewal.map_or_else(|fault| fault.is_not_found(), |it| it.is_none()) {
+                    break;
+                }
+            }
+        };
+        tokio::select! {
+            biased;
+            () = Box::pin(lost) => Err(preempted_error(self.context, self.name, "change").await),
+            result = work => result,
+        }
     }
 
     /// Releases the lease and removes its announcement from `seen`.

@@ -2,6 +2,8 @@
 //! the intent so that concurrent commands see each other. The planner decides which changes may run
 //! together.
 
+pub(crate) mod user_goal;
+
 use std::collections::BTreeSet;
 
 use serde::Deserialize;
@@ -9,6 +11,7 @@ use serde::Serialize;
 
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
+use crate::ensemble::announcement::user_goal::UserGoal;
 use crate::ensemble::formatting::format_member_counts;
 use crate::ensemble::formatting::servers;
 
@@ -18,6 +21,9 @@ pub(crate) const LEASE_DURATION_SECS: i64 = 60;
 
 /// Follows the hash of the desired state if an update may replace disks.
 const NEW_DISKS: &str = "+disks";
+
+/// Marks the restart that rotates the superuser's password.
+const SUPERUSER_ROTATION: &str = "superuser";
 
 /// The stored record of a change in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -86,6 +92,22 @@ pub struct ChangeGoal {
     /// Identifies the desired state, or the backup.
     #[serde(rename = "wish", skip_serializing_if = "Option::is_none")]
     pub desired: Option<String>,
+}
+
+/// A kind of change that is stored as the closest `Operation` and a text, so that earlier releases
+/// can read the announcement.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum ChangeDetail<'a> {
+    /// The operation says it all.
+    Plain,
+    /// `adopt`, with the name of the source.
+    Adoption(&'a str),
+    /// `update --replace-disks`
+    NewDisks,
+    /// `user passwd --superuser`
+    SuperuserRotation,
+    /// The other changes of `user`.
+    User(UserGoal),
 }
 
 /// An operation that changes an ensemble.
@@ -190,11 +212,49 @@ impl ChangeGoal {
         }
     }
 
+    pub(crate) fn superuser_rotation() -> Self {
+        Self {
+            desired: Some(SUPERUSER_ROTATION.to_owned()),
+            ..Self::of(Operation::Restart)
+        }
+    }
+
+    /// Creates the goal of changing a user. Earlier releases read it as an `update`.
+    pub(crate) fn of_user(goal: &UserGoal) -> Self {
+        Self {
+            desired: Some(goal.encode()),
+            ..Self::of(Operation::Update)
+        }
+    }
+
+    /// Decodes `desired`. No other function interprets that text.
+    pub(crate) fn detail(&self) -> ChangeDetail<'_> {
+        match (self.verb, self.desired.as_deref()) {
+            (Operation::Create, Some(source)) => ChangeDetail::Adoption(source),
+            (Operation::Restart, Some(SUPERUSER_ROTATION)) => ChangeDetail::SuperuserRotation,
+            (Operation::Update | Operation::Undo, Some(text)) => match UserGoal::decode(text) {
+                Some(goal) => ChangeDetail::User(goal),
+                None if text.ends_with(NEW_DISKS) => ChangeDetail::NewDisks,
+                None => ChangeDetail::Plain,
+            },
+            _ => ChangeDetail::Plain,
+        }
+    }
+
+    /// Whether the goal concerns passwords and ACLs, whose progress an observation does not show.
+    pub(crate) fn changes_logins(&self) -> bool {
+        matches!(
+            self.detail(),
+            ChangeDetail::User(_) | ChangeDetail::SuperuserRotation
+        )
+    }
+
     /// Returns the name of the source if the goal is an adoption.
     pub(crate) fn adopted_source(&self) -> Option<&str> {
-        self.desired
-            .as_deref()
-            .filter(|_| self.verb == Operation::Create)
+        match self.detail() {
+            ChangeDetail::Adoption(source) => Some(source),
+            _ => None,
+        }
     }
 
     /// Returns the goal of the same update with `--replace-disks`.
@@ -206,8 +266,7 @@ impl ChangeGoal {
     }
 
     pub(crate) fn replaces_disks(&self) -> bool {
-        let desired = self.desired.as_ref();
-        desired.is_some_and(|it| it.ends_with(NEW_DISKS))
+        self.detail() == ChangeDetail::NewDisks
     }
 
     /// Whether both goals lead to the same result.
@@ -223,8 +282,13 @@ impl ChangeGoal {
 
     /// Describes the change in progress: "server 1 is being replaced".
     pub(crate) fn describe_progress(&self) -> String {
-        if let Some(source) = self.adopted_source() {
-            return format!("it is adopting ensemble {source}");
+        match self.detail() {
+            ChangeDetail::Adoption(source) => return format!("it is adopting ensemble {source}"),
+            ChangeDetail::SuperuserRotation => {
+                return "the superuser is getting a new password".to_owned();
+            }
+            ChangeDetail::User(goal) => return goal.describe_progress(),
+            ChangeDetail::Plain | ChangeDetail::NewDisks => {}
         }
         let named = if self.servers.is_empty() {
             "it".to_owned()
@@ -255,8 +319,15 @@ impl ChangeGoal {
 
     /// Returns the command that resumes the change, or `None` if that needs a newer release.
     pub fn command(&self, name: &EnsembleName) -> Option<String> {
-        if let Some(source) = self.adopted_source() {
-            return Some(format!("kubectl zk adopt {source} --name {name}"));
+        match self.detail() {
+            ChangeDetail::Adoption(source) => {
+                return Some(format!("kubectl zk adopt {source} --name {name}"));
+            }
+            ChangeDetail::SuperuserRotation => {
+                return Some(format!("kubectl zk user passwd {name} --superuser"));
+            }
+            ChangeDetail::User(goal) => return Some(goal.command(name)),
+            ChangeDetail::Plain | ChangeDetail::NewDisks => {}
         }
         let ids: Vec<String> = self
             .servers

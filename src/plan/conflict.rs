@@ -52,6 +52,16 @@ pub fn resolve(
     }
 }
 
+/// Whether a command is running a change that keeps the ensemble and its data, so that a change
+/// which does not depend on its result can wait for it.
+pub(crate) fn can_wait_for_turn(seen: &Observed) -> bool {
+    seen.change.as_ref().is_some_and(|change| {
+        let goal = &change.aim;
+        let replaces_data = goal.verb.reseeds_data() || goal.adopted_source().is_some();
+        change.is_lease_held(seen.now) && !replaces_data && goal.verb != Operation::Delete
+    })
+}
+
 /// The conflict rule for each pair of verbs.
 ///
 /// A preempted command notices before its next step and stops. Its in-flight requests fail, because
@@ -99,7 +109,7 @@ fn rule_for(mine: &ChangeGoal, theirs: &ChangeGoal, state: ChangeState) -> Resol
         // from any state.
         (Operation::Scale, Operation::Scale) => Overtakes,
         // An update can be undone at any time.
-        (Operation::Undo, Operation::Update) => Overtakes,
+        (Operation::Undo, Operation::Update) if !theirs.changes_logins() => Overtakes,
 
         (Operation::Restore, Operation::Restore) if driven => {
             Refused("that restore uses a different backup; one change at a time")

@@ -20,13 +20,16 @@ use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
+use crate::manifest::credential_secrets::NEXT_PASSWORD;
+use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
 use crate::manifest::identity_secret;
 
 /// The attempts at a write that races with other commands.
 const ATTEMPTS: usize = 5;
 
 impl Cluster {
-    /// Creates a Secret, or replaces the data of the version that was read as `existing`.
+    /// Creates a Secret, or replaces the data of the version that was read as `existing`. A Secret
+    /// that the plugin did not create loses no key, except those that a password change added.
     pub(crate) async fn write_secret(
         &self,
         existing: Option<&Secret>,
@@ -39,13 +42,38 @@ impl Cluster {
             };
             return Ok(self.api().create(&params, desired).await?);
         };
+        let is_own = existing
+            .labels()
+            .get(labels::MANAGED_BY)
+            .is_some_and(|it| it == labels::MANAGER);
         let mut data = json!(desired.data);
         for key in existing.data.iter().flat_map(BTreeMap::keys) {
-            if data.get(key).is_none() {
+            let is_own_key = is_own || [NEXT_PASSWORD, PREVIOUS_PASSWORD].contains(&key.as_str());
+            if is_own_key && data.get(key).is_none() {
                 data[key] = Value::Null;
             }
         }
-        self.patch_secret(existing, json!({"data": data})).await
+        let mut patch = json!({"data": data});
+        for (key, value) in desired.annotations() {
+            if key.starts_with("kubectl-zk/") && existing.annotations().get(key) != Some(value) {
+                patch["metadata"]["annotations"][key] = value.as_str().into();
+            }
+        }
+        self.patch_secret(existing, patch).await
+    }
+
+    /// Annotates a Secret with a change's id, so that a delayed write of a preempted command
+    /// conflicts. The Roles of verbs that touch neither users nor data do not allow it.
+    pub(crate) async fn fence_secret(&self, name: &str, id: &str) -> Result<(), Fault> {
+        let patch = Patch::Merge(json!({"metadata": {"annotations": {labels::CHANGE: id}}}));
+        let marked = self
+            .api::<Secret>()
+            .patch(name, &patch_params(), &patch)
+            .await;
+        match marked.map_err(Fault::from) {
+            Err(fault) if !fault.is_not_found() && !fault.is_forbidden() => Err(fault),
+            _ => Ok(()),
+        }
     }
 
     /// Deletes the version that was read.

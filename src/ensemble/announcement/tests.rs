@@ -110,3 +110,30 @@ fn who_is_silent_or_has_left_drives_nothing() {
     assert!(!change(100, false).is_lease_held(100 + LEASE_DURATION_SECS));
     assert!(!change(100, true).is_lease_held(100));
 }
+
+#[test]
+fn the_stored_text_of_a_user_change_leads_to_its_command() {
+    let name = "zk".parse().unwrap();
+    for (text, command) in [
+        ("user create app", "user create zk app"),
+        (
+            "user create app /a b+disks",
+            "user create zk app --path '/a b+disks'",
+        ),
+        ("user passwd Old_App", "user passwd zk Old_App"),
+        ("user drop-old app", "user passwd zk app --drop-old"),
+        ("user delete app", "user delete zk app"),
+        ("user delete a;b", "update zk"),
+        ("user rename app", "update zk"),
+    ] {
+        let stored = ChangeGoal {
+            desired: Some(text.to_owned()),
+            ..ChangeGoal::of(Operation::Update)
+        };
+        assert_eq!(stored.command(&name), Some(format!("kubectl zk {command}")));
+        assert!(!stored.replaces_disks(), "{text}");
+        if let ChangeDetail::User(goal) = stored.detail() {
+            assert_eq!(ChangeGoal::of_user(&goal), stored);
+        }
+    }
+}

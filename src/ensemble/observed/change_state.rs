@@ -39,6 +39,7 @@ pub(crate) fn classify_change(change: &Announcement, seen: &Observed) -> ChangeS
 pub fn revert_command(goal: &ChangeGoal, seen: &Observed) -> Option<String> {
     let name = &seen.name;
     match goal.verb {
+        _ if goal.changes_logins() => None,
         // Before the intent is written, `--undo` would revert the previous update.
         Operation::Update if seen.updating => Some(format!("kubectl zk update {name} --undo")),
         Operation::Create if seen.unfinished_adoption()?.can_undo() => {
@@ -70,6 +71,7 @@ fn is_complete(goal: &ChangeGoal, seen: &Observed) -> bool {
     let settled = || seen.verify().is_ok() && seen.unconverged_members().is_empty();
     let old = |id: &ServerId| seen.members.get(id).is_some_and(Member::has_outdated_pod);
     match goal.verb {
+        _ if goal.changes_logins() => false,
         Operation::Create if seen.unfinished_adoption().is_some() => false,
         Operation::Create => seen.sealed == Fact::Known(true) && settled(),
         Operation::Scale => !seen.is_scaling() && settled(),

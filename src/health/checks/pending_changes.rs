@@ -129,7 +129,7 @@ fn abandoned_change(seen: &Observed) -> Vec<Case> {
 fn has_own_rule(change: &Announcement, seen: &Observed) -> bool {
     match change.aim.verb {
         Operation::Scale => seen.is_scaling(),
-        Operation::Update | Operation::Undo => seen.updating,
+        Operation::Update | Operation::Undo => seen.updating && !change.aim.changes_logins(),
         _ => false,
     }
 }
