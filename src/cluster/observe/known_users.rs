@@ -28,7 +28,8 @@ impl Cluster {
     /// Returns no users for an ensemble without an identity.
     pub(crate) async fn known_users(&self, name: &EnsembleName) -> Result<UserSecrets, Fault> {
         let mut found = UserSecrets::default();
-        let identity = self.secret_if_allowed(&name.identity(), &mut found.forbidden);
+        let secret = name.identity();
+        let identity = self.secret_if_allowed(&secret, &mut found.forbidden);
         let Some(identity) = identity.await? else {
             return Ok(found);
         };
