@@ -84,9 +84,11 @@ pub(crate) async fn acquire_within<'a>(
     if let Some(before) = before.filter(|_| !goes_on)
         && let ChangeDetail::User(preempted) = before.aim.detail()
     {
-        let (secret, id) = (name.user_secret(&preempted.user), lease.id());
-        let fence = || async { context.cluster.fence_secret(&secret, &id).await.map(Some) };
-        lease.abandon_on_error(retry_transient(fence)).await?;
+        let id = lease.id();
+        for secret in [name.user_secret(&preempted.user), name.identity()] {
+            let fence = || async { context.cluster.fence_secret(&secret, &id).await.map(Some) };
+            lease.abandon_on_error(retry_transient(fence)).await?;
+        }
     }
     Ok(lease)
 }

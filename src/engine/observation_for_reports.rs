@@ -9,11 +9,13 @@ use futures::future::OptionFuture;
 use futures::join;
 use tokio::time::Instant;
 
+use crate::cluster::observe::identity_secret::FetchedIdentity;
 use crate::cluster::observe::identity_secret::UneditedIdentities;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::observe::room::NodeLabels;
 use crate::cluster::observe::room::zones;
 use crate::cluster::observe::security_state::PrefetchedTls;
+use crate::cluster::observe::user_logins::Logins;
 use crate::cluster::server::probe_options::Depth as ProbeDepth;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
@@ -24,7 +26,6 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backup_schedule::Backups;
-use crate::ensemble::observed::identity::Identity;
 use crate::ensemble::observed::room::Room;
 use crate::error::Error;
 use crate::health::assess;
@@ -82,7 +83,7 @@ impl Depth {
 enum Prefetched {
     /// The objects of one named ensemble.
     Named {
-        identity: Fact<Option<Identity>>,
+        identity: FetchedIdentity,
         backups: Option<Fact<Option<Backups>>>,
         tls: Option<Box<PrefetchedTls>>,
     },
@@ -207,7 +208,12 @@ pub(crate) async fn add_details(context: &Context<'_>, seen: &mut Observed, dept
 async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetched: Prefetched) {
     let cluster = context.cluster;
     let tls = match &prefetched {
-        Prefetched::Named { tls, .. } => tls.as_deref(),
+        Prefetched::Named { identity, tls, .. } => {
+            for seen in all.iter_mut().filter(|it| !it.is_third_party()) {
+                identity.clone().add_to(seen);
+            }
+            tls.as_deref()
+        }
         Prefetched::Listed(identities) => {
             cluster.add_restricted_facts(all, identities.as_ref()).await;
             None
@@ -216,6 +222,12 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
     cluster.add_stalled(all).await;
     let each =
         futures::stream::iter(all.iter_mut()).for_each_concurrent(CONCURRENCY, |seen| async move {
+            let logins = if depth < Depth::Diagnostics {
+                Logins::InDoubt
+            } else {
+                Logins::All
+            };
+            Box::pin(cluster.add_users(seen, logins)).await;
             Box::pin(cluster.add_old_members(seen)).await;
             Box::pin(cluster.add_inherited_routes(seen)).await;
             let state =
@@ -228,19 +240,12 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
     if depth >= Depth::Status {
         cluster.add_exceptions(all).await;
     }
-    if let (
-        Prefetched::Named {
-            identity, backups, ..
-        },
-        [seen],
-    ) = (prefetched, &mut *all)
-    {
+    if let (Prefetched::Named { backups, .. }, [seen]) = (prefetched, &mut *all) {
         if !seen.is_third_party() {
             if seen.has_backup_schedule() {
                 seen.backups = cluster.backups(&seen.namespace, &seen.name).await;
             }
             seen.evictions = Box::pin(cluster.evictions(seen)).await;
-            seen.identity = identity;
         }
         if let Some(backups) = backups {
             seen.backups = backups;

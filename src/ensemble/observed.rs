@@ -10,6 +10,7 @@ pub(crate) mod external_and_standalone;
 pub mod identity;
 pub mod inspection;
 pub(crate) mod known_or_hidden;
+pub(crate) mod loaded_users;
 pub(crate) mod manual_peer_service;
 mod pod;
 pub mod probe;
@@ -22,6 +23,7 @@ pub mod service_routing;
 pub mod third_party;
 pub mod tls_client_credentials;
 pub mod trouble;
+pub(crate) mod user_logins;
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

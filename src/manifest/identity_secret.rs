@@ -8,6 +8,7 @@ use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use k8s_openapi::ByteString;
 use k8s_openapi::api::core::v1::Secret;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use sha1::Digest as _;
 use sha1::Sha1;
 
@@ -82,8 +83,12 @@ pub(crate) fn required_secrets(ensemble: &Ensemble) -> BTreeSet<String> {
 
 /// Returns the names of the other Secrets that an identity records.
 pub(crate) fn registered(identity: &Secret) -> BTreeSet<String> {
-    let list = identity
-        .metadata
+    registered_in(&identity.metadata)
+}
+
+/// Like `registered`, for an identity's metadata.
+pub(crate) fn registered_in(metadata: &ObjectMeta) -> BTreeSet<String> {
+    let list = metadata
         .annotations
         .as_ref()
         .and_then(|it| it.get(labels::SECRETS));

@@ -21,6 +21,7 @@ pub mod run_state;
 pub mod simulate;
 pub mod step;
 pub(crate) mod tls_migration;
+pub(crate) mod user;
 
 // Former public names, kept for compatibility.
 #[doc(hidden)]

@@ -193,6 +193,7 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         ..
     } = args;
     let options = UpdateOptions {
+        held: None,
         name,
         undo,
         force_conflicts,

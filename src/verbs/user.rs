@@ -1,32 +1,34 @@
 //! `user`: manages the logins of an ensemble's clients, and the superuser's password.
 
-mod account;
-mod create;
-mod delete;
-mod passwd;
-
 use std::time::Duration;
 
 use clap::Args;
 use clap::Subcommand;
 
+use crate::cluster::observe::user_logins::Logins;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::plan_output::print_view;
 use crate::ensemble::Chroot;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::announcement::user_goal::UserAction;
+use crate::ensemble::announcement::user_goal::UserGoal;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::user_logins::PasswordProblem;
+use crate::ensemble::observed::user_logins::UserLogin;
+use crate::ensemble::observed::user_logins::refusing;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
 use crate::flags::security::existing_user_name;
 use crate::flags::security::user_name;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::duration;
-use crate::manifest::credential_secrets;
-use crate::manifest::credential_secrets::NEXT_PASSWORD;
-use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
-use crate::manifest::identity_secret::PASSWORD;
+use crate::health::checks::users;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
 use crate::rights::requirement::NETWORK_POLICIES;
@@ -34,16 +36,20 @@ use crate::rights::requirement::Need;
 use crate::rights::requirement::PORT_FORWARD;
 use crate::rights::requirement::REMOVE_FROM_ENDPOINTS;
 use crate::rights::requirement::STATEFUL_SETS;
+use crate::rights::requirement::WHY_ACQUIRE_LEASE;
+use crate::rights::requirement::WHY_FENCE;
+use crate::rights::requirement::WHY_READ_LEASE;
 use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
-use crate::verbs::user::account::Account;
 use crate::view::users::UserList;
 use crate::view::users::UserView;
 use crate::workflow::security::superuser_rotation;
+use crate::workflow::user;
+use crate::workflow::user::account::UserChange;
 
 const WHY_ROLL: &str = "the rolling restart with SASL or --superuser";
 
@@ -64,9 +70,9 @@ const NEEDS: &[Need] = &[
     required("secrets", "create", "a new user"),
     required("secrets", "patch", "a new password; the list of users"),
     required("secrets", "delete", "a deleted user"),
-    required("configmaps", "get", WHY_ROLL),
+    required("configmaps", "get", WHY_READ_LEASE),
     required("configmaps", "create", WHY_ROLL),
-    required("configmaps", "patch", WHY_ROLL),
+    required("configmaps", "patch", WHY_ACQUIRE_LEASE),
     required("configmaps", "delete", WHY_ROLL),
     required(BUDGETS, "get", WHY_ROLL),
     required(BUDGETS, "patch", WHY_ROLL),
@@ -78,7 +84,7 @@ const NEEDS: &[Need] = &[
     required(STATEFUL_SETS, "patch", WHY_ROLL),
     required("controllerrevisions.apps", "get", WHY_ROLL),
     required(DISKS, "get", WHY_ROLL),
-    required(DISKS, "patch", WHY_ROLL),
+    required(DISKS, "patch", WHY_FENCE),
     required("pods/eviction", "create", WHY_ROLL),
     required("pods", "delete", WHY_ROLL),
     optional("events", "list", "why a server does not come up"),
@@ -126,7 +132,13 @@ struct Target {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]
     name: EnsembleName,
-    /// Maximum time for restarting the servers
+    /// Only show the steps that would be taken, and change nothing
+    #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
+    dry_run: DryRun,
+    /// With SASL, take over the fields of the ensemble's objects that another manager has set
+    #[arg(long)]
+    force_conflicts: bool,
+    /// Maximum time for restarting the servers, or for waiting for another change
     #[arg(long, default_value = "15m", value_name = "DURATION", value_parser = duration)]
     timeout: Duration,
 }
@@ -170,7 +182,7 @@ enum UserCommand {
         #[arg(long)]
         drop_old: bool,
         /// Rotate the superuser's password, with a rolling restart
-        #[arg(long, conflicts_with_all = ["login", "drop_old"])]
+        #[arg(long, conflicts_with_all = ["login", "drop_old", "force_conflicts"])]
         superuser: bool,
     },
     /// Delete a user and revoke its ACL entries; its znodes are kept
@@ -184,75 +196,129 @@ enum UserCommand {
 }
 
 pub(crate) async fn run(context: &Context<'_>, args: UserArgs) -> Result<Exit, Error> {
-    let find = async |target: Target, user: String| {
-        Box::pin(Account::find(context, &target.name, user, target.timeout)).await
-    };
-    match args.command {
-        UserCommand::List { name, output } => list(context, &name, &output).await?,
-        UserCommand::Create {
-            target,
-            login,
-            path,
-        } => Box::pin(create::run(&find(target, login).await?, path.as_ref())).await?,
-        UserCommand::Delete { target, login } => {
-            Box::pin(delete::run(&find(target, login).await?)).await?;
+    let (target, user, action) = match args.command {
+        UserCommand::List { name, output } => {
+            Box::pin(list(context, &name, &output)).await?;
+            return Ok(Exit::Success);
         }
-        UserCommand::Passwd {
-            target,
-            login: Some(login),
-            drop_old: true,
-            ..
-        } => Box::pin(passwd::drop_old(&find(target, login).await?)).await?,
-        UserCommand::Passwd {
-            target,
-            login: Some(login),
-            ..
-        } => Box::pin(passwd::rotate(&find(target, login).await?)).await?,
         UserCommand::Passwd {
             target,
             login: None,
             ..
         } => {
             let seen = require_managed(context, &target.name, "manage the users of").await?;
-            Box::pin(superuser_rotation::rotate(context, &seen, target.timeout)).await?;
-            context.ui.status(&format!(
-                "every server accepts only the new password in Secret {}",
-                target.name.identity()
-            ));
+            Box::pin(superuser_rotation::rotate(
+                context,
+                &seen,
+                target.timeout,
+                target.dry_run,
+            ))
+            .await?;
+            return Ok(Exit::Success);
         }
-    }
+        UserCommand::Passwd {
+            target,
+            login: Some(login),
+            drop_old,
+            ..
+        } => {
+            let action = if drop_old {
+                UserAction::DropOldPassword
+            } else {
+                UserAction::NewPassword
+            };
+            (target, login, action)
+        }
+        UserCommand::Create {
+            target,
+            login,
+            path,
+        } => {
+            if path.as_ref().is_some_and(is_reserved) {
+                let error = Error::new(
+                    Kind::Usage,
+                    "--path cannot be / or a znode of ZooKeeper itself",
+                );
+                return Err(error.hint(format!("use a path such as /{login}")));
+            }
+            (target, login, UserAction::Create(path))
+        }
+        UserCommand::Delete { target, login } => (target, login, UserAction::Delete),
+    };
+    let change = UserChange {
+        name: target.name,
+        goal: UserGoal { user, action },
+        dry_run: target.dry_run,
+        force_conflicts: target.force_conflicts,
+        timeout: target.timeout,
+    };
+    Box::pin(user::run(context, &change)).await?;
     Ok(Exit::Success)
 }
 
+fn is_reserved(path: &Chroot) -> bool {
+    path.path().is_none() || path.nodes().any(|it| it == "/zookeeper")
+}
+
 async fn list(context: &Context<'_>, name: &EnsembleName, output: &Format) -> Result<(), Error> {
-    let (_, ensemble) = require_intent(context, name, "list the users of").await?;
-    let mut users = context.cluster.users(&ensemble).await?;
-    users.remove(PLUGIN_USER);
-    if users.is_empty() && output.is_human_readable() {
+    let (mut seen, ensemble) = require_intent(context, name, "list the users of").await?;
+    // Unlike the observation, this fails if a Secret cannot be read.
+    let names = context.cluster.users(&ensemble).await?.into_keys();
+    seen.extension_mut().registered_secrets = Some(names.map(|it| name.user_secret(&it)).collect());
+    context.cluster.add_users(&mut seen, Logins::All).await;
+    let all = seen.extension().into_iter().flat_map(|it| &it.users);
+    let items: Vec<UserView> = all
+        .filter(|(user, _)| *user != PLUGIN_USER)
+        .map(|(user, login)| view(&seen, user, login))
+        .collect();
+    if items.is_empty() && output.is_human_readable() {
         context.ui.status(&format!("ensemble/{name} has no users"));
         return Ok(());
     }
-    let items = users.into_iter().map(|(user, secret)| {
-        let has = |key: &str| {
-            secret
-                .as_ref()
-                .is_some_and(|it| credential_secrets::text(it, key).is_some())
-        };
-        let sasl = ensemble
-            .security
-            .sasl_users
-            .contains_key(&user)
-            .then_some("sasl");
-        UserView {
-            secret: name.user_secret(&user),
-            schemes: ["digest"].into_iter().chain(sasl).collect(),
-            password: match (has(PASSWORD), has(NEXT_PASSWORD) || has(PREVIOUS_PASSWORD)) {
-                (false, _) => "missing",
-                (true, true) => "rotating",
-                (true, false) => "set",
-            },
-            name: user,
+    print_view(context, output, &UserList::new(items.clone()))?;
+    for item in &items {
+        if let Some((problem, fix)) = item.problem.as_ref().zip(item.fix.as_ref()) {
+            context.ui.warning(problem);
+            context.ui.hint(fix);
         }
-    });
-    print_view(context, output, &UserList::new(items.collect()))
+    }
+    if let Some(why) = items
+        .iter()
+        .find_map(|it| users::unknown_reason(&seen, &it.name))
+    {
+        context
+            .ui
+            .warning(&format!("whether every user can log in is unknown: {why}"));
+    }
+    Ok(())
+}
+
+fn view(seen: &Observed, user: &str, login: &UserLogin) -> UserView {
+    let is_listed = seen
+        .ensemble()
+        .is_some_and(|it| it.security.sasl_users.contains_key(user));
+    let has_sasl = is_listed
+        && seen.pod_users().all(|(_, it)| it.contains_key(user))
+        && refusing(&login.results).is_empty();
+    let case = users::problem(seen, user);
+    UserView {
+        name: user.to_owned(),
+        secret: seen.name.user_secret(user),
+        schemes: ["digest"]
+            .into_iter()
+            .chain(has_sasl.then_some("sasl"))
+            .collect(),
+        password: match &login.secret {
+            Fact::Unknown => "unknown",
+            Fact::Known(None) => "missing",
+            Fact::Known(Some(secret)) => match secret.problem {
+                Some(PasswordProblem::Missing) => "missing",
+                Some(_) => "unusable",
+                None if secret.rotation.has_next || secret.rotation.has_previous => "rotating",
+                None => "set",
+            },
+        },
+        problem: case.as_ref().map(|it| it.what.clone()),
+        fix: case.and_then(|it| it.fix),
+    }
 }

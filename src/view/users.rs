@@ -31,10 +31,16 @@ pub(crate) struct UserView {
     pub(crate) name: String,
     /// The Secret with the user's name and password.
     pub(crate) secret: String,
-    /// The schemes with which the user can log in: `digest`, and `sasl`.
+    /// The schemes with which the user can log in: `digest`, and `sasl` unless a server refuses it.
     pub(crate) schemes: Vec<&'static str>,
-    /// `set`, `rotating` while ACLs also match another password, or `missing`.
+    /// `set`, `rotating` while ACLs also match another password, `missing`, `unusable` or `unknown`.
     pub(crate) password: &'static str,
+    /// Why the user cannot log in, or could not after a restart.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) problem: Option<String>,
+    /// The command that repairs the problem.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) fix: Option<String>,
 }
 
 impl UserList {

@@ -8,3 +8,4 @@ pub(crate) mod pod_admission;
 pub(crate) mod restore;
 pub(crate) mod security;
 pub(crate) mod update;
+pub(crate) mod user;

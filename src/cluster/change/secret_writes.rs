@@ -23,6 +23,8 @@ use crate::ensemble::intent::labels;
 use crate::manifest::credential_secrets::NEXT_PASSWORD;
 use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
 use crate::manifest::identity_secret;
+use crate::manifest::user_records;
+use crate::manifest::user_records::DELETED_USERS;
 
 /// The attempts at a write that races with other commands.
 const ATTEMPTS: usize = 5;
@@ -103,6 +105,30 @@ impl Cluster {
                 result => return result.map(drop),
             }
         }
+    }
+
+    /// Lists a user in the version of the identity that was read, or records its deletion.
+    pub(crate) async fn set_user_listed(
+        &self,
+        name: &EnsembleName,
+        identity: &Secret,
+        user: &str,
+        is_listed: bool,
+    ) -> Result<(), Fault> {
+        let joined = |names: BTreeSet<String>| Value::from(Vec::from_iter(names).join(","));
+        let (mut names, mut annotations) = (identity_secret::registered(identity), json!({}));
+        if is_listed {
+            names.insert(name.user_secret(user));
+        } else {
+            names.remove(&name.user_secret(user));
+            names.remove(&name.client_certificate_secret(user));
+            let mut deleted = user_records::deleted_users(identity);
+            deleted.insert(user.to_owned());
+            annotations[DELETED_USERS] = joined(deleted);
+        }
+        annotations[labels::SECRETS] = joined(names);
+        let patch = json!({"metadata": {"annotations": annotations}});
+        self.patch_secret(identity, patch).await.map(drop)
     }
 
     /// Annotates the servers' pods, which makes their kubelets update mounted Secrets at once

@@ -161,6 +161,13 @@ fn add_objects(seen: &mut Observed, listed: &ObjectLists, of_it: &dyn Fn(&Metada
         record_creation_time(seen, &set.meta);
         if let Some(id) = set.meta.server {
             member(seen, id).workload = Some(set.fact.clone());
+            if let Some(users) = &set.meta.template_users
+                && seen.ensemble().is_some_and(|it| it.security.has_sasl())
+            {
+                seen.extension_mut()
+                    .template_users
+                    .insert(id, users.clone());
+            }
         }
     }
     for claim in listed.claims.iter().filter(|claim| of_it(&claim.meta)) {

@@ -1,6 +1,7 @@
 //! Observes the identity Secret. The Role for `status` does not cover it, so it may be unknown.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use futures::StreamExt as _;
 use futures::stream;
@@ -20,30 +21,47 @@ use crate::ensemble::observed::identity::Identity;
 use crate::manifest::identity_secret::DIGEST;
 use crate::manifest::identity_secret::ENSEMBLE;
 use crate::manifest::identity_secret::PASSWORD;
+use crate::manifest::identity_secret::registered_in;
 
 /// The maximum number of ensembles queried concurrently.
 const CONCURRENCY: usize = 16;
 
 /// The identities that only the plugin has written, by namespace and name.
-pub(crate) struct UneditedIdentities(BTreeMap<(String, String), Identity>);
+pub(crate) struct UneditedIdentities(BTreeMap<(String, String), FetchedIdentity>);
+
+/// An identity, and the names of the other Secrets that it records.
+#[derive(Clone)]
+pub(crate) struct FetchedIdentity {
+    identity: Fact<Option<Identity>>,
+    registered: Option<BTreeSet<String>>,
+}
+
+impl FetchedIdentity {
+    pub(crate) fn add_to(self, seen: &mut Observed) {
+        seen.identity = self.identity;
+        seen.extension_mut().registered_secrets = self.registered;
+    }
+}
 
 impl Cluster {
     /// Returns the identity, if it exists. Fetches only the Secret's metadata, unless another
     /// manager wrote its data.
-    pub(crate) async fn identity(
-        &self,
-        namespace: &str,
-        name: &EnsembleName,
-    ) -> Fact<Option<Identity>> {
+    pub(crate) async fn identity(&self, namespace: &str, name: &EnsembleName) -> FetchedIdentity {
         let secrets: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
-        let found = match secrets.get_metadata_opt(&name.identity()).await {
+        let found = secrets.get_metadata_opt(&name.identity()).await;
+        let existing = found.as_ref().ok().and_then(Option::as_ref);
+        let registered = existing.map(|it| registered_in(&it.metadata));
+        let found = match found {
             Ok(Some(it)) if editor(&it.metadata).is_some() => {
                 let whole = secrets.get_opt(&name.identity()).await;
                 whole.map(|it| it.as_ref().map(edited_identity))
             }
             found => found.map(|it| it.map(|it| unedited_identity(&it.metadata))),
         };
-        found.map_or(Fact::Unknown, Fact::Known)
+        FetchedIdentity {
+            identity: found.map_or(Fact::Unknown, Fact::Known),
+            registered,
+        }
     }
 
     /// Lists the unedited identities in a scope. Needs permission to list Secrets.
@@ -72,15 +90,19 @@ impl Cluster {
         let mut ours: Vec<&mut Observed> = all.iter_mut().filter(|it| it.is_managed()).collect();
         let mut asks = listed.is_some();
         if let Some(first) = ours.first_mut().filter(|_| !asks) {
-            first.identity = self.identity(&first.namespace, &first.name).await;
+            self.identity(&first.namespace, &first.name)
+                .await
+                .add_to(first);
             asks = first.identity != Fact::Unknown;
         }
         let each = stream::iter(ours).for_each_concurrent(CONCURRENCY, |seen| async move {
             let key = (seen.namespace.clone(), seen.name.identity());
             if let Some(known) = listed.and_then(|it| it.0.get(&key)) {
-                seen.identity = Fact::Known(Some(known.clone()));
+                known.clone().add_to(seen);
             } else if asks && seen.identity == Fact::Unknown {
-                seen.identity = self.identity(&seen.namespace, &seen.name).await;
+                self.identity(&seen.namespace, &seen.name)
+                    .await
+                    .add_to(seen);
             }
             seen.evictions = self.evictions(seen).await;
             if seen.has_backup_schedule() {
@@ -91,10 +113,11 @@ impl Cluster {
     }
 }
 
-fn unedited_entry(metadata: ObjectMeta) -> Option<((String, String), Identity)> {
-    let identity = editor(&metadata)
-        .is_none()
-        .then(|| unedited_identity(&metadata))?;
+fn unedited_entry(metadata: ObjectMeta) -> Option<((String, String), FetchedIdentity)> {
+    let identity = editor(&metadata).is_none().then(|| FetchedIdentity {
+        identity: Fact::Known(Some(unedited_identity(&metadata))),
+        registered: Some(registered_in(&metadata)),
+    })?;
     Some(((metadata.namespace?, metadata.name?), identity))
 }
 

@@ -32,6 +32,7 @@ pub(crate) mod security_state;
 pub(crate) mod service_routes;
 pub(crate) mod stalled_leader;
 pub(crate) mod third_party;
+pub(crate) mod user_logins;
 pub(crate) mod watch;
 
 use std::collections::BTreeMap;

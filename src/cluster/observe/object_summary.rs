@@ -24,6 +24,7 @@ use crate::cluster::observe::object_facts::externally_edited_fields::editor;
 use crate::cluster::observe::object_facts::externally_edited_fields::external_fields;
 use crate::cluster::observe::object_facts::qualified_name;
 use crate::cluster::observe::object_facts::scheduling::requests_cpu;
+use crate::cluster::observe::object_facts::stateful_set::template_users;
 use crate::cluster::observe::object_facts::stateful_set::workload;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
@@ -33,6 +34,7 @@ use crate::ensemble::observed;
 use crate::ensemble::observed::EditScope;
 use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::Workload;
+use crate::ensemble::observed::user_logins::Revisions;
 use crate::ensemble::security;
 use crate::manifest::config_maps;
 use crate::manifest::credential_secrets;
@@ -69,6 +71,8 @@ pub(crate) struct Metadata {
     pub created: Option<i64>,
     /// The fields set by other managers.
     pub external_edits: Vec<ExternalEdit>,
+    /// The SASL users of a pod template. `Workload` is public, so it cannot hold them.
+    pub template_users: Option<Revisions>,
 }
 
 /// The kind-specific part of a summary.
@@ -78,6 +82,11 @@ pub(crate) trait Fact: Clone + Debug {
 
     /// Summarises an object.
     fn of(object: &Self::Object) -> Self;
+
+    /// Returns the SASL users of the object's pod template, if it has one.
+    fn template_users(_: &Self::Object) -> Option<Revisions> {
+        None
+    }
 
     /// Returns an external edit outside the spec, if there is one.
     fn edited(_: &Self::Object) -> Option<ExternalEdit> {
@@ -131,6 +140,7 @@ impl<'de, T: Fact> Deserialize<'de> for Summary<T> {
         let object = T::Object::deserialize(from)?;
         let (mut about, fact) = (Metadata::of(&object), T::of(&object));
         about.external_edits.extend(T::edited(&object));
+        about.template_users = T::template_users(&object);
         Ok(Self { meta: about, fact })
     }
 }
@@ -151,6 +161,7 @@ impl Metadata {
             server,
             created: object_facts::created(metadata),
             external_edits: foreign.collect(),
+            template_users: None,
         }
     }
 }
@@ -172,6 +183,10 @@ impl Fact for Workload {
 
     fn of(set: &StatefulSet) -> Self {
         workload(set)
+    }
+
+    fn template_users(set: &StatefulSet) -> Option<Revisions> {
+        template_users(set)
     }
 }
 

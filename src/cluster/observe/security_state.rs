@@ -31,7 +31,6 @@ use crate::ensemble::observed::security_state::SecurityState;
 use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::manifest::credential_secrets;
 use crate::manifest::identity_secret;
-use crate::manifest::identity_secret::PASSWORD;
 
 /// The existing TLS Secrets of an ensemble, with their keys. It has no `Debug`.
 #[derive(Clone)]
@@ -218,21 +217,8 @@ impl Cluster {
         let ensemble = seen.ensemble().filter(|it| it.security.needs_secrets())?;
         let has_tls = ensemble.security.tls.is_on();
         let secrets = || self.readable_tls_secrets(&seen.namespace, ensemble, prefetched);
-        let (secrets, revisions) = futures::join!(
-            OptionFuture::from(has_tls.then(secrets)),
-            self.password_revisions(&seen.namespace, ensemble)
-        );
+        let secrets = OptionFuture::from(has_tls.then(secrets)).await;
         let certificates = secrets.flatten().map(|it| it.certificates(ensemble));
-        let with_revision = |matches: fn(Option<u32>, u32) -> bool| {
-            let users = ensemble.security.sasl_users.iter();
-            let stored = revisions.as_ref().ok()?;
-            Some(
-                users
-                    .filter(|(user, loaded)| matches(stored.get(*user).copied(), **loaded))
-                    .map(|(user, _)| user.clone())
-                    .collect(),
-            )
-        };
         Some(SecurityState {
             handshakes: if always_handshake || certificates.is_none() {
                 self.handshakes(seen).await
@@ -240,28 +226,6 @@ impl Cluster {
                 Handshakes::new()
             },
             certificates: certificates.map_or(Fact::Unknown, Fact::Known),
-            missing_logins: with_revision(|stored, _| stored.is_none())
-                .map_or(Fact::Unknown, Fact::Known),
-            outdated_logins: with_revision(|stored, loaded| stored.is_some_and(|it| it != loaded))
-                .unwrap_or_default(),
         })
-    }
-
-    /// Returns the revision of each SASL user's password that exists.
-    async fn password_revisions(
-        &self,
-        namespace: &str,
-        ensemble: &Ensemble,
-    ) -> Result<BTreeMap<String, u32>, Fault> {
-        let (name, users) = (&ensemble.name, ensemble.security.sasl_users.keys());
-        let secrets = self
-            .secrets(namespace, users.clone().map(|it| name.user_secret(it)))
-            .await?;
-        let revision = |user: &String| {
-            let secret = secrets.get(&name.user_secret(user))?;
-            credential_secrets::text(secret, PASSWORD)?;
-            Some((user.clone(), credential_secrets::password_revision(secret)))
-        };
-        Ok(users.filter_map(revision).collect())
     }
 }

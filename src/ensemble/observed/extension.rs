@@ -10,11 +10,19 @@ use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::security_state::SecurityState;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
+use crate::ensemble::observed::user_logins::Revisions;
+use crate::ensemble::observed::user_logins::UserLogin;
 
 /// The facts that have no public field in `Observed`. The default means that none was observed.
 #[derive(Clone, Debug, Default)]
 pub struct ObservedExtension {
     pub(crate) security: Option<SecurityState>,
+    /// The other Secrets that the identity records, if it could be read.
+    pub(crate) registered_secrets: Option<BTreeSet<String>>,
+    /// The users by name, including the plugin's own.
+    pub(crate) users: BTreeMap<String, UserLogin>,
+    /// The SASL users of each pod template. Observed only if the ensemble has SASL.
+    pub(crate) template_users: BTreeMap<ServerId, Revisions>,
     /// The names of the pods whose server requests no CPU.
     pub(crate) pods_without_cpu: BTreeSet<String>,
     /// The room for moving servers, or the reason why it is unknown. Observed only if the servers of

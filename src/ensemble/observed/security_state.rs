@@ -21,6 +21,8 @@ pub struct ServerSecurity {
     /// Whether the pod normalises and tests its Secrets before the server loads them. The pods of
     /// earlier releases do not.
     pub(crate) tests_secrets: bool,
+    /// The password revision of each SASL user.
+    pub(crate) sasl_users: BTreeMap<String, u32>,
     pub(crate) has_sasl: bool,
     pub(crate) require_auth: Option<AuthScheme>,
 }
@@ -61,10 +63,6 @@ pub(crate) struct StoredCertificates {
 pub(crate) struct SecurityState {
     pub(crate) certificates: Fact<StoredCertificates>,
     pub(crate) handshakes: Handshakes,
-    /// The SASL users whose Secret is missing or has no password.
-    pub(crate) missing_logins: Fact<Vec<String>>,
-    /// The SASL users whose Secret has another password revision than the pod templates.
-    pub(crate) outdated_logins: Vec<String>,
 }
 
 impl StoredCertificates {

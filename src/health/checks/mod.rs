@@ -28,6 +28,7 @@ pub(crate) mod stalled_leader;
 #[cfg(test)]
 mod tests;
 mod third_party;
+pub(crate) mod users;
 pub(super) mod volumes;
 pub(super) mod znodes;
 pub(super) mod zones_network_and_probes;
@@ -203,6 +204,8 @@ pub const GROUPS: &[Group] = &[
 ];
 
 const PRECONDITIONS: &[Preconditions] = &[
+    // The first match counts, and the group of `security` includes this rule.
+    users::PRECONDITIONS,
     security::PRECONDITIONS,
     backups::PRECONDITIONS,
     defaults::PRECONDITIONS,

@@ -21,7 +21,7 @@ use crate::zookeeper::walk::Reads;
 use crate::zookeeper::walk::Walk;
 
 /// The timeout of each request. A list of children can be large.
-pub(super) const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
+pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The attempts at an ACL that another client changes at the same time.
 const ATTEMPTS: usize = 5;

@@ -15,6 +15,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::TlsSecret;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::ensemble::observed::user_logins::PasswordProblem;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::credential_secrets;
@@ -210,6 +211,15 @@ pub(crate) async fn with_current_users(
     let users = &mut desired.security.sasl_users;
     for (user, secret) in found {
         if let Some(secret) = secret.filter(has_password) {
+            let password = credential_secrets::bytes(&secret, PASSWORD);
+            if let Some(problem) = PasswordProblem::of(password, true)
+                && !current.security.has_sasl()
+            {
+                let (name, secret) = (&current.name, current.name.user_secret(&user));
+                let text = format!("Secret {secret} {problem}, which SASL cannot use");
+                let passwd = context.in_namespace(&format!("kubectl zk user passwd {name} {user}"));
+                return Err(Error::new(Kind::Refused, text).hint(passwd));
+            }
             users.insert(user, credential_secrets::password_revision(&secret));
         } else if user == PLUGIN_USER {
             // `ensure` creates the Secret with this revision.

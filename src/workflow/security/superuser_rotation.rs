@@ -16,6 +16,7 @@ use crate::engine::Context;
 use crate::engine::client_session;
 use crate::engine::driver::Drive;
 use crate::engine::id_generation::new_password;
+use crate::engine::plan_output::require_complete_plan;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::engine::rolling_flags::warn_of_outage;
@@ -23,35 +24,39 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
-use crate::ensemble::announcement::Operation;
 use crate::ensemble::security::SUPERUSER;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
 use crate::manifest::credential_secrets;
+use crate::manifest::credential_secrets::PASSWORD_REVISION;
 use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
 use crate::manifest::credential_secrets::with_values;
 use crate::manifest::identity_secret;
 use crate::manifest::identity_secret::PASSWORD;
 use crate::plan::rolling::restart;
 use crate::plan::run_state::Run;
+use crate::poll::cancellation::interruptible;
 use crate::ui::Format;
 use crate::workflow::security::acl_rewrite;
 use crate::workflow::security::required_secrets;
+use crate::zookeeper::acl_edit::AclEdit;
+use crate::zookeeper::message::stat_and_acl::Acl;
 
 /// The first rolling restart may only finish one that began before the password changed.
 const RESTARTS: usize = 2;
+
+const ACL_STEP: &str = "replace the old password in every ACL";
 
 pub(crate) async fn rotate(
     context: &Context<'_>,
     seen: &Observed,
     timeout: Duration,
+    dry_run: DryRun,
 ) -> Result<(), Error> {
     let (cluster, name) = (context.cluster, &seen.name);
     required_secrets::require_mountable(context, seen.ensemble()).await?;
-    let goal = ChangeGoal {
-        desired: Some("superuser".to_owned()),
-        ..ChangeGoal::of(Operation::Restart)
-    };
+    let goal = ChangeGoal::superuser_rotation();
     let drive = Drive {
         context,
         name,
@@ -68,6 +73,17 @@ pub(crate) async fn rotate(
     };
     let (_, plan) = drive.preview(&goal, seen).await?;
     warn_of_outage(context, seen, &plan.steps);
+    if dry_run != DryRun::None {
+        let restarts = require_complete_plan(context, seen, plan)?;
+        let mut lines = vec![write_step(name)];
+        lines.extend(restarts.iter().map(ToString::to_string));
+        lines.push(ACL_STEP.to_owned());
+        context.ui.data(&(lines.join("\n") + "\n"))?;
+        context
+            .ui
+            .status(&format!("nothing was changed{}", dry_run.suffix()));
+        return Ok(());
+    }
     for _ in 0..RESTARTS {
         let lease = drive.acquire_lease(&goal, FenceScope::Servers).await?;
         let work = async {
@@ -75,6 +91,8 @@ pub(crate) async fn rotate(
             let result = Box::pin(drive.run(&lease)).await?;
             let is_accepted = is_accepted_by_all(context, &result.seen, &identity).await?;
             if is_accepted {
+                let walk = Box::pin(replace_in_acls(context, &result.seen, &identity));
+                interruptible(lease.hold_during(walk)).await?;
                 cluster
                     .write_secret(
                         Some(&identity),
@@ -85,6 +103,10 @@ pub(crate) async fn rotate(
             lease.release().await.map(|()| is_accepted)
         };
         if lease.abandon_on_error(Box::pin(work)).await? {
+            context.ui.status(&format!(
+                "every server accepts only the new password in Secret {}",
+                name.identity()
+            ));
             return Ok(());
         }
     }
@@ -95,6 +117,30 @@ pub(crate) async fn rotate(
     Err(Error::new(Kind::Cluster, text)
         .hint(context.in_namespace(&format!("kubectl zk status {name}")))
         .hint(RUN_AGAIN))
+}
+
+fn write_step(name: &EnsembleName) -> String {
+    format!("write a new password to Secret {}", name.identity())
+}
+
+/// A znode that the superuser created with the scheme `auth` has the hash of its password.
+async fn replace_in_acls(
+    context: &Context<'_>,
+    seen: &Observed,
+    identity: &Secret,
+) -> Result<(), Error> {
+    let [old, new] = [PREVIOUS_PASSWORD, PASSWORD].map(|key| {
+        credential_secrets::text(identity, key).map(|it| identity_secret::digest_id(SUPERUSER, it))
+    });
+    let edit = |acl: &[Acl]| {
+        AclEdit::Replace {
+            old: old.as_deref()?,
+            new: new.as_deref()?,
+        }
+        .apply(acl)
+    };
+    context.ui.status(ACL_STEP);
+    acl_rewrite::rewrite(context, seen, "/", &edit).await
 }
 
 /// Writes a new password unless an interrupted rotation has, and returns the identity.
@@ -117,18 +163,17 @@ async fn begin(context: &Context<'_>, name: &EnsembleName) -> Result<Secret, Err
     let password = new_password()?;
     let digest = identity_secret::digest_id(SUPERUSER, &password);
     let previous = credential_secrets::text(&identity, PASSWORD);
+    let revision = credential_secrets::password_revision(&identity).saturating_add(1);
     let rotated = with_values(
         &identity,
         &[
             (PASSWORD, Some(&password)),
             (identity_secret::DIGEST, Some(&digest)),
             (PREVIOUS_PASSWORD, previous),
+            (PASSWORD_REVISION, Some(&revision.to_string())),
         ],
     );
-    context.ui.status(&format!(
-        "write a new password to Secret {}",
-        name.identity()
-    ));
+    context.ui.status(&write_step(name));
     Ok(context
         .cluster
         .write_secret(Some(&identity), &rotated)

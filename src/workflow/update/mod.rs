@@ -137,7 +137,10 @@ pub(crate) async fn run_without_output(
         return Ok(Some(DriveResult::unchanged(seen)));
     }
     required_secrets::require_mountable(context, Some(&pass)).await?;
-    let lease = drive.acquire_lease(&aim, FenceScope::All).await?;
+    let lease = match options.held.clone() {
+        Some(change) => ChangeLease::new(context, &options.name, change, true),
+        None => drive.acquire_lease(&aim, FenceScope::All).await?,
+    };
     let work = async {
         Box::pin(disks.begin(&lease, &seen, trial.as_ref())).await?;
         let passes = run_passes(
@@ -152,9 +155,15 @@ pub(crate) async fn run_without_output(
         }
         // A Service may have a new address.
         required_secrets::ensure_certificates(context, desired).await?;
-        finish(context, desired, &lease, DriveResult { seen, steps })
-            .await
-            .map(Some)
+        finish(
+            context,
+            options,
+            desired,
+            &lease,
+            DriveResult { seen, steps },
+        )
+        .await
+        .map(Some)
     };
     lease.abandon_on_error(Box::pin(work)).await
 }
@@ -222,7 +231,9 @@ fn next(changes: &Changes, old_disks: &OldDisks, seen: &Observed, run: &Run) -> 
 }
 
 fn attempt(context: &Context<'_>, options: &UpdateOptions, has_way_back: bool) -> Attempt<'static> {
-    let stuck_hint = if options.undo || !has_way_back {
+    let stuck_hint = if options.held.is_some() {
+        format!("once the cause is fixed, {}", resume_hint(context, options))
+    } else if options.undo || !has_way_back {
         format!(
             "once the cause is fixed: {}",
             resume_command(context, options)
@@ -292,6 +303,9 @@ async fn with_later_passes(
 /// Identifies the change by a hash of the desired state, so that equivalent commands announce the
 /// same change.
 fn aim(options: &UpdateOptions, desired: &Ensemble) -> ChangeGoal {
+    if let Some(change) = &options.held {
+        return change.aim.clone();
+    }
     let verb = if options.undo {
         Operation::Undo
     } else {
@@ -313,6 +327,7 @@ fn aim(options: &UpdateOptions, desired: &Ensemble) -> ChangeGoal {
 /// Records the current intent on the disks, and removes configurations that no server runs any more.
 async fn finish(
     context: &Context<'_>,
+    options: &UpdateOptions,
     desired: &Ensemble,
     lease: &ChangeLease<'_>,
     mut result: DriveResult,
@@ -323,7 +338,9 @@ async fn finish(
             .ui
             .status(&format!("{gone} deleted: no server runs it any more"));
     }
-    lease.release_and_update(&mut result.seen).await?;
+    if options.held.is_none() {
+        lease.release_and_update(&mut result.seen).await?;
+    }
     Ok(result)
 }
 

@@ -4,6 +4,7 @@ use crate::engine::Context;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::announcement::Announcement;
 use crate::workflow::pod_admission::MissingRights;
 
 pub(crate) struct UpdateOptions {
@@ -19,6 +20,8 @@ pub(crate) struct UpdateOptions {
     /// Whether the command may have changed something before this update.
     pub(crate) follows_changes: bool,
     pub(crate) missing_rights: MissingRights,
+    /// The change of the calling verb, which holds the lease and releases it.
+    pub(crate) held: Option<Announcement>,
     pub(crate) how: RollingFlags,
 }
 
@@ -34,6 +37,7 @@ impl UpdateOptions {
             sets_disk_size: false,
             follows_changes: true,
             missing_rights: MissingRights::Expected,
+            held: None,
             how,
         }
     }

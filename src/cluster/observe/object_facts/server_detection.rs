@@ -128,6 +128,12 @@ pub(crate) fn security(container: &Container) -> ServerSecurity {
             .find(|it| value(TLS_VARIABLE) == Some(it.as_str()))
             .unwrap_or_default(),
         tests_secrets: value(TEST_SECRETS_VARIABLE).is_some(),
+        sasl_users: value(SASL_VARIABLE)
+            .unwrap_or_default()
+            .split(' ')
+            .filter_map(|it| it.split_once('='))
+            .filter_map(|(user, revision)| Some((user.to_owned(), revision.parse().ok()?)))
+            .collect(),
         has_sasl: value(SASL_VARIABLE).is_some(),
         require_auth: AuthScheme::ALL
             .into_iter()

@@ -10,6 +10,7 @@ use crate::cluster::observe::object_facts::label;
 use crate::cluster::observe::object_facts::server_detection;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
+use crate::ensemble::observed::user_logins::Revisions;
 use k8s_openapi::api::core::v1::Container;
 
 /// The template annotation that `kubectl rollout restart` sets. A new timestamp creates a new
@@ -54,6 +55,21 @@ pub(crate) fn workload(set: &StatefulSet) -> observed::Workload {
         config_maps: template(set).map(required_config_maps).unwrap_or_default(),
         lacks: ours.map(missing_fields).unwrap_or_default(),
     }
+}
+
+/// Returns the SASL users that the template lists, and whose Secrets it mounts.
+pub(crate) fn template_users(set: &StatefulSet) -> Option<Revisions> {
+    let pod = template(set)?;
+    let security = server_detection::security(server(pod)?);
+    let (name, mut users) = (security.ensemble?, security.sasl_users);
+    let volumes = pod.volumes.iter().flatten();
+    let sources = volumes.filter_map(|it| it.projected.as_ref()?.sources.as_ref());
+    let mounted: Vec<&String> = sources
+        .flatten()
+        .filter_map(|it| Some(&it.secret.as_ref()?.name))
+        .collect();
+    users.retain(|user, _| mounted.contains(&&name.user_secret(user)));
+    Some(users)
 }
 
 /// Returns the required fields that the container lacks. Removing a field leaves no trace in the

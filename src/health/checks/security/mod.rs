@@ -12,11 +12,11 @@ use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::certificate::date;
 use crate::ensemble::client_addresses;
 use crate::ensemble::formatting::servers;
-use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::security_state::DomainSecrets;
 use crate::ensemble::observed::security_state::Handshake;
 use crate::ensemble::observed::security_state::StoredCertificates;
+use crate::health::checks::users::NO_LOGIN;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -47,14 +47,8 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
     unknown_reason,
 };
 
-fn applies(rule: &Rule, seen: &Observed) -> bool {
-    seen.ensemble().is_some_and(|it| {
-        if rule.id == NO_LOGIN.id {
-            it.security.has_sasl()
-        } else {
-            it.security.tls.is_on()
-        }
-    })
+fn applies(_: &Rule, seen: &Observed) -> bool {
+    seen.ensemble().is_some_and(|it| it.security.tls.is_on())
 }
 
 fn unknown_reason(rule: &Rule, seen: &Observed) -> Option<String> {
@@ -67,12 +61,7 @@ fn unknown_reason(rule: &Rule, seen: &Observed) -> Option<String> {
             Some(format!("server {id}: {}", result.as_ref().err()?))
         });
     }
-    let is_known = if rule.id == NO_LOGIN.id {
-        seen.security_state()
-            .is_some_and(|it| it.missing_logins != Fact::Unknown)
-    } else {
-        rule.id == CLIENT_ADDRESSES.id || stored(seen).is_some()
-    };
+    let is_known = rule.id == CLIENT_ADDRESSES.id || stored(seen).is_some();
     (!is_known).then(|| "the Secrets could not be read (get secrets)".to_owned())
 }
 
@@ -377,46 +366,6 @@ fn outdated_client_addresses(seen: &Observed) -> Vec<Case> {
         )
     };
     Vec::from_iter(is_outdated.then(case))
-}
-
-const NO_LOGIN: Rule = Rule {
-    id: "no-login",
-    severity: Severity::Critical,
-    fine: "every SASL user has a password",
-    sees: &[Source::Intent],
-    check: no_login,
-};
-
-fn no_login(seen: &Observed) -> Vec<Case> {
-    let Some(Fact::Known(missing)) = seen.security_state().map(|it| &it.missing_logins) else {
-        return Vec::new();
-    };
-    let name = &seen.name;
-    let case = |user: &String| {
-        let fix = if user == PLUGIN_USER {
-            format!("kubectl zk update {name}")
-        } else {
-            format!("kubectl zk user create {name} {user}")
-        };
-        let what = format!(
-            "Secret {} is missing or has no password: a server that restarts refuses that user",
-            name.user_secret(user)
-        );
-        Case::new(what).with_fix(in_namespace(seen, &fix))
-    };
-    let outdated = seen
-        .security_state()
-        .into_iter()
-        .flat_map(|it| &it.outdated_logins)
-        .map(|user| {
-            Case::new(format!(
-                "the servers have not loaded the password in Secret {}",
-                name.user_secret(user)
-            ))
-            .with_fix(in_namespace(seen, &format!("kubectl zk update {name}")))
-            .with_severity(Severity::Warning)
-        });
-    missing.iter().map(case).chain(outdated).collect()
 }
 
 #[cfg(test)]

@@ -38,8 +38,6 @@ fn observe(secrets: &TlsSecrets) -> Observed {
     seen.extension_mut().security = Some(SecurityState {
         certificates: Fact::Known(secrets.certificates(seen.ensemble().unwrap())),
         handshakes: BTreeMap::new(),
-        missing_logins: Fact::Known(Vec::new()),
-        outdated_logins: Vec::new(),
     });
     seen
 }
@@ -118,10 +116,7 @@ fn rules_are_listed_only_where_they_apply() {
         vec![Outcome::Fine; 7]
     );
     settings(&mut seen).tls = TlsStage::Off;
-    settings(&mut seen)
-        .sasl_users
-        .insert(PLUGIN_USER.to_owned(), 1);
-    assert_eq!(outcomes(&seen), [("no-login", Outcome::Fine)].into());
+    assert_eq!(outcomes(&seen), BTreeMap::new());
 }
 
 #[test]
@@ -290,30 +285,4 @@ fn client_addresses_of_another_mode() {
     );
     seen.updating = true;
     assert_eq!(lines(&seen), [""; 0]);
-}
-
-#[test]
-fn missing_logins() {
-    let mut seen = observe(&secrets_aged(1));
-    state(&mut seen).missing_logins = Fact::Known(vec!["kafka".to_owned(), PLUGIN_USER.to_owned()]);
-    assert_eq!(
-        lines(&seen),
-        [
-            "no-login: Secret zk-user-kafka is missing or has no password: a server that restarts refuses that user [kubectl zk user create zk kafka -n default]",
-            "no-login: Secret zk-user-kubectl-zk is missing or has no password: a server that restarts refuses that user [kubectl zk update zk -n default]",
-        ]
-    );
-}
-
-#[test]
-fn a_password_that_the_servers_have_not_loaded() {
-    let mut seen = observe(&secrets_aged(1));
-    state(&mut seen).outdated_logins = vec!["kafka".to_owned()];
-    assert_eq!(
-        lines(&seen),
-        [
-            "no-login: the servers have not loaded the password in Secret zk-user-kafka [kubectl zk update zk -n default]"
-        ]
-    );
-    assert_eq!(NO_LOGIN.findings(&seen)[0].severity, Severity::Warning);
 }

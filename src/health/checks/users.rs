@@ -1,0 +1,226 @@
+//! The rule for users who cannot log in, or could not after a restart.
+
+use std::collections::BTreeSet;
+
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::announcement::ChangeDetail;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::intent::labels;
+use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::loaded_users::differing;
+use crate::ensemble::observed::user_logins::PasswordProblem;
+use crate::ensemble::observed::user_logins::UserLogin;
+use crate::ensemble::observed::user_logins::UserSecret;
+use crate::ensemble::observed::user_logins::refusing;
+use crate::health::finding::Severity;
+use crate::health::finding::in_namespace;
+use crate::health::rule::Case;
+use crate::health::rule::Preconditions;
+use crate::health::rule::Rule;
+use crate::health::rule::Source;
+
+pub(super) const NO_LOGIN: Rule = Rule {
+    id: "no-login",
+    severity: Severity::Critical,
+    fine: "every user can log in with its Secret",
+    sees: &[Source::Intent],
+    check: |seen| {
+        users(seen)
+            .into_iter()
+            .filter_map(|it| problem(seen, it))
+            .collect()
+    },
+};
+
+pub(super) const PRECONDITIONS: Preconditions = Preconditions {
+    rules: &[NO_LOGIN],
+    applies: |_, seen| !users(seen).is_empty(),
+    unknown_reason: |_, seen| {
+        users(seen)
+            .into_iter()
+            .find_map(|it| unknown_reason(seen, it))
+    },
+};
+
+fn has_sasl(seen: &Observed) -> bool {
+    seen.ensemble().is_some_and(|it| it.security.has_sasl())
+}
+
+/// Returns the users that the identity, the intent, a pod template or a pod lists.
+fn users(seen: &Observed) -> BTreeSet<&String> {
+    let observed = seen.extension().into_iter().flat_map(|it| it.users.keys());
+    let Some(ensemble) = seen.ensemble().filter(|_| has_sasl(seen)) else {
+        return observed.filter(|it| *it != PLUGIN_USER).collect();
+    };
+    let loaded = seen.template_users().chain(seen.pod_users());
+    let loaded = loaded.flat_map(|(_, users)| users.keys());
+    observed
+        .chain(ensemble.security.sasl_users.keys())
+        .chain(loaded)
+        .collect()
+}
+
+fn login<'a>(seen: &'a Observed, user: &str) -> Option<&'a UserLogin> {
+    seen.extension()?.users.get(user)
+}
+
+fn is_changing(seen: &Observed) -> bool {
+    seen.change
+        .as_ref()
+        .is_some_and(|it| it.is_lease_held(seen.now))
+}
+
+/// Whether a running command creates or deletes the user's Secret.
+fn is_being_written(seen: &Observed, user: &str) -> bool {
+    let change = seen.change.as_ref().filter(|_| is_changing(seen));
+    change.is_some_and(|it| match it.aim.detail() {
+        ChangeDetail::User(goal) => goal.user == user,
+        _ => matches!(
+            it.aim.verb,
+            Operation::Create | Operation::Delete | Operation::Restore
+        ),
+    })
+}
+
+/// Explains why a user could not be examined completely.
+pub(crate) fn unknown_reason(seen: &Observed, user: &str) -> Option<String> {
+    let Some(login) = login(seen, user).filter(|it| it.secret != Fact::Unknown) else {
+        return Some("the Secrets could not be read (get secrets)".to_owned());
+    };
+    if is_being_written(seen, user) || has_sasl(seen) && is_changing(seen) {
+        return Some("a change is in progress".to_owned());
+    }
+    let mut servers = seen.members.keys().filter(|_| has_sasl(seen));
+    servers.find_map(|id| match login.results.get(id) {
+        Some(Err(why)) => Some(format!("server {id}: {why}")),
+        _ => seen
+            .response_of(*id)
+            .is_none()
+            .then(|| format!("server {id} could not be asked")),
+    })
+}
+
+/// Returns the problem of a user that must be repaired first.
+pub(crate) fn problem(seen: &Observed, user: &str) -> Option<Case> {
+    if is_being_written(seen, user) {
+        return None;
+    }
+    let case = match login(seen, user).map(|it| &it.secret) {
+        Some(Fact::Known(Some(secret))) if secret.problem.is_none() => {
+            not_loaded(seen, user, Some(secret))?
+        }
+        Some(Fact::Known(secret)) => unusable(seen, user, secret.as_ref()),
+        _ => not_loaded(seen, user, None)?,
+    };
+    // Any other command would reverse an unfinished deletion, for example.
+    let fix = match seen.change.as_ref().map(|it| it.aim.detail()) {
+        Some(ChangeDetail::User(goal)) if goal.user == user => Some(goal.command(&seen.name)),
+        _ => case.fix.clone(),
+    };
+    Some(case.with_fix(fix.map(|it| in_namespace(seen, &it))))
+}
+
+fn unusable(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Case {
+    let name = &seen.name;
+    let is_blank =
+        |it: &UserSecret| it.problem == Some(PasswordProblem::Missing) && it.other_keys.is_empty();
+    let problem = secret.filter(|it| !is_blank(it)).and_then(|it| it.problem);
+    let fix = match problem {
+        None | Some(PasswordProblem::Missing | PasswordProblem::NotText) if user == PLUGIN_USER => {
+            format!("kubectl zk update {name}")
+        }
+        _ if user == PLUGIN_USER => format!("kubectl delete secret {}", name.user_secret(user)),
+        // `user create` does not accept every name that an adoption does.
+        None if labels::is_namespace(user) => format!("kubectl zk user create {name} {user}"),
+        _ => format!("kubectl zk user passwd {name} {user}"),
+    };
+    let (consequence, severity) = match (has_sasl(seen), secret) {
+        (true, _) => (
+            "a server that restarts refuses that user",
+            Severity::Critical,
+        ),
+        (false, Some(_)) => ("clients that read it cannot log in", Severity::Warning),
+        (false, None) => (
+            "only clients that have the password can log in",
+            Severity::Info,
+        ),
+    };
+    let problem = problem.map_or("is missing or has no password".to_owned(), |it| {
+        it.to_string()
+    });
+    Case::new(format!(
+        "Secret {} {problem}: {consequence}",
+        name.user_secret(user)
+    ))
+    .with_fix(fix)
+    .with_severity(severity)
+}
+
+/// Compares a usable or unknown Secret with the intent, the templates, the pods and the logins.
+fn not_loaded(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Option<Case> {
+    let ensemble = seen
+        .ensemble()
+        .filter(|_| has_sasl(seen) && !is_changing(seen))?;
+    let (name, secret_name) = (&seen.name, seen.name.user_secret(user));
+    let revision = ensemble.security.sasl_users.get(user).copied();
+    let templates = differing(seen.template_users(), user, revision);
+    let pods = differing(seen.pod_users(), user, revision);
+    let refused = login(seen, user)
+        .map(|it| refusing(&it.results))
+        .unwrap_or_default();
+    let force = if templates.is_empty() || seen.updating {
+        ""
+    } else {
+        " --force-conflicts"
+    };
+    let update = format!("kubectl zk update {name}{force}");
+    let named = |ids: &BTreeSet<ServerId>| servers(ids.iter().copied());
+    let warning = |what: String| {
+        Case::new(what)
+            .with_fix(update.clone())
+            .with_severity(Severity::Warning)
+    };
+    let is_outdated = secret.is_some_and(|it| Some(it.revision) != revision);
+    Some(
+        if revision.is_some()
+            && secret.is_some_and(|it| it.has_property)
+            && seen.expands_passwords()
+        {
+            let what = format!(
+                "Secret {secret_name} has a password with `${{`: a server that restarts with its present start script can crash"
+            );
+            Case::new(what).with_fix(update.clone())
+        } else if revision.is_none() && login(seen, user).is_none() {
+            let ids = &templates | &pods;
+            warning(format!(
+                "the ensemble has no user {user}, but Secret {secret_name} is still a login on {}",
+                named(&ids)
+            ))
+            .about(ids)
+        } else if revision.is_none() || is_outdated && !refused.is_empty() {
+            warning(format!(
+                "the servers have not loaded the password in Secret {secret_name}"
+            ))
+        } else if !templates.is_empty() {
+            warning(format!("the pod template of {} lacks the current login in Secret {secret_name}: a server that starts from it can refuse user {user}", named(&templates))).about(templates)
+        } else if !pods.is_empty() {
+            warning(format!(
+                "{} started without the current login in Secret {secret_name}",
+                named(&pods)
+            ))
+            .about(pods)
+        } else if !refused.is_empty() {
+            warning(format!("the password in Secret {secret_name} is refused by {}: servers read passwords only when they start", named(&refused)))
+            .about(refused)
+            .with_fix(format!("kubectl zk restart {name}"))
+        } else {
+            return None;
+        },
+    )
+}
+
+#[cfg(test)]
+mod tests;

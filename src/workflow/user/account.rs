@@ -1,0 +1,271 @@
+//! Observes one user for the planner, and explains its refusals.
+
+use std::time::Duration;
+
+use k8s_openapi::api::core::v1::Secret;
+
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::user_logins::Logins;
+use crate::cluster::observe::user_logins::summarize;
+use crate::engine::Context;
+use crate::engine::ensemble_lookup::require_intent;
+use crate::engine::refusal_hints::Attempt;
+use crate::engine::refusal_hints::RUN_AGAIN;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::user_goal::UserAction;
+use crate::ensemble::announcement::user_goal::UserGoal;
+use crate::ensemble::observed::loaded_users::differing;
+use crate::ensemble::observed::user_logins::PasswordProblem;
+use crate::ensemble::observed::user_logins::refusing;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
+use crate::manifest::credential_secrets;
+use crate::manifest::credential_secrets::USERNAME;
+use crate::manifest::identity_secret;
+use crate::manifest::user_records;
+use crate::plan::user::SaslState;
+use crate::plan::user::UserRefusal;
+use crate::plan::user::UserState;
+use crate::workflow::security::required_secrets;
+
+/// Completes "cannot … ensemble zk".
+pub(super) const ACTION: &str = "change the users of";
+
+/// A requested change to one user.
+pub(crate) struct UserChange {
+    pub(crate) name: EnsembleName,
+    pub(crate) goal: UserGoal,
+    pub(crate) dry_run: DryRun,
+    pub(crate) force_conflicts: bool,
+    pub(crate) timeout: Duration,
+}
+
+/// One observation of a user, who need not exist. It has passwords, and so no `Debug`.
+pub(super) struct Account<'a> {
+    pub(super) context: &'a Context<'a>,
+    pub(super) change: &'a UserChange,
+    pub(super) user: &'a str,
+    pub(super) seen: Observed,
+    pub(super) ensemble: Ensemble,
+    pub(super) identity: Secret,
+    pub(super) secret_name: String,
+    pub(super) secret: Option<Secret>,
+    /// The Secret that `tls client` wrote for the user.
+    pub(super) certificate: Option<Secret>,
+    pub(super) state: UserState,
+}
+
+pub(super) fn attempt() -> Attempt<'static> {
+    Attempt {
+        action: ACTION,
+        stuck_hint: RUN_AGAIN.to_owned(),
+        resume_hint: RUN_AGAIN.to_owned(),
+    }
+}
+
+impl<'a> Account<'a> {
+    /// Fails if an unrelated Secret has the name of the user's.
+    pub(super) async fn observe(
+        context: &'a Context<'a>,
+        change: &'a UserChange,
+    ) -> Result<Box<Self>, Error> {
+        let (cluster, name, user) = (context.cluster, &change.name, change.goal.user.as_str());
+        let (seen, ensemble) = require_intent(context, name, "manage the users of").await?;
+        require_no_migration(context, &seen, &ensemble)?;
+        let secret_name = name.user_secret(user);
+        let secret: Option<Secret> = cluster.get(&secret_name).await?;
+        let identity: Secret = cluster.get(&name.identity()).await?.ok_or_else(|| {
+            Error::new(
+                Kind::NotFound,
+                format!("Secret {} is missing", name.identity()),
+            )
+            .hint(context.in_namespace(&format!("kubectl zk status {name}")))
+        })?;
+        let registered = identity_secret::registered(&identity);
+        let certificate: Option<Secret> = match registered
+            .get(&name.client_certificate_secret(user))
+        {
+            Some(listed) if change.goal.action == UserAction::Delete => cluster.get(listed).await?,
+            _ => None,
+        };
+        let certificate = certificate.filter(|it| object_facts::is_ours(&it.metadata, name));
+        let state = UserState {
+            secret: secret.as_ref().map(|it| summarize(it, &ensemble)),
+            is_registered: registered.contains(&secret_name),
+            has_certificate: certificate.is_some(),
+            sasl: None,
+        };
+        let mut account = Box::new(Self {
+            context,
+            change,
+            user,
+            seen,
+            ensemble,
+            identity,
+            secret_name,
+            secret,
+            certificate,
+            state,
+        });
+        if account.ensemble.security.has_sasl() {
+            account.state.sasl = Some(account.observe_servers().await);
+        }
+        account.require_related_secret()?;
+        Ok(account)
+    }
+
+    async fn observe_servers(&self) -> SaslState {
+        let Self { seen, user, .. } = self;
+        let revision = self.ensemble.security.sasl_users.get(*user).copied();
+        let differing = differing(
+            seen.template_users().chain(seen.pod_users()),
+            user,
+            revision,
+        );
+        let has_property = self.state.secret.as_ref().is_some_and(|it| it.has_property);
+        let can_crash = revision.is_some() && has_property && seen.expands_passwords();
+        let mut state = SaslState {
+            revision,
+            is_rolled_out: differing.is_empty() && !seen.updating && !can_crash,
+            is_serving: seen.serving().next().is_some(),
+            ..SaslState::default()
+        };
+        if let Some(secret) = &self.secret
+            && Some(credential_secrets::password_revision(secret)) == revision
+            && self.change.goal.action != UserAction::Delete
+        {
+            let logins = self
+                .context
+                .cluster
+                .try_sasl_logins(seen, user, secret, Logins::All);
+            state.refusing = refusing(&logins.await);
+        }
+        state
+    }
+
+    fn require_related_secret(&self) -> Result<(), Error> {
+        let Self {
+            user,
+            state,
+            secret_name,
+            ..
+        } = self;
+        let is_known = state.owns_secret() || state.is_listed() || self.is_resumed();
+        let reason = match self.value(USERNAME) {
+            _ if self.secret.is_none() || is_known => return Ok(()),
+            Some(named) if named.trim_end() == *user => return Ok(()),
+            Some(_) => format!("its key `{USERNAME}` names another user"),
+            None => format!("it lacks the key `{USERNAME}`"),
+        };
+        let patch = format!(
+            r#"kubectl patch secret {secret_name} -p '{{"stringData":{{"{USERNAME}":"{user}"}}}}'"#
+        );
+        Err(
+            required_secrets::name_taken_error(self.context, &self.seen.name, secret_name)
+                .caused_by(reason)
+                .hint(format!(
+                    "if it is meant for this user: {}",
+                    self.context.in_namespace(&patch)
+                )),
+        )
+    }
+
+    /// Whether the same change is announced already.
+    pub(super) fn is_resumed(&self) -> bool {
+        let goal = ChangeGoal::of_user(&self.change.goal);
+        self.seen.change.as_ref().is_some_and(|it| it.aim == goal)
+    }
+
+    pub(super) fn value(&self, key: &str) -> Option<&str> {
+        credential_secrets::text(self.secret.as_ref()?, key)
+    }
+
+    /// Returns the id in the digest scheme of the password under this key.
+    pub(super) fn digest_id(&self, key: &str) -> Option<String> {
+        Some(identity_secret::digest_id(self.user, self.value(key)?))
+    }
+
+    /// Returns the ids of all passwords in the Secret.
+    pub(super) fn digest_ids(&self) -> Vec<String> {
+        let secret = self.secret.as_ref();
+        secret
+            .map(|it| user_records::digest_ids(self.user, it))
+            .unwrap_or_default()
+    }
+
+    /// Returns the command line of another change to this user.
+    pub(super) fn command(&self, action: UserAction) -> String {
+        let goal = UserGoal {
+            user: self.user.to_owned(),
+            action,
+        };
+        self.context.in_namespace(&goal.command(&self.seen.name))
+    }
+
+    pub(super) fn refusal_error(&self, refusal: UserRefusal) -> Error {
+        let (name, user) = (&self.seen.name, self.user);
+        let not_found = |what: &str| {
+            Error::new(
+                Kind::NotFound,
+                format!("ensemble {name} has no {what} {user}"),
+            )
+            .hint(
+                self.context
+                    .in_namespace(&format!("kubectl zk user list {name}")),
+            )
+        };
+        let problem = match refusal {
+            UserRefusal::NoUser => return not_found("user"),
+            UserRefusal::NoSecret => return not_found("password for user"),
+            UserRefusal::Unusable(problem) => problem,
+        };
+        let others = match &self.state.secret {
+            Some(secret)
+                if problem == PasswordProblem::Missing && !secret.other_keys.is_empty() =>
+            {
+                format!(", but has {}", secret.other_keys.join(", "))
+            }
+            _ => String::new(),
+        };
+        Error::new(
+            Kind::Refused,
+            format!("Secret {} {problem}{others}", self.secret_name),
+        )
+        .hint("correct the Secret, and run the same command again")
+        .hint(format!(
+            "or store a random password in it: {}",
+            self.command(UserAction::NewPassword)
+        ))
+    }
+}
+
+fn require_no_migration(
+    context: &Context<'_>,
+    seen: &Observed,
+    ensemble: &Ensemble,
+) -> Result<(), Error> {
+    let name = &seen.name;
+    // The old servers of an adoption know neither the superuser nor a new user.
+    let (text, command) = if let Some(adoption) = seen.unfinished_adoption() {
+        (
+            format!(
+                "ensemble {name} is adopting ensemble {}",
+                adoption.source.name
+            ),
+            adoption.command(name),
+        )
+    } else if ensemble.security.tls_goal.is_some() {
+        (
+            format!("the TLS mode of ensemble {name} is being changed"),
+            format!("kubectl zk update {name}"),
+        )
+    } else {
+        return Ok(());
+    };
+    let command = context.in_namespace(&command);
+    Err(Error::new(Kind::Refused, text).hint(format!("finish that first: {command}")))
+}

@@ -1,0 +1,197 @@
+//! Creates a user, changes its password or deletes it, under the change lease.
+
+pub(crate) mod account;
+mod acls;
+mod preflight;
+mod reconciler;
+mod servers;
+
+use std::time::Duration;
+
+use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::engine::Context;
+use crate::engine::driver::control_loop::reconcile;
+use crate::engine::lease;
+use crate::engine::refusal_hints::RUN_AGAIN;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::user_goal::UserAction;
+use crate::ensemble::shell::quote;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
+use crate::plan::conflict;
+use crate::plan::user::UserStep;
+use crate::plan::user::predict;
+use crate::poll::Pace;
+use crate::workflow::user::account::Account;
+use crate::workflow::user::account::UserChange;
+use crate::workflow::user::account::attempt;
+use crate::workflow::user::preflight::Survey;
+use crate::workflow::user::reconciler::UserReconciler;
+
+/// The time for the walks over the ACLs, which `--timeout` does not limit.
+const WALK_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);
+
+pub(crate) async fn run(context: &Context<'_>, change: &UserChange) -> Result<(), Error> {
+    let account = Box::pin(Account::observe(context, change)).await?;
+    let steps = predict(&change.goal.action, account.state.clone())
+        .map_err(|it| account.refusal_error(it))?;
+    let writes = account.is_resumed() || steps.iter().any(|it| *it != UserStep::LogIn);
+    // Whether the servers can be restarted after another change cannot be checked now.
+    let restarts = steps.iter().any(|it| it.restarts_servers());
+    if restarts || writes && !conflict::can_wait_for_turn(&account.seen) {
+        let goal = ChangeGoal::of_user(&change.goal);
+        lease::check_conflict(context, &account.seen, &goal, &attempt()).await?;
+    }
+    if restarts {
+        Box::pin(servers::require_restartable(&account, &steps)).await?;
+    }
+    let survey = Box::pin(preflight::check(&account, &steps)).await?;
+    if change.dry_run != DryRun::None {
+        for step in &steps {
+            context.ui.data(&format!("{step}\n"))?;
+        }
+        let suffix = change.dry_run.suffix();
+        context.ui.status(&format!("nothing was changed{suffix}"));
+        return Ok(());
+    }
+    if writes {
+        let patience = if restarts {
+            Duration::ZERO
+        } else {
+            change.timeout
+        };
+        Box::pin(run_with_lease(&account, &survey, patience)).await?;
+    } else if !steps.is_empty() {
+        Box::pin(servers::log_in(&account, None)).await?;
+    }
+    report(&account, &steps);
+    Ok(())
+}
+
+async fn run_with_lease(
+    account: &Account<'_>,
+    survey: &Survey,
+    patience: Duration,
+) -> Result<(), Error> {
+    let Account {
+        context,
+        change,
+        seen,
+        ..
+    } = account;
+    if let Some(other) = &seen.change
+        && conflict::can_wait_for_turn(seen)
+        && !account.is_resumed()
+    {
+        context.ui.status(&format!(
+            "waiting for another change of ensemble {}: {}",
+            seen.name,
+            other.describe(seen.now)
+        ));
+    }
+    let goal = ChangeGoal::of_user(&change.goal);
+    let lease = lease::acquire_within(
+        context,
+        &change.name,
+        &goal,
+        FenceScope::All,
+        &attempt(),
+        patience,
+    )
+    .await?;
+    let work = async {
+        let reconciler = UserReconciler::new(account, &lease, survey);
+        let timeout = change.timeout.saturating_add(WALK_TIMEOUT);
+        reconcile(
+            context.ui,
+            Some(&lease),
+            &Pace::default(),
+            timeout,
+            reconciler,
+        )
+        .await?;
+        lease.release().await
+    };
+    let result = lease.abandon_on_error(Box::pin(work)).await;
+    result.map_err(|error| match error.kind {
+        Kind::Interrupted | Kind::Terminated | Kind::Deadline | Kind::Cluster
+            if error.hints.is_empty() =>
+        {
+            error.hint(RUN_AGAIN)
+        }
+        _ => error,
+    })
+}
+
+/// Prints the result and what to do next. `account` is from before the steps.
+fn report(account: &Account<'_>, steps: &[UserStep]) {
+    let Account {
+        context,
+        user,
+        secret_name,
+        state,
+        ..
+    } = account;
+    let (ui, goal) = (context.ui, &account.change.goal);
+    let is_stored = steps.contains(&UserStep::StorePassword);
+    let has_previous = state.rotation().has_previous;
+    if is_stored
+        && state.is_listed()
+        && !account.is_resumed()
+        && goal.path().is_none()
+        && !steps.contains(&UserStep::ExtendAcls)
+    {
+        ui.warning("existing ACLs of the digest scheme do not match the new password; `user create` with --path updates those of a subtree");
+    }
+    match goal.action {
+        UserAction::Create(_) => {
+            let result = if is_stored {
+                "created, with its"
+            } else {
+                "keeps the"
+            };
+            ui.status(&format!(
+                "user {user} {result} password in Secret {secret_name}"
+            ));
+            let mut command = format!(
+                "kubectl zk connection-string {} --for java --login {user}",
+                account.seen.name
+            );
+            if let Some(path) = goal.path() {
+                ui.warning(&format!("ACLs are not inherited: a znode below {path} is open to everyone unless its client sets an ACL"));
+                command = format!("{command} --chroot {}", quote(path));
+            }
+            ui.hint(&format!(
+                "to see a client's settings: {}",
+                context.in_namespace(&command)
+            ));
+        }
+        UserAction::NewPassword => {
+            ui.status(&format!(
+                "user {user} has a new password in Secret {secret_name}"
+            ));
+            if has_previous || !is_stored {
+                let command = account.command(UserAction::DropOldPassword);
+                ui.hint(&format!("both passwords match the existing ACLs, but a new znode matches only its creator's until you repeat this command; restart the user's clients, and then run: {command}"));
+            }
+        }
+        UserAction::DropOldPassword if has_previous => {
+            ui.status(&format!("the old password of user {user} was dropped"))
+        }
+        UserAction::DropOldPassword => ui.status(&format!(
+            "user {user} has no old password, so nothing was changed"
+        )),
+        UserAction::Delete => {
+            if state.secret.is_some() && !state.owns_secret() {
+                ui.status(&format!(
+                    "Secret {secret_name} is kept, because the plugin did not create it"
+                ));
+            }
+            ui.status(&format!("user {user} deleted"));
+            if account.ensemble.security.tls.is_on() {
+                ui.warning(&format!("a client certificate of user {user} stays valid: it matches no existing ACL, but can open a session until the client CA is replaced and the old one is dropped"));
+            }
+        }
+    }
+}

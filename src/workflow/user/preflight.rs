@@ -1,0 +1,295 @@
+//! Finds out whom a change to a user would lock out or let back in, and asks before it begins.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use crate::ensemble::announcement::user_goal::UserAction;
+use crate::ensemble::formatting::count;
+use crate::ensemble::observed::user_logins::PasswordProblem;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
+use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
+use crate::manifest::identity_secret::PASSWORD;
+use crate::manifest::user_records;
+use crate::plan::user::UserRefusal;
+use crate::plan::user::UserStep;
+use crate::workflow::security::acl_rewrite;
+use crate::workflow::user::account::Account;
+use crate::zookeeper::acl_edit::AclEdit;
+use crate::zookeeper::acl_edit::names_user;
+use crate::zookeeper::message::stat_and_acl::Acl;
+
+/// How long `--drop-old` watches for new znodes with only the old password, if there are any.
+const WATCH_TIME: Duration = Duration::from_secs(5);
+
+/// The user's entries in the ACLs of a subtree.
+#[derive(Default)]
+pub(super) struct Survey {
+    /// The permissions of the user's entries in the ACL of the root, if that exists.
+    root: Option<Vec<i32>>,
+    /// The digest ids that match no password in the Secret.
+    pub(super) unexplained: BTreeSet<String>,
+    /// The first znode with such an id.
+    example: Option<String>,
+    has_revoked: bool,
+    has_valid: bool,
+}
+
+impl Survey {
+    async fn of(account: &Account<'_>, root: &str) -> Result<Self, Error> {
+        let (mut survey, known, user) = (Self::default(), account.digest_ids(), account.user);
+        let mut note = |path: &str, acl: &[Acl]| {
+            let entries = || acl.iter().filter(|it| names_user(it, user));
+            if path == root {
+                survey.root = Some(entries().map(|it| it.perms).collect());
+            }
+            for entry in entries() {
+                let is_revoked = is_revoked(entry, user);
+                survey.has_revoked |= is_revoked;
+                survey.has_valid |= !is_revoked;
+                if is_unexplained(entry, user, &known) {
+                    survey.unexplained.insert(entry.id.clone());
+                    survey.example.get_or_insert_with(|| path.to_owned());
+                }
+            }
+        };
+        Box::pin(acl_rewrite::visit(
+            account.context,
+            &account.seen,
+            root,
+            &mut note,
+        ))
+        .await?;
+        Ok(survey)
+    }
+
+    /// Whether the user is meant to read the root, as it is if the command creates it.
+    pub(super) fn may_read_root(&self) -> bool {
+        self.root
+            .as_ref()
+            .is_none_or(|all| all.iter().any(|it| it & Acl::READ != 0))
+    }
+
+    /// Returns whether there was a reason to warn.
+    fn warn_of_lockout(&self, account: &Account<'_>) -> bool {
+        let Account {
+            user, secret_name, ..
+        } = account;
+        if let Some(path) = &self.example {
+            account.context.ui.warning(&format!("ACLs such as that of {path:?} admit user {user} with a password that is not in Secret {secret_name}; clients with that password would be locked out"));
+        }
+        self.example.is_some()
+    }
+}
+
+fn is_revoked(entry: &Acl, user: &str) -> bool {
+    let revoke = AclEdit::Revoke { user };
+    revoke.apply(std::slice::from_ref(entry)).is_none()
+}
+
+/// Whether an entry admits the user with a password whose id is not among `known`.
+pub(super) fn is_unexplained(entry: &Acl, user: &str, known: &[String]) -> bool {
+    entry.scheme == "digest"
+        && names_user(entry, user)
+        && !is_revoked(entry, user)
+        && !known.contains(&entry.id)
+}
+
+/// Changes nothing. The result has the hashes that `--path` may replace.
+pub(super) async fn check(account: &Account<'_>, steps: &[UserStep]) -> Result<Survey, Error> {
+    let goal = &account.change.goal;
+    match goal.action {
+        UserAction::Create(_) => {
+            warn_of_password(account);
+            if let Some(path) = goal.path() {
+                return check_path(account, path).await;
+            }
+        }
+        UserAction::NewPassword => check_new_password(account, steps)?,
+        UserAction::DropOldPassword if steps.is_empty() => {}
+        UserAction::DropOldPassword => check_old_password(account).await?,
+        UserAction::Delete => check_deletion(account).await?,
+    }
+    Ok(Survey::default())
+}
+
+fn confirm(account: &Account<'_>, question: &str) -> Result<(), Error> {
+    let is_confirmed =
+        account.change.dry_run != DryRun::None || account.context.ui.confirm(question)?;
+    is_confirmed.then_some(()).ok_or_else(declined)
+}
+
+fn declined() -> Error {
+    Error::new(Kind::Refused, "nothing was changed")
+}
+
+fn warn_of_password(account: &Account<'_>) {
+    let (ui, secret) = (account.context.ui, &account.secret_name);
+    let password = account.value(PASSWORD).unwrap_or_default();
+    if password.ends_with(['\n', '\r']) {
+        ui.warning(&format!("the password in Secret {secret} ends with a line break, which is part of it; clients that strip it, as --password-file does, cannot log in"));
+    }
+    if password.contains("${") && account.state.sasl.is_some() {
+        ui.warning(&format!("the password in Secret {secret} contains `${{`, which a Java client's JAAS file reads as the start of a system property"));
+    }
+}
+
+async fn check_path(account: &Account<'_>, path: &str) -> Result<Survey, Error> {
+    let Account {
+        context,
+        user,
+        secret_name,
+        ..
+    } = account;
+    let survey = Survey::of(account, path).await?;
+    if survey.root.as_ref().is_some_and(Vec::is_empty) {
+        let text = format!(
+            "znode {path:?} exists and does not belong to user {user}, so a new ACL could lock its clients out"
+        );
+        return Err(Error::new(Kind::Refused, text).hint(
+            "choose another path, or leave out --path and let the application set its ACLs",
+        ));
+    }
+    let was_deleted =
+        survey.has_revoked || !account.state.is_listed() && is_recorded_as_deleted(account);
+    if was_deleted && account.ensemble.security.tls.is_on() {
+        let rotate =
+            context.in_namespace(&format!("kubectl zk tls rotate {} --ca", account.seen.name));
+        context.ui.warning(&format!("a user {user} was deleted earlier, and any client certificate that it had will match the ACLs of {path} too; to prevent that, use another name, or run `{rotate}` and drop the old CA"));
+        ask_on_terminal(
+            account,
+            &format!("Give {path} to every certificate of user {user}?"),
+        )?;
+    }
+    if survey.warn_of_lockout(account) {
+        let store = context.in_namespace(&if account.secret.is_some() {
+            format!(r#"kubectl patch secret {secret_name} -p '{{"stringData":{{"password":"PASSWORD"}}}}'"#)
+        } else {
+            format!("kubectl create secret generic {secret_name} --from-literal username={user} --from-literal password=PASSWORD")
+        });
+        context
+            .ui
+            .hint(&format!("to keep that password, store it first: {store}"));
+        confirm(
+            account,
+            &format!("Replace that password in the ACLs of {path} and below?"),
+        )?;
+    }
+    Ok(survey)
+}
+
+fn check_new_password(account: &Account<'_>, steps: &[UserStep]) -> Result<(), Error> {
+    let Account {
+        user,
+        state,
+        secret_name,
+        ..
+    } = account;
+    if !steps.contains(&UserStep::Promote) && !steps.contains(&UserStep::StorePassword) {
+        account.context.ui.warning(&format!(
+            "user {user} has a new password already, and gets no other before --drop-old"
+        ));
+    } else if state.sasl.is_some() {
+        confirm(
+            account,
+            &format!(
+                "Change the password of user {user}? Its SASL clients cannot connect until they have the new one."
+            ),
+        )?;
+    } else if state.problem() == Some(PasswordProblem::NotText) {
+        confirm(
+            account,
+            &format!("Overwrite the password in Secret {secret_name}?"),
+        )?;
+    }
+    Ok(())
+}
+
+/// Asks about a harm that cannot be observed, and that must therefore not stop a script.
+fn ask_on_terminal(account: &Account<'_>, question: &str) -> Result<(), Error> {
+    if account.change.dry_run != DryRun::None {
+        return Ok(());
+    }
+    let answer = account.context.ui.prompt(&format!("{question} (y/N):"))?;
+    let agrees = answer.is_none_or(|it| matches!(it.to_lowercase().as_str(), "y" | "yes"));
+    agrees.then_some(()).ok_or_else(declined)
+}
+
+/// Servers do not report a session's password, but the ACLs of its new znodes do.
+async fn check_old_password(account: &Account<'_>) -> Result<(), Error> {
+    let Account { context, user, .. } = account;
+    let before = with_only_old_password(account).await?;
+    if !before.is_empty() {
+        let znodes = count(before.len(), "znode");
+        context.ui.status(&format!(
+            "found {znodes} with only the old password; watching for more"
+        ));
+        tokio::time::sleep(WATCH_TIME).await;
+        if let Some(path) = with_only_old_password(account)
+            .await?
+            .difference(&before)
+            .next()
+        {
+            let text = format!(
+                "the old password of user {user} is kept, because a client has just created {path:?} with it"
+            );
+            return Err(Error::new(Kind::Refused, text).hint(
+                "restart the user's clients with the new password, and run the same command again",
+            ));
+        }
+    }
+    ask_on_terminal(
+        account,
+        &format!("Drop the old password of user {user}? Clients that still use it are locked out."),
+    )
+}
+
+async fn with_only_old_password(account: &Account<'_>) -> Result<BTreeSet<String>, Error> {
+    let ids = [PREVIOUS_PASSWORD, PASSWORD].map(|key| account.digest_id(key));
+    let mut paths = BTreeSet::new();
+    let mut note = |path: &str, acl: &[Acl]| {
+        let [old, new] = ids
+            .each_ref()
+            .map(|id| acl.iter().any(|it| Some(&it.id) == id.as_ref()));
+        paths.extend((old && !new).then(|| path.to_owned()));
+    };
+    Box::pin(acl_rewrite::visit(
+        account.context,
+        &account.seen,
+        "/",
+        &mut note,
+    ))
+    .await?;
+    Ok(paths)
+}
+
+fn is_recorded_as_deleted(account: &Account<'_>) -> bool {
+    user_records::deleted_users(&account.identity).contains(account.user)
+}
+
+async fn check_deletion(account: &Account<'_>) -> Result<(), Error> {
+    let Account {
+        user, state, seen, ..
+    } = account;
+    let exists =
+        state.is_listed() || state.owns_secret() || state.has_certificate || account.is_resumed();
+    // An update may bring the servers back first. The question covers what is then unknown.
+    let is_down = state.sasl.as_ref().is_some_and(|it| !it.is_serving);
+    let survey = if !is_down && (exists || is_recorded_as_deleted(account)) {
+        Survey::of(account, "/").await?
+    } else {
+        Survey::default()
+    };
+    if !exists && !survey.has_valid {
+        return Err(account.refusal_error(UserRefusal::NoUser));
+    }
+    survey.warn_of_lockout(account);
+    let (name, namespace) = (&seen.name, &seen.namespace);
+    confirm(
+        account,
+        &format!(
+            "Delete user {user} of ensemble {name} in namespace {namespace}? Every ACL entry with its name is revoked, and its znodes are kept."
+        ),
+    )
+}

@@ -1,0 +1,246 @@
+//! Runs the planner of `user` on the shared loop.
+
+use k8s_openapi::api::core::v1::Secret;
+
+use crate::cluster::Fault;
+use crate::cluster::server::access::ServerSession;
+use crate::engine::Context;
+use crate::engine::driver::control_loop::Decision;
+use crate::engine::driver::control_loop::Reconciler;
+use crate::engine::executor::StepOutcome;
+use crate::engine::id_generation::new_password;
+use crate::engine::lease::ChangeLease;
+use crate::engine::lease::preempted_error;
+use crate::ensemble::announcement::user_goal::UserAction;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::manifest::credential_secrets;
+use crate::manifest::credential_secrets::NEXT_PASSWORD;
+use crate::manifest::credential_secrets::PASSWORD_REVISION;
+use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
+use crate::manifest::credential_secrets::with_values;
+use crate::manifest::identity_secret::PASSWORD;
+use crate::plan::user::UserStep;
+use crate::plan::user::next;
+use crate::workflow::security::acl_rewrite::superuser_session;
+use crate::workflow::user::account::ACTION;
+use crate::workflow::user::account::Account;
+use crate::workflow::user::account::UserChange;
+use crate::workflow::user::acls;
+use crate::workflow::user::preflight::Survey;
+use crate::workflow::user::servers;
+
+/// How often other writers may make a write fail, or make the command begin again.
+const SETBACKS: usize = 5;
+
+pub(super) struct UserReconciler<'a> {
+    context: &'a Context<'a>,
+    change: &'a UserChange,
+    lease: &'a ChangeLease<'a>,
+    survey: &'a Survey,
+    /// The Secret for which the steps in `done` were performed.
+    secret: Option<Secret>,
+    done: Vec<UserStep>,
+    setbacks: usize,
+}
+
+impl<'a> UserReconciler<'a> {
+    pub(super) fn new(first: &Account<'a>, lease: &'a ChangeLease<'a>, survey: &'a Survey) -> Self {
+        Self {
+            context: first.context,
+            change: first.change,
+            lease,
+            survey,
+            secret: first.secret.clone(),
+            done: Vec::new(),
+            setbacks: 0,
+        }
+    }
+
+    async fn require_lease(&self) -> Result<(), Error> {
+        let id = self.lease.id();
+        match self
+            .context
+            .cluster
+            .check_fence(self.lease.fence_token(&id))
+            .await
+        {
+            Err(fault) if fault.is_stale() => {
+                Err(preempted_error(self.context, &self.change.name, ACTION).await)
+            }
+            checked => Ok(checked?),
+        }
+    }
+
+    /// Opens the session before it checks the lease. If the command stalls for long enough to lose
+    /// the lease, the session expires too.
+    async fn session(&self, account: &Account<'_>) -> Result<ServerSession, Error> {
+        let session = Box::pin(superuser_session(self.context, &account.seen)).await?;
+        self.require_lease().await?;
+        Ok(session)
+    }
+
+    /// Sets keys in the version of the Secret that was observed.
+    async fn write(
+        &mut self,
+        account: &Account<'_>,
+        values: &[(&str, Option<&str>)],
+    ) -> Result<(), Fault> {
+        let new = credential_secrets::user(&account.ensemble, account.user, "", 0);
+        let existing = account.secret.as_ref();
+        let desired = with_values(existing.unwrap_or(&new), values);
+        self.secret = Some(
+            self.context
+                .cluster
+                .write_secret(existing, &desired)
+                .await?,
+        );
+        Ok(())
+    }
+
+    async fn delete(&self, secret: Option<&Secret>) -> Result<(), Fault> {
+        match secret {
+            Some(secret) => self.context.cluster.delete_secret(secret).await,
+            None => Ok(()),
+        }
+    }
+
+    /// The inner result is that of a conditional write.
+    async fn execute(
+        &mut self,
+        step: UserStep,
+        account: &Account<'_>,
+    ) -> Result<Result<(), Fault>, Error> {
+        let (cluster, lease, change) = (self.context.cluster, self.lease, self.change);
+        let revision = account.state.next_revision().to_string();
+        let revision = (PASSWORD_REVISION, Some(revision.as_str()));
+        Ok(match step {
+            UserStep::Register | UserStep::Unregister => {
+                let is_listed = step == UserStep::Register;
+                cluster
+                    .set_user_listed(&change.name, &account.identity, account.user, is_listed)
+                    .await
+            }
+            UserStep::StorePassword => {
+                self.write(account, &[(PASSWORD, Some(&new_password()?)), revision])
+                    .await
+            }
+            UserStep::StageNext => {
+                self.write(account, &[(NEXT_PASSWORD, Some(&new_password()?))])
+                    .await
+            }
+            UserStep::Promote => {
+                let previous = account.value(PREVIOUS_PASSWORD).or(account.value(PASSWORD));
+                let values = [
+                    (PASSWORD, account.value(NEXT_PASSWORD)),
+                    (PREVIOUS_PASSWORD, previous),
+                    (NEXT_PASSWORD, None),
+                    revision,
+                ];
+                self.write(account, &values).await
+            }
+            UserStep::DiscardPrevious => self.write(account, &[(PREVIOUS_PASSWORD, None)]).await,
+            UserStep::DeleteCertificate => self.delete(account.certificate.as_ref()).await,
+            UserStep::DeleteSecret => self
+                .delete(account.secret.as_ref())
+                .await
+                .map(|()| self.secret = None),
+            UserStep::GrantPath
+            | UserStep::ExtendAcls
+            | UserStep::ReplaceInAcls
+            | UserStep::RevokeAcls => {
+                return lease
+                    .hold_during(Box::pin(self.change_acls(account)))
+                    .await
+                    .map(Ok);
+            }
+            UserStep::UpdateServers => {
+                return Box::pin(servers::update_users(account, lease))
+                    .await
+                    .map(Ok);
+            }
+            UserStep::RestartServers => {
+                return servers::restart_refusing(account, lease).await.map(Ok);
+            }
+            UserStep::LogIn => {
+                let path = change.goal.path().filter(|_| self.survey.may_read_root());
+                return Box::pin(servers::log_in(account, path)).await.map(Ok);
+            }
+        })
+    }
+
+    /// Each action has at most one step that changes ACLs.
+    async fn change_acls(&self, account: &Account<'_>) -> Result<(), Error> {
+        let session = self.session(account).await?;
+        match &self.change.goal.action {
+            UserAction::Create(None) => Ok(()),
+            UserAction::Create(Some(path)) => {
+                acls::grant_path(account, session, path, &self.survey.unexplained).await
+            }
+            UserAction::NewPassword => acls::extend(account, session).await,
+            UserAction::DropOldPassword => acls::replace_old(account, session).await,
+            UserAction::Delete => acls::revoke(account, session).await,
+        }
+    }
+}
+
+impl<'a> Reconciler for UserReconciler<'a> {
+    type Observation = Box<Account<'a>>;
+    type Step = UserStep;
+    type Output = ();
+
+    async fn decide(&mut self) -> Result<Decision<Self>, Error> {
+        let account = Box::pin(Account::observe(self.context, self.change)).await?;
+        // The Secrets are read first, so a command that takes the lease later makes writes to them fail.
+        self.require_lease().await?;
+        self.lease.renew(&account.seen).await;
+        if account.secret.as_ref().map(|it| &it.data) != self.secret.as_ref().map(|it| &it.data) {
+            self.secret.clone_from(&account.secret);
+            self.done.clear();
+            self.setbacks += 1;
+        }
+        if SETBACKS < self.setbacks {
+            let secret = &account.secret_name;
+            let look = format!(
+                "kubectl get secret {secret} -o jsonpath={{.metadata.managedFields..manager}}"
+            );
+            return Err(Error::new(
+                Kind::Refused,
+                format!("another tool keeps changing Secret {secret}"),
+            )
+            .hint(format!(
+                "to see which: {}",
+                self.context.in_namespace(&look)
+            )));
+        }
+        match next(&self.change.goal.action, &account.state, &self.done) {
+            Ok(Some(step)) => Ok(Decision::Do(step, account)),
+            Ok(None) => Ok(Decision::Done(())),
+            Err(refusal) => Err(account.refusal_error(refusal)),
+        }
+    }
+
+    fn is_immediate(_: &UserStep) -> bool {
+        true
+    }
+
+    async fn perform(
+        &mut self,
+        step: UserStep,
+        account: Self::Observation,
+    ) -> Result<StepOutcome, Error> {
+        match Box::pin(self.execute(step, &account)).await? {
+            Ok(()) => {
+                self.done.push(step);
+                Ok(StepOutcome::Done)
+            }
+            Err(fault)
+                if (fault.is_stale() || fault.is_already_exists()) && self.setbacks < SETBACKS =>
+            {
+                self.setbacks += 1;
+                Ok(StepOutcome::Unconfirmed(fault.to_string()))
+            }
+            Err(fault) => Err(fault.into()),
+        }
+    }
+}
