@@ -1,4 +1,5 @@
-# A k9s plugin for the ensemble of the selected pod or StatefulSet. Copy it to ~/.config/k9s/plugins/.
+# A k9s plugin for the ensemble of the selected pod or StatefulSet. Copy it to ~/.config/k9s/plugins/,
+# or on macOS to ~/Library/Application Support/k9s/plugins/.
 #
 # KUBECONFIG can list several files, which --kubeconfig cannot. Without `stty -isig`, Ctrl-C leaves the pager running.
 plugins:
@@ -21,7 +22,7 @@ plugins:
       [KUBECONFIG=$KUBECONFIG, sh, -c, 'stty -isig; kubectl zk "$@" --color=always 2>&1 | less -R -+F; stty isig', sh,
        check, $RESOURCE_NAME/$NAME, --namespace=$NAMESPACE, --context=$CONTEXT]
   zk-logs:
-    shortCut: Shift-V
+    shortCut: Shift-B
     description: ZK logs
     scopes: [pods, statefulsets]
     background: false
