@@ -15,6 +15,7 @@ use tokio::time::timeout;
 use crate::cluster::observe::load_sampler::LoadSampler;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::ServerSession;
+use crate::cluster::server::admin_report::access_settings;
 use crate::cluster::server::admin_report::properties;
 use crate::cluster::server::admin_report::report;
 use crate::cluster::server::admin_report::running_max_buffer;
@@ -32,6 +33,7 @@ use crate::ensemble::max_buffer_errors::encoded_size;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::ManagedBy;
 use crate::ensemble::observed::ProbeResponse;
+use crate::ensemble::observed::hard_quotas::HardQuotas;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Unseen;
 use crate::ensemble::observed::inspection::Znode;
@@ -43,6 +45,7 @@ use crate::zookeeper::acl_audit::allows_anyone;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::message::stat_and_acl::Stat;
+use crate::zookeeper::quota::stored::StoredQuotas;
 use crate::zookeeper::walk::Reads;
 use crate::zookeeper::walk::Selection;
 use crate::zookeeper::walk::Walk;
@@ -75,8 +78,9 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
         pod.admin_port = context.cluster.admin_port_of(&seen.namespace, pod).await;
     });
     join_all(ports).await;
+    let mut quotas = None;
     let (znodes, admins, managed_by, metrics, policies) = join!(
-        znodes(context, seen),
+        znodes(context, seen, &mut quotas),
         query_serving(context, seen, async |server, said| admin_report(
             server, said, seen
         )
@@ -88,6 +92,14 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
         .await)),
         policies(context, seen)
     );
+    if let Some(quotas) = quotas.as_mut().filter(|it| !it.limits.is_empty()) {
+        let settings = Box::pin(query_serving(context, seen, async |it, _| {
+            access_settings(it).await
+        }))
+        .await;
+        quotas.is_enforced = settings.values().map(|it| it.enforces_quotas).max();
+    }
+    seen.extension_mut().hard_quotas = quotas;
     seen.znodes = znodes;
     seen.admins = Fact::Known(with_client_pod_names(context, admins).await);
     seen.maker = managed_by;
@@ -189,8 +201,12 @@ async fn policies(context: &Context<'_>, seen: &Observed) -> Option<(BTreeSet<St
         .ok()
 }
 
-/// Scans the znodes near the root. Without a quorum, no session can be opened.
-async fn znodes(context: &Context<'_>, seen: &Observed) -> Fact<Znodes> {
+/// Reads the quotas, and scans the znodes near the root. Without a quorum, no session can be opened.
+async fn znodes(
+    context: &Context<'_>,
+    seen: &Observed,
+    quotas: &mut Option<HardQuotas>,
+) -> Fact<Znodes> {
     if seen.leader().is_none()
         && (seen.external_members().is_empty() || !seen.follows_unseen_leader())
     {
@@ -201,6 +217,12 @@ async fn znodes(context: &Context<'_>, seen: &Observed) -> Fact<Znodes> {
         let mut session = open_any_session(context, seen, &Login::default(), patience)
             .await
             .ok()?;
+        let stored = StoredQuotas::read(&mut session, &ZnodePath::default()).await;
+        *quotas = stored.ok().map(|it| HardQuotas {
+            limits: it.hard_limits().collect(),
+            is_complete: it.refused.is_empty(),
+            is_enforced: None,
+        });
         let znodes = scan_top_levels(&mut session).await.ok();
         // A failure to close the session does not affect the result.
         let _ = session.close().await;

@@ -26,6 +26,12 @@ pub(crate) type LoadSamples = BTreeMap<ServerId, Result<LoadSample, String>>;
 pub(crate) const HEAP_USED: &str = r#"jvm_memory_bytes_used{area="heap"}"#;
 pub(crate) const HEAP_MAX: &str = r#"jvm_memory_bytes_max{area="heap"}"#;
 
+/// The gauges that have another name from version 1 of the Prometheus client, which follows ZooKeeper 3.9.
+pub(crate) const RENAMED_GAUGES: [(&str, &str); 2] = [
+    ("jvm_memory_bytes_used", "jvm_memory_used_bytes"),
+    ("jvm_memory_bytes_max", "jvm_memory_max_bytes"),
+];
+
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LoadSample {
     /// The time of the reading on a monotonic clock.
@@ -52,7 +58,14 @@ pub(crate) struct ConnectionLoad {
 
 impl LoadSample {
     pub(crate) fn metric(&self, key: &str) -> Option<f64> {
-        self.metrics.get(key).copied()
+        let renamed = |(old, new): &(&str, &str)| {
+            self.metrics
+                .get(&format!("{new}{}", key.strip_prefix(old)?))
+        };
+        self.metrics
+            .get(key)
+            .or_else(|| RENAMED_GAUGES.iter().find_map(renamed))
+            .copied()
     }
 
     #[expect(
@@ -137,5 +150,24 @@ impl<'a> LoadInterval<'a> {
     /// A counter that is new or was reset began at zero.
     fn rate_since(&self, before: Option<f64>, after: f64) -> f64 {
         (after - before.filter(|it| *it <= after).unwrap_or(0.0)) / self.seconds
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_heap_is_found_under_its_newer_names() {
+        let metrics = [("used", 1.0), ("max", 2.0)]
+            .map(|(name, value)| (format!(r#"jvm_memory_{name}_bytes{{area="heap"}}"#), value));
+        let sample = LoadSample {
+            metrics: metrics.into(),
+            ..LoadSample::default()
+        };
+        assert_eq!(
+            [HEAP_USED, HEAP_MAX].map(|it| sample.count(it)),
+            [Some(1), Some(2)]
+        );
     }
 }

@@ -7,6 +7,7 @@ pub(crate) mod disks_and_rescue_hints;
 pub mod drift;
 pub(crate) mod extension;
 pub(crate) mod external_and_standalone;
+pub(crate) mod hard_quotas;
 pub mod identity;
 pub mod inspection;
 pub(crate) mod known_or_hidden;

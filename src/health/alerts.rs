@@ -5,6 +5,7 @@
 //! instead of resetting counters.
 
 use crate::ensemble::certificate::RENEWAL_SECONDS;
+use crate::ensemble::load_sample::RENAMED_GAUGES;
 use crate::health::checks::admin_server::CROWDED_ADDRESS;
 use crate::health::checks::backups::LATE_BACKUP;
 use crate::health::checks::backups::MAX_BACKUP_SECONDS;
@@ -16,6 +17,7 @@ use crate::health::checks::load::HEAP_PER_DATA;
 use crate::health::checks::load::SLOW_DISK;
 use crate::health::checks::load::ZNODE_OVERHEAD;
 use crate::health::checks::membership::TWO_LEADERS;
+use crate::health::checks::quotas::FILLING_QUOTA;
 use crate::health::checks::saturation::MAX_OUTSTANDING;
 use crate::health::checks::saturation::OPEN_FILES;
 use crate::health::checks::saturation::RECENT_ELECTION;
@@ -44,6 +46,15 @@ const CLAIMS: &str =
 
 /// Selects the backup CronJob in the metrics of kube-state-metrics.
 const BACKUP_JOB: &str = r#"{namespace="@NAMESPACE",cronjob="@NAME-backup"}"#;
+
+/// The counters that queries use. Version 1 of the Prometheus client appends `_total` to their names.
+const COUNTERS: [&str; 5] = [
+    "commit_count",
+    "connection_rejected",
+    "digest_mismatches_count",
+    "proposal_count",
+    "quota_exceeded_error_per_namespace",
+];
 
 const CRITICAL_PERCENT: u128 = 95;
 
@@ -90,7 +101,8 @@ impl AlertTarget<'_> {
                     &format!(r#"{{namespace="@NAMESPACE",ensemble="@NAME"{more}}}"#),
                 )
             });
-        text.replace("@NAMESPACE", self.namespace)
+        with_both_names(text)
+            .replace("@NAMESPACE", self.namespace)
             .replace("@NAME", self.name)
             .replace("@MAX_BUFFER", &self.max_buffer.to_string())
             .replace("@EXPIRY", &self.certificate_expiry.unwrap_or(0).to_string())
@@ -102,6 +114,21 @@ impl AlertTarget<'_> {
             self.certificate_expiry.is_some() || it.finding.id != EXPIRING_CERTIFICATE.id
         })
     }
+}
+
+/// Makes the selectors of renamed metrics match the old and the new name.
+fn with_both_names(query: String) -> String {
+    let counters = COUNTERS.map(|it| (it, format!("{it}(_total)?")));
+    let gauges = RENAMED_GAUGES.map(|(old, new)| (old, format!("{old}|{new}")));
+    counters
+        .iter()
+        .chain(&gauges)
+        .fold(query, |query, (name, pattern)| {
+            query.replace(
+                &format!("{name}{{"),
+                &format!(r#"{{__name__=~"{pattern}","#),
+            )
+        })
 }
 
 /// Returns the query for the used percentage of each volume.
@@ -344,6 +371,38 @@ const ALERTS: &[Alert] = &[
         condition: || format!("100 * max_client_response_size@OWN / @MAX_BUFFER >= {WARN_PERCENT}"),
         summary: "Server {{ $labels.server }} sent a value or child list of {{ $value | humanize }} % of jute.maxbuffer",
         command: "znode du @NAME /",
+    },
+    // A missing limit is -1. The metrics do not say whether a limit is hard.
+    Alert {
+        name: "ZooKeeperQuotaFilling",
+        finding: &FILLING_QUOTA,
+        severity: Severity::Warning,
+        minutes: 5,
+        condition: || {
+            let is_high = |unit| {
+                format!(
+                    "max by (key) (100 * quota_{unit}_usage_per_namespace@OWN / (quota_{unit}_limit_per_namespace@OWN > 0)) >= {WARN_PERCENT}"
+                )
+            };
+            ["count", "bytes"].map(is_high).join(" or ")
+        },
+        summary: "The quotas in /{{ $labels.key }} are {{ $value | humanize }} % full",
+        command: "znode quota get @NAME /",
+    },
+    // The series begins with the first refusal, which is therefore no increase.
+    Alert {
+        name: "ZooKeeperQuotaExceeded",
+        finding: &FILLING_QUOTA,
+        severity: Severity::Warning,
+        minutes: 0,
+        condition: || {
+            let refused = "quota_exceeded_error_per_namespace@OWN";
+            format!(
+                "max by (key) (increase({refused}[10m]) > 0 or ({refused} unless {refused} offset 10m and on (pod_uid) up@OWN offset 10m == 1))"
+            )
+        },
+        summary: "A hard quota in /{{ $labels.key }} refused a write",
+        command: "check @NAME",
     },
     Alert {
         name: "ZooKeeperBackupLate",

@@ -1,5 +1,7 @@
 //! The znodes and the text in which ZooKeeper stores quotas (`Quotas`, `StatsTrack`).
 
+pub(crate) mod stored;
+
 use std::fmt;
 
 /// The quota of `/a` is in the two children of `/zookeeper/quota/a` with the names below.

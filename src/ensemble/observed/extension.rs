@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
+use crate::ensemble::observed::hard_quotas::HardQuotas;
 use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::security_state::SecurityState;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
@@ -32,6 +33,8 @@ pub struct ObservedExtension {
     pub(crate) metrics: BTreeMap<ServerId, ServerMetrics>,
     /// Observed only by `check`, and only if the jobs of a backup schedule need Secrets.
     pub(crate) schedule_access: Option<ScheduleAccess>,
+    /// Observed only by `check`, and only if it could open a session.
+    pub(crate) hard_quotas: Option<HardQuotas>,
     /// Whether the StorageClass allows expansion. Observed only if the disks are too small.
     pub(crate) can_expand_disks: Option<bool>,
 }

@@ -10,12 +10,13 @@ mod disruption_budget;
 pub(crate) mod drift;
 pub(super) mod heap;
 mod identity;
-pub(super) mod load;
+pub(crate) mod load;
 mod manual_ensemble;
 pub(super) mod membership;
 pub(crate) mod passed_rule_values;
 mod peer_discovery;
 mod pending_changes;
+pub(super) mod quotas;
 pub(crate) mod required_objects;
 mod retained_disks;
 mod rollout_and_placement;
@@ -156,6 +157,7 @@ pub const GROUPS: &[Group] = &[
             admin_server::DIFFERENT_DIGESTS,
             admin_server::CLOCK_SKEW,
             znodes::LARGE_ZNODE,
+            quotas::FILLING_QUOTA,
             znodes::OPEN_ZNODES,
             settings::KNOWN_DEFECTS,
             settings::LOOSE_IMAGE,
@@ -209,6 +211,7 @@ const PRECONDITIONS: &[Preconditions] = &[
     security::PRECONDITIONS,
     backups::PRECONDITIONS,
     defaults::PRECONDITIONS,
+    quotas::PRECONDITIONS,
     disk_forecast::PRECONDITIONS,
     heap::PRECONDITIONS,
 ];

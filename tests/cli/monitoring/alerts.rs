@@ -72,6 +72,20 @@ fn open_files(values: &str) -> Scenario {
         .with("open_file_descriptor_count", values)
 }
 
+/// A quota that limits one unit to 100, and not the other.
+fn quota([limited, other]: [&str; 2], used: &str) -> Scenario {
+    let series = |unit, part| format!(r#"quota_{unit}_{part}_per_namespace,key="a""#);
+    healthy()
+        .with(&series(limited, "limit"), "100+0x25")
+        .with(&series(limited, "usage"), used)
+        .with(&series(other, "limit"), "-1+0x25")
+        .with(&series(other, "usage"), "900+0x25")
+}
+
+fn refused_writes(values: &str) -> Scenario {
+    healthy().with(r#"quota_exceeded_error_per_namespace,key="a""#, values)
+}
+
 /// A mismatch in minute 3.
 fn mismatch(uptime: &str) -> Scenario {
     healthy()
@@ -191,6 +205,10 @@ fn reached_thresholds() -> Vec<Scenario> {
         open_files("80+0x25").fires("OpenFiles", 10, FIRST_POD, "Server 1 uses 80 % of its file descriptors"),
 used_heap("80+0x25", "0+1x25").fires("HeapAlmostFull", 6, "server=1 pod_uid=1-0 area=heap", "Server 1 uses 80 % of its heap despite garbage collections"),
         top_level_names("264000+0x25").fires("MetricsGrowing", 2, "", "The metrics of top-level znodes take about 25 % of the heap; give clients a chroot and restart the servers, or first remove these alert rules and then update with --metrics=false"),
+        quota(["count", "bytes"], "80+0x25").fires("QuotaFilling", 5, "key=a", "The quotas in /a are 80 % full"),
+        quota(["bytes", "count"], "80+0x25").fires("QuotaFilling", 5, "key=a", "The quotas in /a are 80 % full"),
+        refused_writes("_x12 1+0x13").fires("QuotaExceeded", 12, "key=a", "A hard quota in /a refused a write"),
+        refused_writes("1 1 2+0x23").fires("QuotaExceeded", 2, "key=a", "A hard quota in /a refused a write"),
         large_reply("-1 838859 838860"),
         late(backups(None, 86_400, false), 60),
         late(backups(Some(-86_400), 86_400, false), 60),
@@ -294,6 +312,8 @@ async fn bursts_and_values_below_the_thresholds_fire_nothing() {
         volume("21+0x25"),
         heap("80000+0x25"),
         top_level_names("264001+0x25"),
+        quota(["count", "bytes"], "79+0x25"),
+        refused_writes("3+0x25"),
         open_files("79+0x25"),
         backups(Some(2), 86_400, false),
         backups(None, -86_400, true),
@@ -325,4 +345,21 @@ async fn the_earliest_certificate_fires_thirty_days_before_it_expires() {
             [healthy().fires("CertificateExpiring", 11, "", summary)],
         );
     }
+}
+
+/// The names are those of `JvmMemoryMetrics` and `PrometheusTextFormatWriter` in version 1.3.10 of the Java client.
+#[tokio::test(start_paused = true)]
+async fn alerts_fire_with_the_names_of_the_newer_prometheus_client() {
+    let rename = |name: &str| match name {
+        "commit_count"
+        | "proposal_count"
+        | "connection_rejected"
+        | "digest_mismatches_count"
+        | "quota_exceeded_error_per_namespace" => format!("{name}_total"),
+        _ => name
+            .replace("bytes_used", "used_bytes")
+            .replace("bytes_max", "max_bytes"),
+    };
+    let faults = outages().into_iter().chain(reached_thresholds());
+    assert_scenarios(&rule_file("").await, faults.map(|it| it.renamed(rename)));
 }

@@ -104,6 +104,14 @@ impl Scenario {
         self
     }
 
+    pub(super) fn renamed(mut self, rename: fn(&str) -> String) -> Self {
+        for (series, values) in std::mem::take(&mut self.series) {
+            let (name, labels) = series.split_at(series.find('{').unwrap());
+            self.series.insert(rename(name) + labels, values);
+        }
+        self
+    }
+
     /// A healthy ensemble for the same time.
     pub(super) fn healthy_twin(&self) -> Self {
         Self::lasting(self.minutes, "3", &["L", "F", "F"])

@@ -1,4 +1,4 @@
-//! The warnings of a filling heap and disk on a real server, and the commands that they print.
+//! The warnings of a filling heap, disk and quota on a real server, and the commands that they print.
 
 use serde_json::Value;
 
@@ -75,6 +75,37 @@ fn growing_metrics_and_a_small_disk() {
         },
     );
     writing.stop();
+}
+
+#[live_test(tier = full, area = monitoring, minutes = 2)]
+fn a_full_quota_is_reported() {
+    let namespace = Namespace::new("quota");
+    let zk = namespace.create("zk", &["--replicas=1", "--config=enforceQuota=true"]);
+    let znode = |line: &str| {
+        namespace.zk(&Vec::from_iter(
+            ["znode"].into_iter().chain(line.split(' ')),
+        ))
+    };
+    let prometheus = Prometheus::start(&zk, Timing::Shortened);
+    for (path, limit) in [("/a", "--count=1"), ("/b", "--bytes=4")] {
+        znode(&format!("create zk {path} data")).ok();
+        znode(&format!("quota set zk {path} {limit} --hard --superuser")).ok();
+    }
+    let firing = |name| format!(r#"ALERTS{{alertname="{name}",alertstate="firing"}}"#);
+    prometheus.await_values(&firing("ZooKeeperQuotaFilling"), &["1", "1"]);
+    await_until("refused writes fire an alert", || {
+        znode("create zk /a/new").stderr_contains("QuotaExceeded");
+        prometheus.values(&[firing("ZooKeeperQuotaExceeded")]) == [["1"]]
+    });
+    for path in ["/a", "/b"] {
+        let found = await_result(&namespace, "filling-quota", "warning");
+        run(testbed::shell(found["fix"].as_str().unwrap()), None).ok();
+        znode(&format!("create zk {path}/new x")).ok();
+        znode(&format!("rm zk {path}/new --yes")).ok();
+    }
+    await_result(&namespace, "filling-quota", "ok");
+    prometheus.await_values(&firing("ZooKeeperQuotaFilling"), &[]);
+    prometheus.assert_no_rule_failed();
 }
 
 fn checked(namespace: &Namespace, id: &str) -> Option<Value> {

@@ -37,7 +37,7 @@ fn dashboard_queries(zk: &Ensemble<'_>) -> Vec<String> {
 
 /// Returns each selector of the rules, and each expression that is compared with a threshold.
 fn rule_queries(zk: &Ensemble<'_>) -> BTreeSet<String> {
-    let selector = Regex::new(r"\w+\{[^}]*\}").unwrap();
+    let selector = Regex::new(r"\w*\{[^}]*\}").unwrap();
     let compared = Regex::new(r"^([^<>]*) >=? [\d /]+$").unwrap();
     let file = printed(zk, "prometheus-rules");
     let mut queries = BTreeSet::new();
@@ -59,6 +59,8 @@ pub(super) fn await_data_for_every_query(prometheus: &Prometheus, zk: &Ensemble<
     let (of_others, mut empty): (Vec<String>, Vec<String>) = dashboard_queries(zk)
         .into_iter()
         .chain(rule_queries(zk))
+        // These series exist only with a quota, which `capacity` sets.
+        .filter(|query| !query.contains("quota_"))
         .partition(|query| OTHER_SOURCES.iter().any(|it| query.contains(it)));
     let count = empty.len();
     assert!(count >= 45, "{empty:#?}");
