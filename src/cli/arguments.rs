@@ -2,11 +2,13 @@
 
 use std::ffi::OsString;
 
+use clap::ArgMatches;
 use clap::CommandFactory as _;
 use clap::FromArgMatches as _;
 use clap::Parser;
 use clap::Subcommand;
 use clap::error::ErrorKind;
+use clap::parser::ValueSource;
 
 use crate::cli::global_flags::Globals;
 use crate::cli::help::with_help;
@@ -75,13 +77,36 @@ impl Cli {
             )
             .next();
         let read = command
-            .try_get_matches_from(words)
-            .and_then(|matches| Self::from_arg_matches(&matches));
+            .try_get_matches_from(&words)
+            .and_then(|matches| Self::from_matches(&matches, &words));
         read.map_err(|error| match error.kind() {
             ErrorKind::DisplayHelp
             | ErrorKind::DisplayVersion
             | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => Stop::Told(error.to_string()),
+            ErrorKind::ValueValidation
+                if matches!(
+                    verb.as_deref(),
+                    Some("znode set" | "znode rm" | "znode acl")
+                ) && error.to_string().contains("--v <LEVEL>") =>
+            {
+                let hint = "-v is the log level; the expected version of a znode is --version N";
+                Stop::Mistake(usage_error(&error, verb.as_deref()).hint(hint))
+            }
             _ => Stop::Mistake(usage_error(&error, verb.as_deref())),
         })
+    }
+
+    /// Also tells `znode` how the log level was spelt, which clap does not record.
+    fn from_matches(matches: &ArgMatches, words: &[OsString]) -> Result<Self, clap::Error> {
+        let mut cli = Self::from_arg_matches(matches)?;
+        let is_long =
+            |word: &OsString| word == "--v" || word.as_encoded_bytes().starts_with(b"--v=");
+        if let CliCommand::Verb(Command::Znode(args)) = &mut cli.command
+            && matches.value_source("verbosity") == Some(ValueSource::CommandLine)
+            && !words.iter().any(is_long)
+        {
+            args.short_verbosity = Some(cli.globals.verbosity);
+        }
+        Ok(cli)
     }
 }

@@ -1,12 +1,14 @@
 //! `znode`: reads and changes the znodes of a running ensemble.
 
 mod acl;
+mod acl_set;
 mod args;
 mod client;
 mod copy;
 mod directory_format;
 mod edit;
 mod errors;
+mod exclusion;
 mod find;
 mod guards;
 mod list;
@@ -17,10 +19,13 @@ pub(crate) mod path_completion;
 mod quotas;
 mod read;
 mod remove;
+mod sequence_counters;
 mod server_choice;
 mod snapshot_scan;
+mod stale_hashes;
 mod subtree_reader;
 mod usage;
+mod version_flag;
 mod watch;
 mod write;
 
@@ -115,6 +120,9 @@ pub(crate) const ANONYMOUS: VerbSpec =
 pub(crate) struct ZnodeArgs {
     #[command(subcommand)]
     command: ZnodeCommand,
+    /// The log level, if it was given with the short flag `-v`.
+    #[arg(skip)]
+    pub(crate) short_verbosity: Option<u8>,
 }
 
 #[derive(Subcommand, Debug)]
@@ -195,6 +203,20 @@ impl ZnodeCommand {
         }
     }
 
+    /// Whether zkCli would take `-v` for a version, and `--version` is not given.
+    fn lacks_version(&self) -> bool {
+        match self {
+            Self::Set(it) => it.version.is_none(),
+            Self::Rm(it) => it.version.is_none() && !it.recursive,
+            Self::Acl(AclCommand::Set(it)) => it.version.is_none(),
+            _ => false,
+        }
+    }
+
+    fn is_dry_run(&self) -> bool {
+        matches!(self, Self::Rm(RemoveArgs { preview, .. }) | Self::Cp(CopyArgs { preview, .. }) | Self::Acl(AclCommand::Set(SetAclArgs { preview, .. })) if preview.is_dry_run())
+    }
+
     fn workload(&self) -> Workload {
         match self {
             Self::Get(_) | Self::Stat(_) => Workload::OneRead,
@@ -221,6 +243,11 @@ pub(crate) fn spec(args: &ZnodeArgs) -> &'static VerbSpec {
 }
 
 pub(crate) async fn run(context: &Context<'_>, args: ZnodeArgs) -> Result<Exit, Error> {
+    if let Some(level) = args.short_verbosity
+        && args.command.lacks_version()
+    {
+        version_flag::confirm_log_level(context.ui, level, args.command.is_dry_run())?;
+    }
     let (flags, workload) = (args.command.session(), args.command.workload());
     let Some(seen) = context.cluster.observe_pods(&flags.name).await? else {
         return Err(not_found_for_verb(context, &flags.name, NEEDS).await);
@@ -240,7 +267,7 @@ pub(crate) async fn run(context: &Context<'_>, args: ZnodeArgs) -> Result<Exit, 
         ZnodeCommand::Du(it) => usage::run(client, it).boxed_local(),
         ZnodeCommand::Watch(it) => watch::run(client, it).boxed_local(),
         ZnodeCommand::Acl(AclCommand::Get(it)) => acl::get(client, it).boxed_local(),
-        ZnodeCommand::Acl(AclCommand::Set(it)) => acl::set(client, it).boxed_local(),
+        ZnodeCommand::Acl(AclCommand::Set(it)) => acl_set::run(client, it).boxed_local(),
         ZnodeCommand::Acl(AclCommand::Audit(it)) => acl::audit(client, it).boxed_local(),
         ZnodeCommand::Quota(QuotaCommand::Get(it)) => quotas::get(client, it).boxed_local(),
         ZnodeCommand::Quota(QuotaCommand::Set(it)) => quotas::set(client, it).boxed_local(),

@@ -9,3 +9,4 @@ pub(crate) mod restore;
 pub(crate) mod security;
 pub(crate) mod update;
 pub(crate) mod user;
+pub(crate) mod write_limits;

@@ -3,6 +3,9 @@
 use crate::ensemble::znode_path::ZnodePath;
 use crate::zookeeper::acl_text;
 use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::user_acls::KnownUsers;
+use crate::zookeeper::user_acls::Mismatch;
+use crate::zookeeper::user_acls::admitted_user;
 
 /// Whether every client has one of these permissions.
 pub(crate) fn allows_anyone(acl: &[Acl], perms: i32) -> bool {
@@ -45,6 +48,22 @@ pub(crate) fn problems(
         .into_iter()
         .filter_map(|(name, applies)| applies.then_some(name))
         .collect()
+}
+
+/// Returns the names of the ways in which an ACL disagrees with the users' Secrets. There are none if no user is known.
+pub(crate) fn user_problems(acl: &[Acl], users: &KnownUsers) -> Vec<&'static str> {
+    let is_unknown =
+        |user: &str| !users.digest_ids.is_empty() && !users.digest_ids.contains_key(user);
+    let problem = |entry: &Acl| match users.mismatch(entry) {
+        Some((_, Mismatch::OtherPassword)) => Some("stale-password"),
+        Some((_, Mismatch::DeletedUser)) => Some("deleted-user"),
+        None if entry.scheme != "digest" || acl_text::has_invalid_hash(entry) => None,
+        None => is_unknown(admitted_user(entry)?).then_some("unknown-user"),
+    };
+    let mut all: Vec<&str> = acl.iter().filter_map(problem).collect();
+    all.sort_unstable();
+    all.dedup();
+    all
 }
 
 #[cfg(test)]

@@ -26,6 +26,7 @@ pub mod session;
 pub mod snapshot;
 pub(crate) mod user_acls;
 pub(crate) mod walk;
+pub(crate) mod znode_data;
 pub(crate) mod zxid_from_logged_votes;
 
 // Former public names, kept for compatibility.

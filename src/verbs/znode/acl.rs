@@ -1,24 +1,16 @@
-//! `znode acl`: shows, replaces and audits ACLs.
+//! `znode acl get` and `audit`: show and judge ACLs.
 
 use crate::cluster::server::admin_report::access_settings;
 use crate::engine::plan_output::print_view;
-use crate::ensemble::formatting::count;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
-use crate::poll::cancellation::interruptible;
-use crate::ui::Progress;
-use crate::ui::terminal::escape;
 use crate::verbs::znode::args::GetAclArgs;
-use crate::verbs::znode::args::SetAclArgs;
 use crate::verbs::znode::args::SubtreeArgs;
 use crate::verbs::znode::client::ZnodeClient;
-use crate::verbs::znode::errors::Action;
-use crate::verbs::znode::errors::CONTINUE_HINT;
 use crate::verbs::znode::guards;
-use crate::verbs::znode::subtree_reader::Refusals;
-use crate::verbs::znode::subtree_reader::WalkOptions;
+use crate::verbs::znode::stale_hashes;
 use crate::verbs::znode::subtree_reader::note_not_atomic;
-use crate::verbs::znode::subtree_reader::read_subtree;
+use crate::verbs::znode::subtree_reader::read_acls;
 use crate::view::znode::acls::AclList;
 use crate::view::znode::acls::AclView;
 use crate::view::znode::acls::AuditRow;
@@ -27,40 +19,12 @@ use crate::zookeeper::acl_audit;
 use crate::zookeeper::acl_text;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
-use crate::zookeeper::message::Request;
-use crate::zookeeper::message::reply;
 use crate::zookeeper::message::stat_and_acl::Acl;
-
-/// The number of ACLs that are written between two checks for an error.
-const BATCH: usize = 128;
+use crate::zookeeper::user_acls::KnownUsers;
+use crate::zookeeper::user_acls::Mismatch;
 
 fn entries(acl: &[Acl]) -> Vec<String> {
     acl.iter().map(acl_text::format_entry).collect()
-}
-
-/// Visits the readable ACLs. A single ACL is read directly, because the permission `a` allows that but no walk.
-async fn read_acls(
-    client: &mut ZnodeClient<'_>,
-    root: &ZnodePath,
-    recursive: bool,
-    visit: &mut dyn FnMut(ZnodePath, Vec<Acl>, i32),
-) -> Result<Refusals, Error> {
-    if !recursive {
-        let (acl, stat) = client.acl(root).await?;
-        visit(root.clone(), acl, stat.aversion);
-        return Ok(Refusals::default());
-    }
-    let options = WalkOptions {
-        needs_acl: |_| true,
-        ..WalkOptions::new(client.context.ui)
-    };
-    read_subtree(client, root, &options, &mut |znode| {
-        if let Some((acl, stat)) = znode.acl.zip(znode.stat) {
-            visit(znode.path, acl, stat.aversion);
-        }
-        Ok(())
-    })
-    .await
 }
 
 pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &GetAclArgs) -> Result<(), Error> {
@@ -69,11 +33,11 @@ pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &GetAclArgs) -> Resu
         client,
         &args.path,
         args.recursive,
-        &mut |path, acl, aversion| {
+        &mut |path, acl, stat| {
             items.push(AclView {
                 path: path.to_string(),
                 acl: entries(&acl),
-                aversion,
+                aversion: stat.aversion,
             });
         },
     )
@@ -87,101 +51,6 @@ pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &GetAclArgs) -> Resu
         note_not_atomic(client.context.ui);
     }
     refusals.report(client).await
-}
-
-pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetAclArgs) -> Result<(), Error> {
-    let (ui, root) = (client.context.ui, &args.path);
-    guards::refuse_reserved(root)?;
-    let has_masked_hash = guards::parse_acl(&args.acl)?
-        .iter()
-        .any(|it| acl_text::masked_user(it).is_some());
-    let existing = if has_masked_hash {
-        client.acl(root).await?.0
-    } else {
-        Vec::new()
-    };
-    let acl = guards::resolve_acl(client, &args.acl, &existing).await?;
-    let mut changes: Vec<(ZnodePath, i32)> = Vec::new();
-    let refusals = read_acls(client, root, args.recursive, &mut |path, old, version| {
-        if !path.is_reserved() && (old != acl || args.version.is_some()) {
-            if changes.len() < guards::SHOWN_PATHS {
-                ui.status(&format!(
-                    "the old ACL of {} is {}",
-                    escape::name(path.as_str()),
-                    acl_text::format(&old)
-                ));
-            }
-            changes.push((path, args.version.unwrap_or(version)));
-        }
-    })
-    .await?;
-    refusals.fail(client, "nothing was changed").await?;
-    let number = count(changes.len(), "ACL");
-    if !changes.is_empty() && !args.preview.is_dry_run() {
-        let is_final = acl.iter().all(|it| it.perms & Acl::ADMIN == 0);
-        if is_final {
-            ui.warning(
-                "no entry has the permission a, so only the superuser can change this ACL again",
-            );
-        }
-        let locks_out = [Acl::READ, Acl::ADMIN]
-            .iter()
-            .any(|it| !guards::is_granted(client, &acl, *it));
-        if locks_out && !is_final {
-            ui.warning(
-                "this session will lose the permission to read the znode or to change its ACL",
-            );
-        }
-        if is_final || locks_out || args.recursive {
-            client
-                .confirm(&format!("Replace {number} at {:?}", root.as_str()))
-                .await?;
-        }
-        let result = interruptible(write_acls(client, root, &changes, &acl)).await;
-        result.map_err(|error| {
-            if args.recursive {
-                error.hint(format!("some ACLs may have changed; {CONTINUE_HINT}, with a login that the old and the new ACL allow"))
-            } else {
-                error
-            }
-        })?;
-    }
-    client.report(&format!(
-        "{number} changed at {root}{}",
-        args.preview.suffix()
-    ))
-}
-
-async fn write_acls(
-    client: &mut ZnodeClient<'_>,
-    root: &ZnodePath,
-    changes: &[(ZnodePath, i32)],
-    acl: &[Acl],
-) -> Result<(), Error> {
-    let mut progress = Progress::transient(client.context.ui);
-    for (index, batch) in changes.chunks(BATCH).enumerate() {
-        progress.count("changed", || {
-            format!("{} of {} ACLs", index * BATCH, changes.len())
-        });
-        let requests = batch.iter().map(|(path, version)| Request::SetAcl {
-            path: path.as_str(),
-            acl,
-            version: *version,
-        });
-        let results = client
-            .request(Action::SetAcl, root, async |it, _| {
-                it.call_all(requests, reply::nothing).await
-            })
-            .await?;
-        for ((path, _), result) in batch.iter().zip(results) {
-            if let Err(code) = result
-                && (code != Code::NoNode || path == root)
-            {
-                return Err(client.error(Action::SetAcl, path, code.into()).await);
-            }
-        }
-    }
-    Ok(())
 }
 
 pub(super) async fn audit(client: &mut ZnodeClient<'_>, args: &SubtreeArgs) -> Result<(), Error> {
@@ -211,13 +80,19 @@ pub(super) async fn audit(client: &mut ZnodeClient<'_>, args: &SubtreeArgs) -> R
             )),
         }
     }
+    let mut users = UserAudit::default();
+    if !client.seen.is_third_party() {
+        (users.known, users.warning) =
+            stale_hashes::read_users(client.context, &client.seen.name).await;
+    }
     let mut rows: Vec<AuditRow> = Vec::new();
     let refusals = read_acls(client, &args.path, true, &mut |path, acl, _| {
         ancestors.retain(|(it, ..)| path.is_within(it));
         let (parent_acl, parent_row) = ancestors
             .last()
             .map_or((&[][..], None), |(_, acl, row)| (acl, *row));
-        let problems = acl_audit::problems(&path, &acl, parent_acl, &missing_schemes);
+        let mut problems = acl_audit::problems(&path, &acl, parent_acl, &missing_schemes);
+        problems.extend(users.judge(&path, &acl));
         let row = match parent_row.filter(|it| parent_acl == acl && rows[*it].problems == problems)
         {
             Some(row) => {
@@ -247,6 +122,56 @@ pub(super) async fn audit(client: &mut ZnodeClient<'_>, args: &SubtreeArgs) -> R
             &AuditView::new(rows, refusals.count),
         )?;
     }
+    users.report(client);
     note_not_atomic(ui);
     refusals.report(client).await
+}
+
+/// The comparison of a subtree's ACLs with the users' Secrets.
+#[derive(Default)]
+struct UserAudit {
+    known: KnownUsers,
+    /// Why the comparison is incomplete.
+    warning: Option<String>,
+    has_digests: bool,
+    /// The first subtrees in which a user has a stale hash.
+    stale: Vec<(String, ZnodePath)>,
+}
+
+impl UserAudit {
+    fn judge(&mut self, path: &ZnodePath, acl: &[Acl]) -> Vec<&'static str> {
+        for entry in acl {
+            self.has_digests |= entry.scheme == "digest";
+            if acl_text::masked_user(entry).is_some_and(|it| self.known.digest_ids.contains_key(it))
+            {
+                let text = "the server hid some password hashes; --superuser compares them with the users' Secrets";
+                self.warning.get_or_insert_with(|| text.to_owned());
+            }
+            if let Some((user, Mismatch::OtherPassword)) = self.known.mismatch(entry)
+                && self.stale.len() < guards::SHOWN_PATHS
+                && !self
+                    .stale
+                    .iter()
+                    .any(|(it, top)| it == user && path.is_within(top))
+            {
+                self.stale.push((user.to_owned(), path.clone()));
+            }
+        }
+        acl_audit::user_problems(acl, &self.known)
+    }
+
+    fn report(self, client: &ZnodeClient<'_>) {
+        let context = client.context;
+        if let Some(text) = self.warning.filter(|_| self.has_digests) {
+            context.ui.warning(&text);
+        }
+        for (user, path) in self.stale {
+            context.ui.hint(&stale_hashes::repair_hint(
+                context,
+                &client.seen.name,
+                &user,
+                &path,
+            ));
+        }
+    }
 }

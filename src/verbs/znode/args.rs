@@ -15,6 +15,7 @@ use crate::ensemble::znode_path::ZnodePath;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
 use crate::ui::Format;
+use crate::verbs::znode::exclusion::Exclusion;
 
 #[derive(Args, Debug)]
 pub(super) struct SessionFlags {
@@ -265,6 +266,9 @@ pub(super) struct CopyArgs {
     /// Copy a whole subtree or directory
     #[arg(short = 'r', short_alias = 'R', long)]
     pub(super) recursive: bool,
+    /// Skip what matches this shell pattern by name, or by its path in the source (can be repeated)
+    #[arg(long, value_name = "GLOB", requires = "recursive")]
+    pub(super) exclude: Vec<Exclusion>,
     /// ACL of the new znodes [default: the source's]
     #[arg(long, value_name = "ACL")]
     pub(super) acl: Option<String>,

@@ -21,6 +21,8 @@ use crate::verbs::znode::errors::Action;
 use crate::verbs::znode::login::SessionCredentials;
 use crate::verbs::znode::server_choice;
 use crate::verbs::znode::server_choice::Workload;
+use crate::verbs::znode::stale_hashes;
+use crate::zookeeper::acl_text;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::ZnodeKind;
@@ -61,6 +63,12 @@ impl<'a> ZnodeClient<'a> {
 
     pub(super) fn is_anonymous(&self) -> bool {
         !self.flags.superuser && self.flags.login.is_none()
+    }
+
+    /// Whether an ACL entry matches the credentials of `--login`. They are known once a session was opened.
+    pub(super) fn is_named_by(&self, entry: &Acl) -> bool {
+        let login = self.credentials.as_ref().zip(self.flags.login.as_ref());
+        login.is_some_and(|(credentials, user)| credentials.matches(user, &self.pod, entry))
     }
 
     pub(super) async fn session(&mut self) -> Result<&mut ServerSession, Error> {
@@ -247,24 +255,40 @@ impl<'a> ZnodeClient<'a> {
         let Ok(session) = self.session().await else {
             return error;
         };
-        let mut acl = session.get_acl(guard.as_str()).await.ok();
+        let mut acl = session.get_acl(guard.as_str()).await.ok().map(|it| it.0);
         let identities = session.identities().await.ok();
-        // Servers hide an ACL from those whom it excludes.
-        if acl.is_none()
+        // Servers hide an ACL from those whom it excludes, and its hashes from those who may not change it.
+        let hides_own_hash = |it: &Acl| {
+            acl_text::masked_user(it).is_some_and(|it| Some(it) == self.flags.login.as_deref())
+        };
+        if acl.as_ref().is_none_or(|it| it.iter().any(hides_own_hash))
             && let Some(superuser) =
                 SessionCredentials::superuser(self.context, &self.seen.name).await
             && let Ok(Ok(mut session)) = superuser.open(self.context, &self.pod).await
         {
-            acl = session.get_acl(guard.as_str()).await.ok();
+            acl = session
+                .get_acl(guard.as_str())
+                .await
+                .ok()
+                .map(|it| it.0)
+                .or(acl);
             drop(session.close().await);
         }
-        errors::with_access_hints(
+        let error = errors::with_access_hints(
             error,
             self.flags,
             guard,
-            acl.map(|(acl, _)| acl).as_deref(),
+            acl.as_deref(),
             identities.as_deref(),
+        );
+        let stale = stale_hashes::explain_refusal(
+            self.context,
+            self.flags,
+            guard,
+            &acl.unwrap_or_default(),
         )
+        .await;
+        stale.into_iter().flatten().fold(error, Error::hint)
     }
 
     /// Queries the AdminServer of the session's server.

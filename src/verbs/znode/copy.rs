@@ -1,6 +1,5 @@
 //! `znode cp`: reads the whole source, compares it with the destination, and writes what differs.
 
-use std::collections::HashMap;
 use std::collections::HashSet;
 use std::path::Path;
 use std::sync::Arc;
@@ -13,6 +12,7 @@ use crate::poll::cancellation::interruptible;
 use crate::ui::Progress;
 use crate::ui::Ui;
 use crate::ui::format::serialize::RenderError;
+use crate::ui::terminal::escape;
 use crate::verbs::znode::args::CopyArgs;
 use crate::verbs::znode::args::CopyLocation;
 use crate::verbs::znode::client::ZnodeClient;
@@ -24,12 +24,14 @@ use crate::verbs::znode::errors::CONTINUE_HINT;
 use crate::verbs::znode::guards;
 use crate::verbs::znode::local_files;
 use crate::verbs::znode::local_files::FileState;
+use crate::verbs::znode::sequence_counters;
 use crate::verbs::znode::subtree_reader::WalkOptions;
 use crate::verbs::znode::subtree_reader::note_not_atomic;
 use crate::verbs::znode::subtree_reader::read_subtree;
 use crate::workflow::restore::batched_writes;
 use crate::workflow::restore::existing_znodes;
 use crate::workflow::restore::subtree::skip_large_sequence_gaps;
+use crate::workflow::write_limits;
 use crate::zookeeper::acl_audit::allows_anyone;
 use crate::zookeeper::acl_text;
 use crate::zookeeper::error::Code;
@@ -39,6 +41,8 @@ use crate::zookeeper::snapshot::subtree_requests::DesiredZnode;
 use crate::zookeeper::snapshot::subtree_requests::Op;
 use crate::zookeeper::snapshot::subtree_requests::plan_ops;
 use crate::zookeeper::snapshot::znode::parent;
+use crate::zookeeper::znode_data::DataStore;
+use crate::zookeeper::znode_data::ZnodeData;
 
 struct Changes {
     created: usize,
@@ -52,18 +56,19 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &CopyArgs) -> Result
         None => None,
     };
     let mut znodes = match &args.copy_from {
-        CopyLocation::Znode(path, _) => read_znodes(client, path, args.recursive).await?,
-        CopyLocation::Local(root) => {
-            directory_format::to_znodes(local_files::read_all(client.context.ui, root)?).map_err(
-                |(path, why)| {
-                    Error::new(
-                        Kind::Usage,
-                        format!("cannot copy {}", root.join(path).display()),
-                    )
-                    .caused_by(why)
-                },
-            )?
-        }
+        CopyLocation::Znode(path, _) => read_znodes(client, path, args).await?,
+        CopyLocation::Local(root) => directory_format::to_znodes(local_files::read_all(
+            client.context.ui,
+            root,
+            &args.exclude,
+        )?)
+        .map_err(|(path, why)| {
+            Error::new(
+                Kind::Usage,
+                format!("cannot copy {}", root.join(path).display()),
+            )
+            .caused_by(why)
+        })?,
     };
     if let Some(acl) = &acl {
         for znode in &mut znodes {
@@ -141,16 +146,22 @@ fn validate(args: &CopyArgs) -> Result<(), Error> {
 async fn read_znodes(
     client: &mut ZnodeClient<'_>,
     root: &ZnodePath,
-    recursive: bool,
+    args: &CopyArgs,
 ) -> Result<Vec<DesiredZnode>, Error> {
-    let ui = client.context.ui;
+    let (ui, recursive) = (client.context.ui, args.recursive);
+    let is_skipped = |path: &ZnodePath| {
+        let relative = path.prefix()[root.prefix().len()..].strip_prefix('/');
+        path.is_reserved() && !root.is_reserved()
+            || relative.is_some_and(|path| args.exclude.iter().any(|it| it.matches(path)))
+    };
     let options = WalkOptions {
+        skips: &is_skipped,
         needs_acl: |_| true,
         needs_data: &|_, _| true,
         ..WalkOptions::recursive_if(ui, recursive)
     };
     let (mut znodes, mut ephemerals) = (Vec::<DesiredZnode>::new(), 0_u64);
-    let mut sequence_numbers: HashMap<String, i32> = HashMap::new();
+    let mut store = DataStore::default();
     let refusals = read_subtree(client, root, &options, &mut |znode| {
         let (stat, path) = (
             znode.stat.unwrap_or_default(),
@@ -165,23 +176,25 @@ async fn read_znodes(
                 ),
             ));
         }
-        if !recursive && 0 < stat.children() {
+        let lacks_children = !recursive && 0 < stat.children();
+        if lacks_children {
             ui.warning(&format!("the children of {root} are not copied without -r"));
         }
         if 0 < znode.depth && stat.session().is_some() {
             ephemerals += 1;
-        } else if root.is_reserved() || !znode.path.is_reserved() {
-            if let Some((parent, number)) = parent(path).zip(sequence_number(path)) {
-                sequence_numbers
-                    .entry(parent.to_owned())
-                    .and_modify(|it| *it = number.min(*it))
-                    .or_insert(number);
-            }
+        } else if !is_skipped(&znode.path) {
+            let data = znode.data.map(|it| store.keep(it)).transpose();
+            let acl = znode.acl.unwrap_or_default();
+            let same = znodes.last().filter(|it| *it.acl == acl);
             znodes.push(DesiredZnode {
                 path: path.to_owned(),
-                data: znode.data,
-                acl: znode.acl.unwrap_or_default().into(),
-                children: subtree_requests::children(&stat),
+                data: data.map_err(spill_error)?,
+                acl: same.map_or_else(|| acl.into(), |it| it.acl.clone()),
+                children: if lacks_children {
+                    0
+                } else {
+                    subtree_requests::children(&stat)
+                },
                 is_ancestor: false,
             });
         }
@@ -189,14 +202,7 @@ async fn read_znodes(
     })
     .await?;
     refusals.fail(client, "nothing was copied").await?;
-    // A counter matters only where the next sequential child must sort after the copied ones.
-    for znode in znodes.iter_mut().filter(|it| {
-        sequence_numbers
-            .get(&it.path)
-            .is_none_or(|lowest| it.children <= *lowest)
-    }) {
-        znode.children = 0;
-    }
+    sequence_counters::omit_implied(&mut znodes);
     if 0 < ephemerals {
         ui.status(&format!("{} skipped", count(ephemerals, "ephemeral znode")));
     }
@@ -206,12 +212,14 @@ async fn read_znodes(
     Ok(znodes)
 }
 
-fn sequence_number(path: &str) -> Option<i32> {
-    path.get(path.len().checked_sub(10)?..)?
-        .parse::<u32>()
-        .ok()?
-        .try_into()
-        .ok()
+fn spill_error(why: std::io::Error) -> Error {
+    let text = format!(
+        "nothing was copied: cannot write a temporary file in {}",
+        std::env::temp_dir().display()
+    );
+    Error::new(Kind::Usage, text)
+        .caused_by(why)
+        .hint("set TMPDIR to a directory with room for the data")
 }
 
 fn has_hidden_hash(znode: &DesiredZnode) -> bool {
@@ -235,7 +243,7 @@ async fn upload(
     }
     if let Some((size, path)) = znodes
         .iter()
-        .filter_map(|it| Some((it.data.as_ref()?.len(), &it.path)))
+        .filter_map(|it| Some((it.data.as_ref()?.size(), &it.path)))
         .max_by_key(|(size, path)| size + path.len())
     {
         guards::require_fit(client, path, size).await?;
@@ -258,7 +266,10 @@ async fn upload(
         )
         .hint(client.command("stat", path)));
     }
-    let ops = skip_large_sequence_gaps(context, plan_ops(&znodes, &existing.states));
+    let open = [Acl::world(Acl::ALL)];
+    let parents = missing_parents(client, root, acl.unwrap_or(&open)).await?;
+    let mut ops = skip_large_sequence_gaps(context, plan_ops(&znodes, &existing.states));
+    sequence_counters::skip_forbidden(client, root, &mut ops).await?;
     let created: Vec<&DesiredZnode> = ops
         .iter()
         .filter_map(|op| match op {
@@ -267,10 +278,16 @@ async fn upload(
         })
         .collect();
     require_usable_acls(client, &created)?;
+    let all: Vec<Op<'_>> = parents
+        .iter()
+        .map(Op::Create)
+        .chain(ops.iter().cloned())
+        .collect();
     let changes = Changes {
         created: created.len(),
-        overwritten: announce(context.ui, &ops),
+        overwritten: announce(context.ui, args, &all),
     };
+    write_limits::require_room(context, &args.session.name, client.session().await?, &all).await?;
     if args.preview.is_dry_run() {
         return Ok(changes);
     }
@@ -283,7 +300,6 @@ async fn upload(
             ))
             .await?;
     }
-    let open = [Acl::world(Acl::ALL)];
     if acl.is_none() && created.iter().any(|it| *it.acl == open) {
         guards::warn_of_open_acl(client);
     }
@@ -291,28 +307,50 @@ async fn upload(
         client
             .ensure_path(&root.parent().unwrap_or_default(), acl.unwrap_or(&open))
             .await?;
-        let Err(failed) = batched_writes::apply(context.ui, client.session().await?, &ops).await
-        else {
-            return Ok(changes);
-        };
-        let is_overwrite = ops
-            .iter()
-            .any(|it| matches!(it, Op::SetData(..)) && it.path() == failed.path);
-        Err(client
-            .error(
-                if is_overwrite {
-                    Action::Write
-                } else {
-                    Action::Create
-                },
-                &ZnodePath::from_server(failed.path),
-                failed.cause,
-            )
-            .await)
+        write_znodes(client, &ops).await.map(|()| changes)
     };
     interruptible(work)
         .await
         .map_err(|error| error.hint(CONTINUE_HINT))
+}
+
+async fn missing_parents(
+    client: &mut ZnodeClient<'_>,
+    root: &ZnodePath,
+    acl: &[Acl],
+) -> Result<Vec<DesiredZnode>, Error> {
+    let (parent, mut missing) = (root.parent().unwrap_or_default(), Vec::new());
+    for path in parent.with_ancestors() {
+        // A parent that may not be read exists.
+        if matches!(client.session().await?.exists(path).await, Ok(None)) {
+            missing.push(DesiredZnode {
+                path: path.to_owned(),
+                data: None,
+                acl: acl.into(),
+                children: 0,
+                is_ancestor: true,
+            });
+        }
+    }
+    Ok(missing)
+}
+
+async fn write_znodes(client: &mut ZnodeClient<'_>, ops: &[Op<'_>]) -> Result<(), Error> {
+    let ui = client.context.ui;
+    let Err(failed) = batched_writes::apply(ui, client.session().await?, ops).await? else {
+        return Ok(());
+    };
+    let is_overwrite = ops
+        .iter()
+        .any(|it| matches!(it, Op::SetData(..)) && it.path() == failed.path);
+    let action = if is_overwrite {
+        Action::Write
+    } else {
+        Action::Create
+    };
+    Err(client
+        .error(action, &ZnodePath::from_server(failed.path), failed.cause)
+        .await)
 }
 
 async fn download(
@@ -333,7 +371,7 @@ async fn download(
         vec![LocalEntry {
             path: name.into(),
             is_private: !allows_anyone(&znode.acl, Acl::READ),
-            content: LocalContent::File(znode.data.unwrap_or_default()),
+            content: LocalContent::File(znode.data.unwrap_or(ZnodeData::Memory(Vec::new()))),
         }]
     } else {
         if znodes.iter().any(has_hidden_hash) {
@@ -353,15 +391,18 @@ async fn download(
     };
     let paths: HashSet<&Path> = entries.iter().map(|it| it.path.as_path()).collect();
     differing().try_for_each(|it| local_files::refuse_orphans(root, it, &paths))?;
-    let overwritten = announce_overwrites(
+    let overwritten = announce_paths(
         ui,
+        args,
+        "overwrite",
         differing().map(|it| local_files::location(root, it).display().to_string()),
     );
     let created = entries
         .iter()
         .zip(&states)
         .filter(|(entry, state)| **state == FileState::Missing && entry.is_znode())
-        .count();
+        .map(|(entry, _)| local_files::location(root, entry).display().to_string());
+    let created = announce_creations(ui, args, created);
     if args.preview.is_dry_run() {
         return Ok(Changes {
             created,
@@ -395,8 +436,8 @@ async fn download(
         .map_err(|error: Error| error.hint(CONTINUE_HINT))
 }
 
-/// Names the writes other than creations, and returns the number of overwritten znodes.
-fn announce(ui: &Ui, ops: &[Op<'_>]) -> usize {
+/// Names the writes, and returns the number of overwritten znodes.
+fn announce(ui: &Ui, args: &CopyArgs, ops: &[Op<'_>]) -> usize {
     let skipped: u64 = ops
         .iter()
         .filter(|it| matches!(it, Op::AdvanceCounter(..)))
@@ -404,23 +445,37 @@ fn announce(ui: &Ui, ops: &[Op<'_>]) -> usize {
         .sum();
     if 0 < skipped {
         ui.status(&format!(
-            "to keep the order of sequential znodes, a child is created and deleted {}",
+            "to keep the sequence counters, a child is created and deleted {}",
             count(skipped, "time")
         ));
     }
-    announce_overwrites(
-        ui,
-        ops.iter()
-            .filter(|it| matches!(it, Op::SetData(..)))
-            .map(|it| ZnodePath::from_server(it.path()).to_string()),
-    )
+    let path = |op: &Op<'_>| ZnodePath::from_server(op.path()).to_string();
+    let created = ops.iter().filter(|it| matches!(it, Op::Create(_)));
+    announce_creations(ui, args, created.map(path));
+    let overwritten = ops.iter().filter(|it| matches!(it, Op::SetData(..)));
+    announce_paths(ui, args, "overwrite", overwritten.map(path))
 }
 
-fn announce_overwrites(ui: &Ui, paths: impl Iterator<Item = String>) -> usize {
+/// Counts new paths, and names them in a dry run.
+fn announce_creations(ui: &Ui, args: &CopyArgs, paths: impl Iterator<Item = String>) -> usize {
+    if args.preview.is_dry_run() {
+        announce_paths(ui, args, "create", paths)
+    } else {
+        paths.count()
+    }
+}
+
+/// Counts paths and names the first ones, or all in a dry run.
+fn announce_paths(
+    ui: &Ui,
+    args: &CopyArgs,
+    verb: &str,
+    paths: impl Iterator<Item = String>,
+) -> usize {
     let mut total: usize = 0;
     for path in paths {
-        if total < guards::SHOWN_PATHS {
-            ui.status(&format!("to overwrite: {path}"));
+        if total < guards::SHOWN_PATHS || args.preview.is_dry_run() {
+            ui.status(&format!("to {verb}: {}", escape::name(&path)));
         }
         total += 1;
     }

@@ -22,6 +22,7 @@ use crate::zookeeper::acl_text;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::snapshot::subtree_requests::DesiredZnode;
 use crate::zookeeper::snapshot::znode::parent;
+use crate::zookeeper::znode_data::ZnodeData;
 
 /// The beginning of the file names that have a meaning. Solr uses the same data file.
 const RESERVED: &str = "zknode.";
@@ -34,7 +35,7 @@ const OWN_KEY: &str = ".";
 /// The limit of common file systems.
 const MAX_NAME_BYTES: usize = 255;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct LocalEntry {
     pub(super) path: PathBuf,
     pub(super) content: LocalContent,
@@ -42,10 +43,10 @@ pub(super) struct LocalEntry {
     pub(super) is_private: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum LocalContent {
     Directory,
-    File(Vec<u8>),
+    File(ZnodeData),
     /// A data or metadata file that must not exist.
     Absent,
 }
@@ -53,7 +54,7 @@ pub(super) enum LocalContent {
 impl LocalEntry {
     /// Whether the entry stands for a znode, and not for a part of one.
     pub(super) fn is_znode(&self) -> bool {
-        !self.is_metadata() && !self.path.ends_with(DATA_FILE)
+        !is_part_of_directory(&self.path)
     }
 
     pub(super) fn is_metadata(&self) -> bool {
@@ -61,12 +62,31 @@ impl LocalEntry {
     }
 }
 
-/// Returns the names of the files that a metadata file describes.
+/// Whether a file holds the data or the metadata of its directory.
+pub(super) fn is_part_of_directory(path: &Path) -> bool {
+    path.ends_with(DATA_FILE) || path.ends_with(METADATA_FILE)
+}
+
+/// Returns the names of the files whose ACL or original name is in a metadata file.
 pub(super) fn described_files(json: &[u8]) -> impl Iterator<Item = String> + use<> {
-    serde_json::from_slice::<BTreeMap<String, Metadata>>(json)
+    without_counters(json)
         .unwrap_or_default()
         .into_keys()
         .filter(|it| it != OWN_KEY)
+}
+
+/// Whether two metadata files differ only in their counters, which every lock of a client advances.
+pub(super) fn differ_only_in_counters(old: &[u8], new: &[u8]) -> bool {
+    without_counters(old).is_some_and(|it| Some(it) == without_counters(new))
+}
+
+fn without_counters(json: &[u8]) -> Option<BTreeMap<String, Metadata>> {
+    let mut all: BTreeMap<String, Metadata> = serde_json::from_slice(json).ok()?;
+    all.retain(|_, it| {
+        it.counter = None;
+        *it != Metadata::default()
+    });
+    Some(all)
 }
 
 /// What a file cannot express. A metadata file maps file names to this.
@@ -157,7 +177,7 @@ pub(super) fn to_files(znodes: Vec<DesiredZnode>) -> Result<Vec<LocalEntry>, ser
         let content = if metadata.is_empty() {
             LocalContent::Absent
         } else {
-            LocalContent::File(serde_json::to_vec_pretty(&metadata)?)
+            LocalContent::File(ZnodeData::Memory(serde_json::to_vec_pretty(&metadata)?))
         };
         entries.push(LocalEntry {
             path: path.join(METADATA_FILE),
@@ -212,21 +232,20 @@ pub(super) fn is_safe_file_name(name: &str) -> bool {
 /// The inverse of `to_files`. An error has the path of the file at fault.
 pub(super) fn to_znodes(entries: Vec<LocalEntry>) -> Result<Vec<DesiredZnode>, (PathBuf, String)> {
     let mut metadata: HashMap<PathBuf, BTreeMap<String, Metadata>> = HashMap::new();
-    let mut data_files: HashMap<PathBuf, Vec<u8>> = HashMap::new();
-    let mut ordinary: Vec<(PathBuf, Option<Vec<u8>>)> = Vec::new();
+    let mut data_files: HashMap<PathBuf, ZnodeData> = HashMap::new();
+    let mut ordinary: Vec<(PathBuf, Option<ZnodeData>)> = Vec::new();
     for LocalEntry { path, content, .. } in entries {
         let directory = path.parent().unwrap_or(&path).to_owned();
         match content {
             LocalContent::File(data) if path.ends_with(DATA_FILE) => {
                 drop(data_files.insert(directory, data));
             }
-            LocalContent::File(json) if path.ends_with(METADATA_FILE) => drop(
-                metadata.insert(
-                    directory,
-                    serde_json::from_slice(&json)
-                        .map_err(|why| (path, format!("it is invalid at line {}", why.line())))?,
-                ),
-            ),
+            LocalContent::File(json) if path.ends_with(METADATA_FILE) => {
+                let json = json.read().map_err(|why| (path.clone(), why.to_string()))?;
+                let parsed = serde_json::from_slice(&json)
+                    .map_err(|why| (path, format!("it is invalid at line {}", why.line())))?;
+                metadata.insert(directory, parsed);
+            }
             LocalContent::File(data) => ordinary.push((path, Some(data))),
             LocalContent::Directory => ordinary.push((path, None)),
             LocalContent::Absent => {}

@@ -64,6 +64,10 @@ pub(super) async fn resolve_acl(
     let mut acl: Vec<Acl> = Vec::new();
     for entry in parse_acl(text)? {
         if entry.scheme == "auth" {
+            if !entry.id.is_empty() {
+                // The id may hold a password.
+                client.context.ui.warning("the id of an auth entry is ignored, and the entry stands for this session's login; for another user, write digest:USER:x:PERMISSIONS");
+            }
             acl.extend(client.own_acl(entry.perms).await?);
             continue;
         }
@@ -133,18 +137,24 @@ pub(super) fn parse_acl(text: &str) -> Result<Vec<Acl>, Error> {
 
 /// Whether an ACL gives a permission to everyone or to the user who logged in. The superuser has all.
 pub(super) fn is_granted(client: &ZnodeClient<'_>, acl: &[Acl], permission: i32) -> bool {
-    let names_login = |user: &String| {
-        acl.iter()
-            .any(|it| it.perms & permission != 0 && (it.scheme == "auth" || names_user(it, user)))
-    };
     client.flags.superuser
         || allows_anyone(acl, permission)
-        || client.flags.login.as_ref().is_some_and(names_login)
+        || acl
+            .iter()
+            .any(|it| it.perms & permission != 0 && client.is_named_by(it))
+}
+
+/// Like `is_granted`, but assumes that the session matches every address.
+pub(super) fn may_be_granted(client: &ZnodeClient<'_>, acl: &[Acl], permission: i32) -> bool {
+    is_granted(client, acl, permission)
+        || acl
+            .iter()
+            .any(|it| it.scheme == "ip" && it.perms & permission != 0)
 }
 
 /// Refuses the ACL of a new parent if the session could not create its children.
 pub(super) fn require_children_allowed(client: &ZnodeClient<'_>, acl: &[Acl]) -> Result<(), Error> {
-    if is_granted(client, acl, Acl::CREATE) || acl.iter().any(|it| it.scheme == "ip") {
+    if may_be_granted(client, acl, Acl::CREATE) {
         return Ok(());
     }
     let text = format!(

@@ -20,6 +20,9 @@ use crate::ui::Ui;
 use crate::verbs::znode::directory_format;
 use crate::verbs::znode::directory_format::LocalContent;
 use crate::verbs::znode::directory_format::LocalEntry;
+use crate::verbs::znode::exclusion::Exclusion;
+use crate::zookeeper::znode_data::DataStore;
+use crate::zookeeper::znode_data::ZnodeData;
 
 /// Far above any `jute.maxbuffer` that is in use.
 const MAX_FILE_MIB: u64 = 256;
@@ -42,11 +45,34 @@ pub(super) fn read_error(path: &Path, why: &dyn Display) -> Error {
     .caused_by(why.to_string())
 }
 
-/// Reads a file, or a directory with all that is in it.
-pub(super) fn read_all(ui: &Ui, root: &Path) -> Result<Vec<LocalEntry>, Error> {
+/// Reads a file, or a directory with all in it that is not excluded.
+pub(super) fn read_all(
+    ui: &Ui,
+    root: &Path,
+    exclusions: &[Exclusion],
+) -> Result<Vec<LocalEntry>, Error> {
     let mut entries: Vec<LocalEntry> = Vec::new();
     let mut progress = Progress::transient(ui);
-    for entry in WalkDir::new(root).follow_links(true).sort_by_file_name() {
+    let mut store = DataStore::default();
+    let is_skipped = |path: &Path| {
+        let relative = path.strip_prefix(root).unwrap_or(path);
+        // Without its metadata file, a directory would be uploaded without its ACLs.
+        path != root
+            && !directory_format::is_part_of_directory(path)
+            && (is_volume_internal(path)
+                || exclusions
+                    .iter()
+                    .any(|it| it.matches(&relative.to_string_lossy())))
+    };
+    let walk = WalkDir::new(root).follow_links(true).sort_by_file_name();
+    for entry in walk.into_iter().filter_entry(|it| !is_skipped(it.path())) {
+        // A broken link is an error before the filter sees it.
+        if entry
+            .as_ref()
+            .is_err_and(|why| why.path().is_some_and(is_skipped))
+        {
+            continue;
+        }
         let entry = entry.map_err(|why| match why.io_error() {
             Some(cause) => read_error(why.path().unwrap_or(root), cause),
             None => read_error(root, &why),
@@ -58,7 +84,7 @@ pub(super) fn read_all(ui: &Ui, root: &Path) -> Result<Vec<LocalEntry>, Error> {
         let content = if kind.is_dir() {
             LocalContent::Directory
         } else {
-            LocalContent::File(read(path)?)
+            LocalContent::File(file_data(path, &mut store)?)
         };
         entries.push(LocalEntry {
             path: path.strip_prefix(root).unwrap_or(path).to_owned(),
@@ -70,11 +96,38 @@ pub(super) fn read_all(ui: &Ui, root: &Path) -> Result<Vec<LocalEntry>, Error> {
     Ok(entries)
 }
 
+/// The kubelet keeps the files of a ConfigMap or Secret volume in a dated directory, and links to them through `..data`.
+/// No key may begin with two dots.
+fn is_volume_internal(path: &Path) -> bool {
+    path.file_name()
+        .is_some_and(|it| it.as_encoded_bytes().starts_with(b".."))
+        && path.with_file_name("..data").is_symlink()
+}
+
+/// A file for which there is no memory is only opened now, and read when it is needed.
+fn file_data(path: &Path, store: &mut DataStore) -> Result<ZnodeData, Error> {
+    let metadata = fs::File::open(path).and_then(|it| it.metadata());
+    let size = metadata.map_err(|why| read_error(path, &why))?.len();
+    match usize::try_from(size)
+        .ok()
+        .filter(|_| size <= MAX_FILE_MIB << 20)
+    {
+        Some(size) if store.reserve(size) => read(path).map(ZnodeData::Memory),
+        Some(size) => Ok(ZnodeData::File(path.into(), size)),
+        None => Err(read_error(
+            path,
+            &format!("it is larger than {MAX_FILE_MIB} MiB"),
+        )),
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum FileState {
     Missing,
     Same,
     Differs,
+    /// A metadata file that is replaced without a question, because only its counters differ.
+    OtherCounters,
 }
 
 pub(super) fn location(root: &Path, entry: &LocalEntry) -> PathBuf {
@@ -98,9 +151,18 @@ pub(super) fn compare(root: &Path, entry: &LocalEntry) -> Result<FileState, Erro
         (_, None) => Ok(FileState::Missing),
         (LocalContent::Directory, Some(it)) if it.is_dir() => Ok(FileState::Same),
         (LocalContent::File(data), Some(it))
-            if it.is_file() && it.len() == data.len() as u64 && read(&path)? == *data =>
+            if it.is_file()
+                && it.len() == data.size() as u64
+                && ZnodeData::Memory(read(&path)?) == *data =>
         {
             Ok(FileState::Same)
+        }
+        (LocalContent::File(ZnodeData::Memory(json)), Some(it))
+            if it.is_file()
+                && entry.is_metadata()
+                && directory_format::differ_only_in_counters(&read(&path)?, json) =>
+        {
+            Ok(FileState::OtherCounters)
         }
         (LocalContent::File(_) | LocalContent::Absent, Some(it)) if it.is_file() => {
             Ok(FileState::Differs)
@@ -160,7 +222,9 @@ pub(super) fn write(root: &Path, entry: &LocalEntry, state: FileState) -> Result
             builder.recursive(path == root).create(&path)
         }
         LocalContent::Absent => fs::remove_file(&path),
-        LocalContent::File(data) => write_file(&path, data, entry.is_private, state),
+        LocalContent::File(data) => data
+            .read()
+            .and_then(|it| write_file(&path, &it, entry.is_private, state)),
     };
     written.map_err(|why| file_argument::write_error(&path, why))
 }

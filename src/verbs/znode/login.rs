@@ -23,9 +23,12 @@ use crate::flags::file_argument;
 use crate::manifest::identity_secret;
 use crate::verbs::znode::args::PasswordScheme;
 use crate::verbs::znode::args::SessionFlags;
+use crate::zookeeper::acl_edit::names_user;
 use crate::zookeeper::acl_edit::x509_id;
+use crate::zookeeper::acl_text;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::stat_and_acl::Acl;
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -123,6 +126,34 @@ impl SessionCredentials {
             .collect()
     }
 
+    /// Whether a server would match an ACL entry with these credentials of `user`.
+    pub(super) fn matches(&self, user: &str, pod: &Pod, entry: &Acl) -> bool {
+        // A hash of another length is hidden or of another algorithm, and cannot be compared.
+        let may_match = |password: &SecretString| {
+            let id = identity_secret::digest_id(user, password.expose_secret());
+            id == entry.id || id.len() != entry.id.len() && !acl_text::has_invalid_hash(entry)
+        };
+        match entry.scheme.as_str() {
+            "auth" => true,
+            _ if !names_user(entry, user) => false,
+            "x509" => self.login.certificate.is_some(),
+            "sasl" => self.uses_sasl(pod),
+            _ => {
+                self.scheme != Some(PasswordScheme::Sasl)
+                    && self.user.iter().flat_map(|(_, it)| it).any(may_match)
+            }
+        }
+    }
+
+    fn uses_sasl(&self, pod: &Pod) -> bool {
+        self.user.is_some()
+            && self
+                .scheme
+                .map_or(pod.security.has_sasl || self.needs_sasl, |it| {
+                    it == PasswordScheme::Sasl
+                })
+    }
+
     /// Opens a session that sees every acknowledged write. After an inner error, another server is worth trying.
     pub(super) async fn open(
         &self,
@@ -130,12 +161,7 @@ impl SessionCredentials {
         pod: &Pod,
     ) -> Result<Result<ServerSession, OpenSessionError>, Error> {
         let cluster = context.cluster;
-        let uses_sasl = self.user.is_some()
-            && self
-                .scheme
-                .map_or(pod.security.has_sasl || self.needs_sasl, |it| {
-                    it == PasswordScheme::Sasl
-                });
+        let uses_sasl = self.uses_sasl(pod);
         let login = match pod.security.require_auth {
             Some(AuthScheme::Sasl) if uses_sasl => self.login.clone(),
             Some(AuthScheme::X509) if self.login.certificate.is_some() => self.login.clone(),

@@ -1,7 +1,5 @@
 //! `znode quota`: reads and writes the znodes in which ZooKeeper keeps quotas.
 
-use std::collections::BTreeMap;
-
 use crate::cluster::server::admin_report::access_settings;
 use crate::engine::plan_output::print_view;
 use crate::ensemble::znode_path::ZnodePath;
@@ -12,8 +10,7 @@ use crate::verbs::znode::args::SetQuotaArgs;
 use crate::verbs::znode::args::SubtreeArgs;
 use crate::verbs::znode::client::ZnodeClient;
 use crate::verbs::znode::errors::Action;
-use crate::verbs::znode::subtree_reader::WalkOptions;
-use crate::verbs::znode::subtree_reader::read_subtree;
+use crate::verbs::znode::subtree_reader::Refusals;
 use crate::view::znode::quotas::QuotaList;
 use crate::view::znode::quotas::QuotaView;
 use crate::zookeeper::message::CreateMode;
@@ -22,14 +19,8 @@ use crate::zookeeper::message::multi::Batch;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::quota;
 use crate::zookeeper::quota::Quota;
-
-/// A subtree's quota, with the versions of its two znodes where they exist.
-#[derive(Default)]
-struct StoredQuota {
-    path: ZnodePath,
-    limits: Option<(Quota, i32)>,
-    usage: Option<(Quota, i32)>,
-}
+use crate::zookeeper::quota::stored::StoredQuota;
+use crate::zookeeper::quota::stored::StoredQuotas;
 
 fn directory(path: &ZnodePath) -> ZnodePath {
     ZnodePath::from_server(format!("{}{}", quota::ROOT, path.prefix()))
@@ -40,40 +31,18 @@ async fn related(
     client: &mut ZnodeClient<'_>,
     path: &ZnodePath,
 ) -> Result<Vec<StoredQuota>, Error> {
-    let options = WalkOptions {
-        needs_data: &|_, stat| 0 < stat.size(),
-        ..WalkOptions::new(client.context.ui)
-    };
-    let mut all: BTreeMap<String, StoredQuota> = BTreeMap::new();
-    let refusals = read_subtree(
-        client,
-        &ZnodePath::from_server(quota::ROOT),
-        &options,
-        &mut |znode| {
-            if let Some((subtree, name @ (quota::LIMITS | quota::USAGE))) =
-                znode.path.prefix()[quota::ROOT.len()..].rsplit_once('/')
-            {
-                let stored = all.entry(subtree.to_owned()).or_default();
-                stored.path = ZnodePath::from_server(subtree);
-                let part = if name == quota::LIMITS {
-                    &mut stored.limits
-                } else {
-                    &mut stored.usage
-                };
-                *part = Some((
-                    Quota::parse(&znode.data.unwrap_or_default()),
-                    znode.stat.unwrap_or_default().version,
-                ));
-            }
-            Ok(())
-        },
-    )
-    .await?;
+    let root = ZnodePath::from_server(quota::ROOT);
+    let quotas = client
+        .request(Action::Read, &root, async |it, _| {
+            StoredQuotas::read(it, path).await
+        })
+        .await?;
+    let mut refusals = Refusals::default();
+    for path in &quotas.refused {
+        refusals.add(path);
+    }
     refusals.fail(client, "cannot read all quotas").await?;
-    Ok(all
-        .into_values()
-        .filter(|it| it.path.is_within(path) || path.is_within(&it.path))
-        .collect())
+    Ok(quotas.readable)
 }
 
 /// Returns whether the server enforces quotas, and warns unless it does.

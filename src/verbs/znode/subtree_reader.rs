@@ -11,6 +11,7 @@ use crate::verbs::znode::client::ZnodeClient;
 use crate::verbs::znode::errors::Action;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::message::stat_and_acl::Stat;
 use crate::zookeeper::walk::Reads;
 use crate::zookeeper::walk::Selection;
@@ -23,6 +24,8 @@ pub(super) struct WalkOptions<'a> {
     pub(super) max_depth: usize,
     /// Whether the names suffice for the znodes at `max_depth`.
     pub(super) names_suffice: bool,
+    /// Whether to visit only a znode's path, and none of its descendants.
+    pub(super) skips: &'a dyn Fn(&ZnodePath) -> bool,
     pub(super) needs_acl: fn(&Stat) -> bool,
     pub(super) needs_data: &'a dyn Fn(&ZnodePath, &Stat) -> bool,
 }
@@ -34,6 +37,7 @@ impl<'a> WalkOptions<'a> {
             ui,
             max_depth: usize::MAX,
             names_suffice: false,
+            skips: &|_| false,
             needs_acl: |_| false,
             needs_data: &|_, _| false,
         }
@@ -49,7 +53,7 @@ impl<'a> WalkOptions<'a> {
 
 impl Selection for WalkOptions<'_> {
     fn inspects(&self, znode: &WalkedZnode) -> bool {
-        !self.names_suffice || znode.depth < self.max_depth
+        (!self.names_suffice || znode.depth < self.max_depth) && !(self.skips)(&znode.path)
     }
 
     fn reads(&self, znode: &WalkedZnode, stat: &Stat) -> Reads {
@@ -127,6 +131,31 @@ pub(super) async fn read_subtree(
         progress.count("read", || count(visited, "znode"));
     };
     Err(client.error(Action::Read, root, why).await)
+}
+
+/// Visits the readable ACLs. A single ACL is read directly, because the permission `a` allows that but no walk.
+pub(super) async fn read_acls(
+    client: &mut ZnodeClient<'_>,
+    root: &ZnodePath,
+    recursive: bool,
+    visit: &mut dyn FnMut(ZnodePath, Vec<Acl>, Stat),
+) -> Result<Refusals, Error> {
+    if !recursive {
+        let (acl, stat) = client.acl(root).await?;
+        visit(root.clone(), acl, stat);
+        return Ok(Refusals::default());
+    }
+    let options = WalkOptions {
+        needs_acl: |_| true,
+        ..WalkOptions::new(client.context.ui)
+    };
+    read_subtree(client, root, &options, &mut |znode| {
+        if let Some((acl, stat)) = znode.acl.zip(znode.stat) {
+            visit(znode.path, acl, stat);
+        }
+        Ok(())
+    })
+    .await
 }
 
 pub(super) fn note_not_atomic(ui: &Ui) {

@@ -34,6 +34,7 @@ pub(super) async fn create(client: &mut ZnodeClient<'_>, args: &CreateArgs) -> R
     let data = read_data(&args.data)?;
     guards::require_fit(client, name, data.as_ref().map_or(0, Vec::len)).await?;
     if args.parents {
+        client.session().await?;
         guards::require_children_allowed(client, &acl)?;
         client
             .ensure_path(&path.parent().unwrap_or_default(), &acl)

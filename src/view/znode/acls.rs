@@ -91,7 +91,7 @@ pub(crate) struct AuditRow {
     pub(crate) acl: Vec<String>,
     /// The number of znodes that this item stands for.
     pub(crate) nodes: u64,
-    /// Any of `world-write`, `world-admin`, `world-create`, `world-delete` and `unsatisfiable`.
+    /// Any of `world-write`, `world-admin`, `world-create`, `world-delete`, `unsatisfiable`, `stale-password`, `deleted-user` and `unknown-user`.
     pub(crate) problems: Vec<&'static str>,
 }
 

@@ -1,6 +1,8 @@
 //! Writes the znodes of a restored or copied subtree in batches that fit the servers' request limit.
 
 use crate::cluster::server::access::ServerSession;
+use crate::error::Error;
+use crate::error::Kind;
 use crate::ui::Progress;
 use crate::ui::Ui;
 use crate::zookeeper::error::SessionError;
@@ -18,27 +20,36 @@ pub(crate) struct BatchError {
     pub(crate) cause: SessionError,
 }
 
+/// The outer error is data that could not be read.
 pub(crate) async fn apply(
     ui: &Ui,
     session: &mut ServerSession,
     ops: &[Op<'_>],
-) -> Result<(), BatchError> {
+) -> Result<Result<(), BatchError>, Error> {
     let mut progress = Progress::new(ui);
     let all: u64 = ops.iter().map(|op| u64::from(op.times())).sum();
     let (mut batch, mut paths, mut done) = (Batch::default(), Vec::new(), 0_u64);
     for op in ops {
         for _ in 0..op.times() {
             if MAX_BATCH_BYTES < batch.size() + op.size() {
-                send(session, &batch, &paths).await?;
+                if let Err(failed) = send(session, &batch, &paths).await {
+                    return Ok(Err(failed));
+                }
                 (batch, paths) = (Batch::default(), Vec::new());
                 progress.count("written", || format!("{}%", done * 100 / all));
             }
-            op.add(&mut batch);
+            op.add(&mut batch).map_err(|why| {
+                Error::new(
+                    Kind::Usage,
+                    format!("cannot read the data for znode {:?}", op.path()),
+                )
+                .caused_by(why)
+            })?;
             paths.resize(batch.count(), op.path());
             done += 1;
         }
     }
-    send(session, &batch, &paths).await
+    Ok(send(session, &batch, &paths).await)
 }
 
 /// `paths` holds the znode path of each request in the batch.

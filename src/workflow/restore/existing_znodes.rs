@@ -18,6 +18,7 @@ use crate::zookeeper::walk::Reads;
 use crate::zookeeper::walk::Selection;
 use crate::zookeeper::walk::Walk;
 use crate::zookeeper::walk::WalkedZnode;
+use crate::zookeeper::znode_data::ZnodeData;
 
 pub(crate) struct ExistingZnodes {
     /// The state of each desired znode, in their order.
@@ -103,14 +104,15 @@ pub(crate) async fn scan(
             break;
         }
         let stat = znode.stat.unwrap_or_default();
-        existing.states[index] = if desired.compares(goal) && znode.data != goal.data {
-            if stat.session().is_some() {
-                existing.ephemeral.get_or_insert(znode.path);
-            }
-            ZnodeState::Differs(children(&stat), stat.version)
-        } else {
-            ZnodeState::Exists(children(&stat))
-        };
+        existing.states[index] =
+            if desired.compares(goal) && znode.data.map(ZnodeData::Memory) != goal.data {
+                if stat.session().is_some() {
+                    existing.ephemeral.get_or_insert(znode.path);
+                }
+                ZnodeState::Differs(children(&stat), stat.version)
+            } else {
+                ZnodeState::Exists(children(&stat))
+            };
         found += 1;
         progress.count("looked at", || {
             format!("{found} of {} znodes", wanted.len())

@@ -31,6 +31,7 @@ use crate::workflow::restore::helper_pod::with_rerun_hint;
 use crate::workflow::restore::permissions::RESTORE_NEEDS;
 use crate::workflow::restore::settings_for_data;
 use crate::workflow::restore::step_report::StepReport;
+use crate::workflow::write_limits;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::snapshot::data_profiler::Profiler;
@@ -77,6 +78,8 @@ pub(crate) async fn run(
         return Err(scan_error(Code::NoAuth.into()));
     }
     require_parent(context, options, &mut session, &wanted[0], existing[0]).await?;
+    let ops = skip_large_sequence_gaps(context, plan_ops(&wanted, &existing));
+    write_limits::require_room(context, &options.name, &mut session, &ops).await?;
     // The session would expire while the user considers the prompt.
     let _ = session.close().await;
     if let Some(path) = ephemeral {
@@ -86,7 +89,6 @@ pub(crate) async fn run(
         return Err(Error::new(Kind::Refused, text).hint("stop that client first, or use --to"));
     }
     let others = count(&existing, |it| matches!(it, ZnodeState::Differs(..)));
-    let ops = skip_large_sequence_gaps(context, plan_ops(&wanted, &existing));
     require_max_buffer(context, options, &ops).await?;
     let created = count(&existing, |it| *it == ZnodeState::Missing);
     let skipped: u64 = ops
@@ -109,7 +111,7 @@ pub(crate) async fn run(
     let work = async {
         let mut session = open(context, options).await?;
         batched_writes::apply(context.ui, &mut session, &ops)
-            .await
+            .await?
             .map_err(write_error)?;
         // A failure to close the session does not affect the result.
         let _ = session.close().await;

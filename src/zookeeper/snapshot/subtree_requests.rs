@@ -1,6 +1,8 @@
 //! Selects a subtree of a snapshot, and plans the requests that restore it into a serving ensemble.
 
 use std::collections::HashMap;
+use std::collections::HashSet;
+use std::io;
 use std::sync::Arc;
 
 use crate::ensemble::znode_path::is_below;
@@ -12,6 +14,7 @@ use crate::zookeeper::message::stat_and_acl::Stat;
 use crate::zookeeper::snapshot::tree_records::Part;
 use crate::zookeeper::snapshot::znode::StoredZnode;
 use crate::zookeeper::snapshot::znode::parent;
+use crate::zookeeper::znode_data::ZnodeData;
 
 /// ZooKeeper's reserved subtree.
 const RESERVED_PATH: &str = "/zookeeper";
@@ -23,17 +26,23 @@ const COUNTER_CHILD: &str = "kubectl-zk";
 const MAX_INLINE_ADVANCE: u32 = 10_000;
 
 /// A znode to restore.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct DesiredZnode {
     /// The destination path, which is empty for the root.
     pub path: String,
     /// Null data differs from empty data.
-    pub data: Option<Vec<u8>>,
+    pub data: Option<ZnodeData>,
     pub acl: Arc<[Acl]>,
     /// The number of children ever created, which is the next sequence number.
     pub children: i32,
     /// An ancestor of the subtree is created if it is missing, but never overwritten.
     pub is_ancestor: bool,
+}
+
+impl DesiredZnode {
+    pub(crate) fn size(&self) -> usize {
+        self.data.as_ref().map_or(0, ZnodeData::size)
+    }
 }
 
 /// Selects the znodes of a subtree from the records of a snapshot.
@@ -94,7 +103,7 @@ impl<'a> SubtreeSelector<'a> {
         let acl = self.lists.get(&node.acl).cloned().unwrap_or_default();
         self.nodes.push(DesiredZnode {
             path,
-            data: node.data,
+            data: node.data.map(ZnodeData::Memory),
             acl,
             children: node.stat.cversion,
             is_ancestor: is_above || is_root,
@@ -115,15 +124,17 @@ pub(crate) enum ZnodeState {
 /// Returns the number of children ever created. The `cversion` that clients see counts both
 /// creations and deletions (`DataNode.copyStat`).
 pub fn children(stat: &Stat) -> i32 {
-    // The reported `cversion` overflows after about a billion children.
-    match u32::try_from(stat.cversion) {
-        Ok(_) => stat.cversion.saturating_add(stat.num_children) / 2,
-        Err(_) => i32::MAX,
-    }
+    // The reported `cversion` is negative for a new root, and overflows after about a billion children.
+    (stat
+        .cversion
+        .wrapping_add(stat.num_children)
+        .cast_unsigned()
+        / 2)
+    .cast_signed()
 }
 
 /// A write operation of a subtree restore.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Op<'a> {
     Create(&'a DesiredZnode),
     /// Sets the data if the znode still has this version.
@@ -142,6 +153,8 @@ pub(crate) fn plan_ops<'a>(wanted: &'a [DesiredZnode], existing: &[ZnodeState]) 
             *created.entry(parent).or_default() += 1;
         }
     }
+    let paths = wanted.iter().map(|it| it.path.as_str());
+    let taken: HashSet<&str> = paths.filter(|it| it.contains(COUNTER_CHILD)).collect();
     let (mut ops, mut later) = (Vec::new(), Vec::new());
     for (node, existing) in wanted.iter().zip(existing) {
         let had = match *existing {
@@ -163,10 +176,11 @@ pub(crate) fn plan_ops<'a>(wanted: &'a [DesiredZnode], existing: &[ZnodeState]) 
             } else {
                 &mut later
             };
-            when.push(Op::AdvanceCounter(
-                format!("{}/{COUNTER_CHILD}", node.path),
-                missing,
-            ));
+            let mut child = format!("{}/{COUNTER_CHILD}", node.path);
+            while taken.contains(child.as_str()) {
+                child.push('_');
+            }
+            when.push(Op::AdvanceCounter(child, missing));
         }
     }
     ops.append(&mut later);
@@ -192,18 +206,22 @@ impl Op<'_> {
     /// Returns the approximate size in bytes.
     pub(crate) fn size(&self) -> usize {
         match self {
-            Self::Create(node) | Self::SetData(node, _) => {
-                node.data.as_ref().map_or(0, Vec::len) + node.path.len()
-            }
+            Self::Create(node) | Self::SetData(node, _) => node.size() + node.path.len(),
             Self::AdvanceCounter(path, _) => 2 * path.len(),
         }
     }
 
     /// Adds the requests of one repetition to `batch`.
-    pub(crate) fn add(&self, batch: &mut Batch) {
+    pub(crate) fn add(&self, batch: &mut Batch) -> io::Result<()> {
+        let data = match self {
+            Self::Create(node) | Self::SetData(node, _) => {
+                node.data.as_ref().map(ZnodeData::read).transpose()?
+            }
+            Self::AdvanceCounter(..) => None,
+        };
         match self {
             Self::Create(node) => {
-                batch.add(&create(&node.path, node.data.as_deref(), &node.acl));
+                batch.add(&create(&node.path, data.as_deref(), &node.acl));
             }
             Self::SetData(node, version) => batch.add(&Request::SetData {
                 path: if node.path.is_empty() {
@@ -211,7 +229,7 @@ impl Op<'_> {
                 } else {
                     &node.path
                 },
-                data: node.data.as_deref(),
+                data: data.as_deref(),
                 version: *version,
             }),
             Self::AdvanceCounter(path, _) => {
@@ -219,6 +237,7 @@ impl Op<'_> {
                 batch.add(&Request::Delete { path, version: -1 });
             }
         }
+        Ok(())
     }
 }
 

@@ -225,5 +225,130 @@ fn a_second_download_leaves_no_file_without_its_acl() {
     zk.fails(line, "old is no longer in the source");
     fs::remove_file(zk.file("a/old")).unwrap();
     zk.ok(line);
-    assert!(!zk.file("a/zknode.json").exists());
+    let metadata: Value =
+        serde_json::from_slice(&fs::read(zk.file("a/zknode.json")).unwrap()).unwrap();
+    assert_eq!(metadata, serde_json::json!({".": {"counter": 2}}));
+}
+
+#[test]
+fn counters_survive_without_sequential_children() {
+    let zk = Fixture::new(&["/a/blocks", "/a/plain/file", "/a/log/kubectl-zk"]);
+    for counter in [7, 9] {
+        zk.tree(|tree| {
+            tree.znode("/a/blocks").counter = counter;
+            tree.znode("/a/log").counter = counter;
+        });
+        // A higher counter alone is no reason to ask.
+        for copy in [
+            "-r zk:/a DIR/a",
+            "-r DIR/a zk:/b",
+            "-r zk:/a zk:/c",
+            "zk:/a/blocks zk:/d",
+        ] {
+            zk.ok(&format!("cp zk {copy}"));
+        }
+        for path in ["/b/blocks", "/b/log", "/c/blocks", "/c/log", "/d"] {
+            assert_eq!(zk.tree(|tree| tree.nodes[path].counter), counter, "{path}");
+        }
+        assert_eq!(contents(&zk, "/b"), contents(&zk, "/a"));
+    }
+    assert!(!zk.file("a/plain/zknode.json").exists());
+}
+
+#[test]
+fn a_counter_that_cannot_be_kept_is_named() {
+    let zk = Fixture::new(&[]);
+    zk.tree(|tree| {
+        tree.protect("/a/closed", "world:anyone:rc");
+        tree.znode("/a/closed").counter = 7;
+        tree.znode("/a/huge").counter = 2_000_000;
+    });
+    for destination in ["new", "existing"] {
+        let outcome = zk.run("cp zk -r zk:/a zk:/b");
+        for text in [
+            "1 sequence counter cannot be kept",
+            "--superuser",
+            "/b/huge begin again",
+        ] {
+            assert!(
+                outcome.succeeded().stderr.contains(text),
+                "{destination}: {outcome}"
+            );
+        }
+    }
+    zk.ok("cp zk -r zk:/a zk:/b --superuser");
+    assert_eq!(zk.tree(|tree| tree.nodes["/b/closed"].counter), 7);
+}
+
+#[cfg(unix)]
+#[test]
+fn a_config_map_volume_is_uploaded_once() {
+    let (zk, dated) = (Fixture::new(&[]), "..2026_01_02_03_04_05.678");
+    zk.write_file(&format!("a/conf/{dated}/lang/en"), b"words");
+    zk.write_file("a/..data", b"an ordinary file");
+    for (target, link) in [(dated, "a/conf/..data"), ("..data/lang", "a/conf/lang")] {
+        std::os::unix::fs::symlink(target, zk.file(link)).unwrap();
+    }
+    zk.ok("cp zk -r DIR/a zk:/a");
+    assert_eq!(
+        zk.paths(),
+        [
+            "/a",
+            "/a/..data",
+            "/a/conf",
+            "/a/conf/lang",
+            "/a/conf/lang/en"
+        ]
+    );
+}
+
+#[test]
+fn a_dry_run_lists_what_is_not_excluded() {
+    let zk = Fixture::new(&["/a/.git/config", "/a/tmp/x", "/a/sub/tmp", "/a/sub/x.json"]);
+    zk.tree(|tree| {
+        tree.protect("/a/.git", "sasl:other:r");
+        tree.protect("/a/sub/tmp", "world:anyone:r");
+    });
+    zk.ok("cp zk -r zk:/a DIR/a --superuser");
+    let flags = "-r --exclude .git/ --exclude /tmp --exclude *.json";
+    for (copy, root) in [
+        ("zk:/a zk:/b", "/b"),
+        ("DIR/a zk:/b", "/b"),
+        ("zk:/a DIR/b", "DIR/b"),
+    ] {
+        let outcome = zk.run(&format!("cp zk {copy} {flags} --dry-run"));
+        let said = outcome.succeeded().stderr.replace('\\', "/");
+        let listed: Vec<&str> = said
+            .lines()
+            .filter_map(|it| it.strip_prefix("to create: "))
+            .collect();
+        assert_eq!(
+            listed,
+            ["", "/sub", "/sub/tmp"].map(|it| format!("{root}{it}"))
+        );
+    }
+    zk.ok(&format!("cp zk DIR/a zk:/b {flags}"));
+    assert_eq!(zk.tree(|tree| tree.acl("/b/sub/tmp")), "world:anyone:r");
+}
+
+#[test]
+fn data_that_is_not_held_in_memory_is_copied_and_compared() {
+    let zk = Fixture::new(&[]);
+    zk.tree(|tree| {
+        (10..30).for_each(|it| tree.set(&format!("/a/{it}"), Some(&vec![it; 1_000_000])))
+    });
+    let copies = ["zk:/a DIR/a", "DIR/a zk:/b", "zk:/b zk:/c"];
+    for result in ["21 created, 0 overwritten", "0 created, 1 overwritten"] {
+        for copy in copies {
+            let report = zk.ok(&format!("cp zk -r {copy} --yes"));
+            assert!(report.contains(result), "{report}");
+        }
+        zk.tree(|tree| {
+            assert!(
+                (10..30).all(|it| tree.nodes[&format!("/a/{it}")].data
+                    == tree.nodes[&format!("/c/{it}")].data)
+            );
+            tree.set("/a/29", Some(&vec![0; 1_000_000]));
+        });
+    }
 }

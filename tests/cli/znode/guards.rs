@@ -185,3 +185,44 @@ fn no_parent_is_created_whose_acl_forbids_its_children() {
     }
     assert_eq!(zk.requests(&WRITES), []);
 }
+
+#[test]
+fn the_version_flag_of_zkcli_is_not_ignored_silently() {
+    let zk = Fixture::new(&["/a"]);
+    for verb in ["set zk /a x", "acl set zk /a world:anyone:rwa", "rm zk /a"] {
+        let writes = zk.requests(&WRITES);
+        for flag in ["-v 0", "-v0", "-qv=0"] {
+            let declined = zk.answering("n", &format!("{verb} {flag}"));
+            assert!(
+                declined.failed().stderr.contains("--version 0"),
+                "{declined}"
+            );
+        }
+        let large = zk.run(&format!("{verb} -v 300"));
+        assert!(
+            large.exit == Exit::Usage && large.stderr.contains("--version N"),
+            "{large}"
+        );
+        assert_eq!(zk.requests(&WRITES), writes);
+    }
+    for line in [
+        "set zk /a x -v 1 --version 0",
+        "set zk /a x --v 1",
+        "set zk /a x --v=1",
+        "set zk /a -- -v1",
+        "get zk /a -v 1",
+    ] {
+        assert_eq!(zk.answering("n", line).succeeded().stderr, "", "{line}");
+    }
+    for outcome in [
+        zk.run("set zk /a x -v 1"),
+        zk.answering("y", "set zk /a x -v 1"),
+        zk.answering("n", "set zk /a x -v 1 --yes"),
+        zk.answering("n", "rm zk /a -v 1 --dry-run"),
+    ] {
+        assert!(
+            outcome.succeeded().stderr.contains("--version 1"),
+            "{outcome}"
+        );
+    }
+}

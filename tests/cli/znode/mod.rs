@@ -2,6 +2,7 @@
 //! with those of ZooKeeper's own client.
 
 mod access;
+mod acl_changes;
 mod copy;
 mod guards;
 mod load;
@@ -126,6 +127,14 @@ impl Fixture {
             outcome.failed().stderr.contains(message),
             "{line}: {outcome}"
         );
+    }
+
+    /// Runs the last `kubectl zk` command in a text.
+    #[track_caller]
+    fn type_hint(&self, text: &str) {
+        let (_, rest) = text.rsplit_once("kubectl zk ").expect(text);
+        self.run_verb(&format!("{} --yes", rest.lines().next().unwrap()), None)
+            .succeeded();
     }
 
     /// Returns each command with its exit code, stdout and stderr.

@@ -1,6 +1,9 @@
-//! `znode quota`: the znodes that it writes, its refusals and its warnings.
+//! `znode quota`: the znodes that it writes, its refusals and its warnings, and what `cp` and `check` make of a quota.
+
+use serde_json::Value;
 
 use crate::znode::Fixture;
+use crate::znode::WRITES;
 
 #[test]
 fn a_quota_is_set_changed_and_removed() {
@@ -43,4 +46,85 @@ fn a_quota_is_set_changed_and_removed() {
     assert_eq!(zk.ok("quota get zk -o name"), "/a/d\n");
     zk.ok("quota rm zk /a/d --superuser");
     assert_eq!(zk.ok("ls zk /zookeeper -R"), "/zookeeper/quota\n");
+}
+
+/// `/t` holds two znodes and four bytes. The fake servers neither count nor enforce that.
+fn with_quota(limit: &str) -> Fixture {
+    let zk = Fixture::new(&["/t/old=1234", "/s/a=12345", "/s/b=1", "/queue"]);
+    zk.properties(&[("zookeeper.enforceQuota", "true")]);
+    zk.ok(&format!("quota set zk /t {limit} --superuser"));
+    zk.tree(|tree| {
+        tree.set(
+            "/zookeeper/quota/t/zookeeper_stats",
+            Some(b"count=2,bytes=4"),
+        );
+        tree.znode("/queue").counter = 5;
+    });
+    zk.write_file("root/t/new", b"");
+    zk.write_file("root/t2/new", b"");
+    zk
+}
+
+#[test]
+fn a_copy_must_fit_a_hard_quota() {
+    for (copy, flag, needed) in [
+        ("-r zk:/s zk:/t/a", "count", 5),
+        ("-r zk:/s zk:/t/x/y/a", "count", 7),
+        ("-r DIR/root zk:/", "count", 3),
+        ("-r zk:/queue zk:/t/a", "count", 4),
+        ("-r zk:/s zk:/t/a", "bytes", 10),
+        ("zk:/s/a zk:/t/old", "bytes", 5),
+    ] {
+        let zk = with_quota(&format!("--hard --{flag} {}", needed - 1));
+        let (line, writes) = (format!("cp zk {copy} --yes"), zk.requests(&WRITES));
+        zk.fails(
+            &format!("{line} --dry-run"),
+            &format!("would hold {needed} "),
+        );
+        let refused = zk.run(&line);
+        assert_eq!(zk.requests(&WRITES), writes);
+        zk.type_hint(&refused.failed().stderr);
+        zk.ok(&format!("{line} --dry-run"));
+        zk.ok(&format!(
+            "quota set zk /t --hard --{flag} {needed} --superuser"
+        ));
+        zk.ok(&line);
+    }
+}
+
+#[test]
+fn a_quota_stops_no_harmless_copy() {
+    with_quota("--count 1").ok("cp zk -r zk:/s zk:/t/a");
+    let zk = with_quota("--hard --count 1 --bytes 1");
+    zk.ok("cp zk zk:/s/b zk:/t/old --yes");
+    let warns = |text: &str| {
+        let outcome = zk.run("cp zk -r zk:/s zk:/t/a --dry-run");
+        assert!(outcome.succeeded().stderr.contains(text), "{outcome}");
+    };
+    zk.properties(&[]);
+    warns("do not enforce quotas");
+    zk.tree(|tree| tree.protect("/zookeeper/quota/t", "sasl:other:r"));
+    warns("not all quotas were checked");
+}
+
+#[test]
+fn check_reports_a_full_hard_quota() {
+    let checked = |zk: &Fixture| {
+        let view: Value =
+            serde_json::from_str(&zk.run_verb("check zk -o json", None).stdout).unwrap();
+        let mut checks = view["checks"].as_array().unwrap().iter();
+        checks
+            .find(|it| it["id"] == "filling-quota")
+            .cloned()
+            .unwrap_or_default()
+    };
+    assert_eq!(checked(&with_quota("--count 2")), Value::Null);
+    let zk = with_quota("--count 2 --hard");
+    assert_eq!(checked(&zk)["result"], "warning");
+    zk.properties(&[]);
+    assert_eq!(checked(&zk)["result"], "info");
+    zk.type_hint(checked(&zk)["fix"].as_str().unwrap());
+    assert_eq!(checked(&zk)["result"], "ok");
+    zk.tree(|tree| tree.protect("/zookeeper/quota/t", "sasl:other:r"));
+    assert_eq!(checked(&zk)["result"], "unknown");
 }

@@ -5,6 +5,7 @@
 mod acls;
 mod copying;
 mod fixture;
+mod hazards;
 mod huge_list;
 mod java_client;
 mod on_call;

@@ -5,7 +5,7 @@ use super::*;
 fn znode(path: &str, data: Option<&str>) -> DesiredZnode {
     DesiredZnode {
         path: path.to_owned(),
-        data: data.map(Vec::from),
+        data: data.map(|it| ZnodeData::Memory(it.into())),
         acl: [Acl::world(Acl::ALL)].into(),
         children: 0,
         is_ancestor: data.is_none(),
@@ -28,7 +28,7 @@ fn the_layout() {
     ];
     let describe = |entry: LocalEntry| {
         let content: String = match entry.content {
-            LocalContent::File(data) => String::from_utf8(data)
+            LocalContent::File(data) => String::from_utf8(data.read().unwrap().into_owned())
                 .unwrap()
                 .split_whitespace()
                 .collect(),
@@ -127,7 +127,7 @@ fn invalid_metadata_is_refused() {
         .unwrap();
         entries.push(LocalEntry {
             path: METADATA_FILE.into(),
-            content: LocalContent::File(json.into()),
+            content: LocalContent::File(ZnodeData::Memory(json.into())),
             is_private: false,
         });
         let (path, why) = to_znodes(entries).unwrap_err();

@@ -119,4 +119,6 @@ fn clients_are_told_how_often_children_came_or_went() {
     };
     // 7 children were created and 5 deleted, so 2 remain.
     assert_eq!((told(12, 2), told(-4, 2)), (7, i32::MAX));
+    // A new root has the child `/zookeeper`, which no client created.
+    assert_eq!(told(-1, 1), 0);
 }

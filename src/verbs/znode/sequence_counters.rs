@@ -1,0 +1,86 @@
+//! Decides which sequence counters a copy must record, and which its session may advance.
+
+use std::collections::HashMap;
+
+use crate::ensemble::formatting::count;
+use crate::ensemble::znode_path::ZnodePath;
+use crate::error::Error;
+use crate::verbs::znode::client::ZnodeClient;
+use crate::verbs::znode::errors::Action;
+use crate::verbs::znode::guards;
+use crate::zookeeper::message::Request;
+use crate::zookeeper::message::reply;
+use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::snapshot::subtree_requests::DesiredZnode;
+use crate::zookeeper::snapshot::subtree_requests::Op;
+use crate::zookeeper::snapshot::znode::parent;
+
+/// The length of a sequence number.
+const DIGITS: usize = 10;
+
+/// Clears the counters that creating the children restores, so that an ordinary directory needs no metadata file.
+/// Sequential children do not count, because their order must survive the deletion of some of their files.
+pub(super) fn omit_implied(znodes: &mut [DesiredZnode]) {
+    let mut children: HashMap<String, i32> = HashMap::new();
+    for znode in znodes.iter_mut().rev() {
+        if znode.children <= children.remove(&znode.path).unwrap_or(0) {
+            znode.children = 0;
+        }
+        let digits = znode.path.bytes().rev().take_while(u8::is_ascii_digit);
+        if let Some(parent) = parent(&znode.path)
+            && digits.count() < DIGITS
+        {
+            *children.entry(parent.to_owned()).or_default() += 1;
+        }
+    }
+}
+
+/// Drops, with a warning, the counters of znodes in which the session may not create and delete a child.
+pub(super) async fn skip_forbidden(
+    client: &mut ZnodeClient<'_>,
+    root: &ZnodePath,
+    ops: &mut Vec<Op<'_>>,
+) -> Result<(), Error> {
+    let owner = |op: &Op<'_>| match op {
+        Op::AdvanceCounter(child, _) => parent(child).map(ZnodePath::from_server),
+        _ => None,
+    };
+    let owners: Vec<ZnodePath> = ops.iter().filter_map(owner).collect();
+    let requests = owners
+        .iter()
+        .map(|it| Request::GetAcl { path: it.as_str() });
+    let existing = client
+        .request(Action::Read, root, async |it, _| {
+            it.call_all(requests, reply::acl).await
+        })
+        .await?;
+    let allows = |acl: &[Acl]| {
+        [Acl::CREATE, Acl::DELETE]
+            .iter()
+            .all(|it| guards::may_be_granted(client, acl, *it))
+    };
+    let existing = existing
+        .into_iter()
+        .map(|it| it.is_ok_and(|(acl, stat)| stat.session().is_none() && allows(&acl)));
+    let mut allowed: HashMap<&str, bool> =
+        owners.iter().map(ZnodePath::prefix).zip(existing).collect();
+    for op in ops.iter() {
+        if let Op::Create(znode) = op
+            && let Some(is_allowed) = allowed.get_mut(op.path())
+        {
+            *is_allowed = allows(&znode.acl);
+        }
+    }
+    let is_forbidden = |it: &ZnodePath| allowed.get(it.prefix()) == Some(&false);
+    let mut forbidden = owners.iter().filter(|it| is_forbidden(it));
+    if let Some(first) = forbidden.next() {
+        let ui = client.context.ui;
+        ui.warning(&format!(
+            "{} cannot be kept, so sequence numbers may repeat: this session may not create and delete children of {:?}",
+            count(1 + forbidden.count(), "sequence counter"), first.as_str()
+        ));
+        ui.hint("to keep every counter, run the same command with --superuser");
+    }
+    ops.retain(|op| !owner(op).is_some_and(|it| is_forbidden(&it)));
+    Ok(())
+}

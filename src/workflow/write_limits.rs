@@ -1,0 +1,228 @@
+//! Compares the writes of a copy or a partial restore with the hard quotas and the servers' heap.
+//!
+//! A server compares each request of a batch with the usage before the batch, so it does not stop a
+//! batch that overruns a quota.
+
+use crate::cluster::observe::load_sampler::LoadSampler;
+use crate::cluster::server::access::Access;
+use crate::cluster::server::access::ServerSession;
+use crate::cluster::server::admin_report::access_settings;
+use crate::engine::Context;
+use crate::engine::client_session::describe_session_error;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::load_sample::Breakdown;
+use crate::ensemble::load_sample::HEAP_MAX;
+use crate::ensemble::observed::hard_quotas::HardLimit;
+use crate::ensemble::observed::hard_quotas::QuotaUnit;
+use crate::ensemble::znode_path::ZnodePath;
+use crate::ensemble::znode_path::is_below;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::health::checks::load::HEAP_PER_DATA;
+use crate::health::checks::load::ZNODE_OVERHEAD;
+use crate::ui::format::units;
+use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::Request;
+use crate::zookeeper::message::reply;
+use crate::zookeeper::quota::stored::StoredQuotas;
+use crate::zookeeper::snapshot::subtree_requests::Op;
+
+/// Writes that add less than this are not compared with the heap.
+const NOTABLE_BYTES: u64 = 16 << 20;
+
+/// With data of this share of its heap, a server has no room left for its requests and caches.
+const FULL_HEAP_PERCENT: u64 = 90;
+
+/// An operation, and the size of the data that it replaces.
+type Write<'a> = (&'a Op<'a>, u64);
+
+/// Refuses writes that would overrun a hard quota or fill the heap. Other clients can still use up the room afterwards.
+pub(crate) async fn require_room(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    session: &mut ServerSession,
+    ops: &[Op<'_>],
+) -> Result<(), Error> {
+    let Some(root) = common_ancestor(ops) else {
+        return Ok(());
+    };
+    let failed = |why| {
+        Error::new(Kind::Cluster, "cannot read the quotas; nothing was changed")
+            .caused_by(describe_session_error(why))
+    };
+    let quotas = StoredQuotas::read(session, &root).await.map_err(failed)?;
+    if let Some(path) = quotas.refused.first() {
+        context.ui.warning(&format!(
+            "not all quotas were checked, because this session may not read {:?}",
+            path.as_str()
+        ));
+    }
+    let writes = with_old_sizes(session, ops).await.map_err(failed)?;
+    let overrun = quotas
+        .hard_limits()
+        .find_map(|it| Some((overrun(&it, &writes)?, it)));
+    let growth = heap_growth(&writes);
+    if overrun.is_none() && growth < NOTABLE_BYTES {
+        return Ok(());
+    }
+    let seen = Box::pin(context.cluster.observe_pods(name)).await?;
+    let seen = seen.ok_or_else(|| {
+        Error::new(
+            Kind::NotFound,
+            format!("ensemble {name} was deleted meanwhile"),
+        )
+    })?;
+    if let Some((needed, quota)) = overrun {
+        Box::pin(refuse_if_enforced(context, &seen, &quota, needed)).await?;
+    }
+    if NOTABLE_BYTES <= growth {
+        Box::pin(require_heap(context, &seen, growth)).await?;
+    }
+    Ok(())
+}
+
+fn common_ancestor(ops: &[Op<'_>]) -> Option<ZnodePath> {
+    std::iter::successors(
+        Some(ZnodePath::from_server(ops.first()?.path())),
+        ZnodePath::parent,
+    )
+    .find(|it| ops.iter().all(|op| is_below(op.path(), it.prefix())))
+}
+
+async fn with_old_sizes<'a>(
+    session: &mut ServerSession,
+    ops: &'a [Op<'a>],
+) -> Result<Vec<Write<'a>>, SessionError> {
+    let overwrites = |op: &Op<'_>| matches!(op, Op::SetData(..)) && !op.path().is_empty();
+    let requests = ops
+        .iter()
+        .filter(|it| overwrites(it))
+        .map(|it| Request::Exists { path: it.path() });
+    let mut stats = session.call_all(requests, reply::stat).await?.into_iter();
+    let writes = ops.iter().map(|op| {
+        let old = overwrites(op).then(|| stats.next()?.ok()).flatten();
+        (op, old.map_or(0, |it| it.size()))
+    });
+    Ok(writes.collect())
+}
+
+/// Returns the limit that the writes need, if they raise the usage above the current one.
+fn overrun(quota: &HardLimit, writes: &[Write<'_>]) -> Option<u64> {
+    let (mut used, mut peak) = (quota.used, 0);
+    for (op, old) in writes
+        .iter()
+        .filter(|(op, _)| is_below(op.path(), quota.path.prefix()))
+    {
+        match (quota.unit, op) {
+            (QuotaUnit::Znodes, Op::Create(_)) => used = used.saturating_add(1),
+            // The child that advances a counter exists for a moment.
+            (QuotaUnit::Znodes, Op::AdvanceCounter(..)) => peak = used.saturating_add(1),
+            (QuotaUnit::Bytes, Op::Create(znode) | Op::SetData(znode, _)) => {
+                used = used
+                    .saturating_add(znode.size() as u64)
+                    .saturating_sub(*old);
+            }
+            _ => {}
+        }
+    }
+    Some(used.max(peak)).filter(|it| quota.limit.max(quota.used) < *it)
+}
+
+fn heap_growth(writes: &[Write<'_>]) -> u64 {
+    let added = writes.iter().map(|(op, _)| match op {
+        Op::Create(_) => op.size() as u64 + ZNODE_OVERHEAD,
+        Op::SetData(znode, _) => znode.size() as u64,
+        Op::AdvanceCounter(..) => 0,
+    });
+    added
+        .sum::<u64>()
+        .saturating_sub(writes.iter().map(|(_, old)| old).sum())
+}
+
+async fn refuse_if_enforced(
+    context: &Context<'_>,
+    seen: &Observed,
+    quota: &HardLimit,
+    needed: u64,
+) -> Result<(), Error> {
+    let text = format!(
+        "{:?} would hold {}, and its hard quota is {}",
+        quota.path.as_str(),
+        quota.amount(needed),
+        quota.limit
+    );
+    let settings = ask_any_server(context, seen, async |it| access_settings(it).await).await;
+    if settings.is_some_and(|it| !it.enforces_quotas) {
+        context
+            .ui
+            .warning(&format!("{text}, but the servers do not enforce quotas"));
+        return Ok(());
+    }
+    Err(
+        Error::new(Kind::Refused, format!("nothing was changed: {text}")).hint(format!(
+            "to raise the quota: {}",
+            quota.raise_command(seen, needed)
+        )),
+    )
+}
+
+async fn require_heap(context: &Context<'_>, seen: &Observed, growth: u64) -> Result<(), Error> {
+    let sizes = ask_any_server(context, seen, async |server| {
+        let sample = LoadSampler::new()
+            .sample(server, Breakdown::Server)
+            .await
+            .ok()?
+            .ok()?;
+        let overhead = sample.count("znode_count")?.saturating_mul(ZNODE_OVERHEAD);
+        Some((
+            sample
+                .count("approximate_data_size")?
+                .saturating_add(overhead),
+            sample.count(HEAP_MAX)?,
+        ))
+    });
+    let Some((data, heap)) = sizes.await else {
+        context.ui.warning(&format!(
+            "no server reported its heap, so it is unknown whether another {} fits",
+            units::size(growth)
+        ));
+        return Ok(());
+    };
+    let total = data.saturating_add(growth);
+    let text = format!(
+        "the data would grow to about {}, and each server keeps all of it in a heap of {}",
+        units::size(total),
+        units::size(heap)
+    );
+    if heap / 100 * FULL_HEAP_PERCENT <= total {
+        return Err(
+            Error::new(Kind::Refused, format!("nothing was changed: {text}")).hint(format!(
+                "write less, or first give the servers a heap of {HEAP_PER_DATA} times the data"
+            )),
+        );
+    }
+    if i128::from(heap) <= HEAP_PER_DATA * i128::from(total) {
+        context.ui.warning(&text);
+    }
+    Ok(())
+}
+
+/// Returns the first answer of a ready server.
+async fn ask_any_server<T>(
+    context: &Context<'_>,
+    seen: &Observed,
+    query: impl AsyncFn(&Access<'_>) -> Option<T>,
+) -> Option<T> {
+    let (cluster, dial) = (context.cluster, context.cluster.dial(&seen.namespace));
+    let pods = seen.members.values().filter_map(|it| it.pod.as_ref());
+    for pod in pods.filter(|it| it.ready) {
+        let port = cluster.admin_port_of(&seen.namespace, pod).await;
+        if let Some(answer) =
+            query(&Access::new(&*dial, pod, cluster.deadline()).with_admin_port(port)).await
+        {
+            return Some(answer);
+        }
+    }
+    None
+}
