@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::io;
 use std::io::Read;
 
+use k8s_openapi::api::core::v1::Secret;
 use ring::digest::SHA256;
 use ring::digest::digest;
 use serde::Deserialize;
@@ -14,8 +15,11 @@ use crate::backup::container::file_listing::MAX_MANIFEST;
 use crate::backup::incomplete_data::Flaw;
 use crate::backup::read_error::ReadError;
 use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
 use crate::ensemble::formatting::hex;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::manifest::identity_secret;
+use crate::manifest::user_records;
 use crate::ui::format::serialize;
 use crate::view::API_VERSION;
 use crate::view::backup_summary::BackupView;
@@ -67,6 +71,9 @@ pub(crate) struct Manifest {
     /// The users that the identity recorded, if it could be read.
     #[serde(default, rename = "users", skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) user_names: BTreeSet<String>,
+    /// The users that had been deleted, so that a restore does not revive them.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) deleted_users: BTreeSet<String>,
     /// The file with the Secrets, which only an encrypted backup has.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) secrets: Option<FileView>,
@@ -115,6 +122,7 @@ impl Manifest {
             snapshot,
             ensemble: source.ensemble,
             user_names: BTreeSet::new(),
+            deleted_users: BTreeSet::new(),
             secrets: None,
             unread_secrets: Vec::new(),
             checksum: None,
@@ -124,6 +132,16 @@ impl Manifest {
     /// Returns the ensemble's settings, if the backup has them and this release can read them.
     pub(crate) fn settings(&self) -> Option<Ensemble> {
         serde_json::from_value(self.ensemble.clone()?).ok()
+    }
+
+    /// Records the names of the current and the deleted users from the identity's metadata.
+    pub(crate) fn record_users(&mut self, name: &EnsembleName, identity: &Secret) {
+        let registered = identity_secret::registered(identity);
+        self.user_names = registered
+            .iter()
+            .filter_map(|it| name.user_of_secret(it))
+            .collect();
+        self.deleted_users = user_records::deleted_users(identity);
     }
 
     /// Returns the users that the ensemble is known to have had, without the plugin's own.

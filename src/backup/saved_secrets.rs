@@ -1,7 +1,6 @@
 //! The Secrets that an encrypted backup carries, so that clients can log in after a restore.
 
 use std::collections::BTreeMap;
-use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
@@ -35,6 +34,8 @@ pub(crate) struct SavedSecrets {
 #[derive(Default)]
 pub(crate) struct Collected {
     pub(crate) secrets: SavedSecrets,
+    /// The identity's metadata.
+    pub(crate) identity: Secret,
     /// The Secrets that the ensemble should have, but that do not exist.
     pub(crate) missing: Vec<String>,
     pub(crate) unreadable: Vec<(String, Fault)>,
@@ -106,11 +107,14 @@ impl Collected {
 /// Reads the CAs, the passwords and the client certificates of an ensemble.
 pub(crate) async fn collect(cluster: &Cluster, ensemble: &Ensemble) -> Collected {
     let mut collected = Collected::default();
-    let registered = cluster.registered_secret_names(&cluster.namespace, &ensemble.name);
-    let registered = registered.await.unwrap_or_else(|fault| {
-        collected.unreadable.push((ensemble.name.identity(), fault));
-        BTreeSet::new()
-    });
+    match cluster
+        .identity_metadata(&cluster.namespace, &ensemble.name)
+        .await
+    {
+        Ok(identity) => collected.identity = identity,
+        Err(fault) => collected.unreadable.push((ensemble.name.identity(), fault)),
+    }
+    let registered = identity_secret::registered(&collected.identity);
     let required = identity_secret::required_secrets(ensemble);
     for (name, purpose) in secrets_to_save(ensemble, &registered) {
         let is_expected = required.contains(&name) || matches!(purpose, SecretPurpose::Password(_));

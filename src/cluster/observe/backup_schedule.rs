@@ -146,12 +146,22 @@ impl Cluster {
         namespace: &str,
         name: &EnsembleName,
     ) -> Result<BTreeSet<String>, Fault> {
+        let identity = self.identity_metadata(namespace, name).await?;
+        Ok(identity_secret::registered(&identity))
+    }
+
+    /// Returns the identity without its data, or an empty Secret if there is none.
+    pub(crate) async fn identity_metadata(
+        &self,
+        namespace: &str,
+        name: &EnsembleName,
+    ) -> Result<Secret, Fault> {
         let secrets: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
         let found = secrets.get_metadata_opt(&name.identity()).await?;
-        Ok(identity_secret::registered(&Secret {
+        Ok(Secret {
             metadata: found.map(|it| it.metadata).unwrap_or_default(),
             ..Secret::default()
-        }))
+        })
     }
 
     /// Returns the status of scheduled backups, if there is a schedule.

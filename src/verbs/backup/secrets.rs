@@ -13,6 +13,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::manifest::identity_secret;
 use crate::manifest::scheduled_backup_access::secrets_to_save;
 use crate::ui::Ui;
 use crate::zookeeper::snapshot::file_format::Reader;
@@ -44,11 +45,7 @@ pub(super) async fn include(
     warn_of_external_secret(ui, &ensemble);
     let (manifest, readable) = (&mut backup.manifest, collected.require_readable());
     manifest.unread_secrets = collected.unreadable_names();
-    let absent = collected.missing.iter().chain(&manifest.unread_secrets);
-    let absent = absent.filter_map(|it| name.user_of_secret(it));
-    manifest.user_names = absent
-        .chain(collected.secrets.users.keys().cloned())
-        .collect();
+    manifest.record_users(name, &collected.identity);
     backup.secrets = Some(collected.secrets);
     readable
 }
@@ -59,22 +56,17 @@ pub(super) async fn leave_out(context: &Context<'_>, backup: &mut Backup) -> Res
         return Ok(());
     };
     let name = &ensemble.name;
-    let registered = cluster
-        .registered_secret_names(&cluster.namespace, name)
-        .await;
-    if registered.is_err()
-        && (ensemble.security.needs_secrets() || has_digest_acl(&backup.snapshot)?)
+    let identity = cluster.identity_metadata(&cluster.namespace, name).await;
+    if identity.is_err() && (ensemble.security.needs_secrets() || has_digest_acl(&backup.snapshot)?)
     {
         context.ui.warning(&format!(
             "the backup has no passwords or keys, and may not name every user, because Secret {} could not be read (get secrets)",
             name.identity()
         ));
     }
-    let registered = registered.unwrap_or_default();
-    backup.manifest.user_names = registered
-        .iter()
-        .filter_map(|it| name.user_of_secret(it))
-        .collect();
+    let identity = identity.unwrap_or_default();
+    backup.manifest.record_users(name, &identity);
+    let registered = identity_secret::registered(&identity);
     warn_of_omitted(context.ui, &ensemble, &registered);
     warn_of_external_secret(context.ui, &ensemble);
     Ok(())
