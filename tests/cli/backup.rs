@@ -3,12 +3,14 @@
 mod admin_server;
 mod corruption;
 pub(crate) mod disk_archives;
+mod encryption;
 mod fuzzed;
 mod inspect;
 mod overwriting;
 mod reader;
 pub(crate) mod samples;
 pub(crate) mod schedule;
+mod schedule_access;
 
 use std::collections::BTreeMap;
 use std::io::Read as _;
@@ -79,7 +81,10 @@ async fn a_snapshot_and_what_it_is() {
     assert_eq!(manifest["verified"], true, "it is the leader's");
     assert_eq!(manifest["sessions"], 1, "its own is not among them");
     assert_eq!(manifest["ensemble"]["replicas"], 3);
-    assert!(!world.api.log().contains("secrets"), "{}", world.api.log());
+    // The identity's metadata names the users.
+    let log = world.api.log();
+    let secrets: Vec<&str> = log.lines().filter(|it| it.contains("secrets")).collect();
+    assert_eq!(secrets, ["get secrets/zk-identity"]);
     assert_eq!(world.api.changes(), "");
 }
 
@@ -149,7 +154,7 @@ async fn of_what_a_server_has_on_its_disk() {
         path.display()
     );
     assert_eq!(world.zk(&line).await.succeeded().stderr, said);
-    assert_eq!(world.api.log().lines().count(), 1, "{}", world.api.log());
+    assert_eq!(world.api.log().lines().count(), 2, "{}", world.api.log());
     let files = unpacked(&std::fs::read(&path).unwrap());
     let manifest: Value = serde_json::from_slice(&files["manifest.json"]).unwrap();
     assert_eq!(manifest["ensemble"]["replicas"], 3);

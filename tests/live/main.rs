@@ -19,6 +19,7 @@ mod adopt;
 mod applications;
 mod backup;
 mod backup_destinations;
+mod backup_schedule;
 mod breaking;
 mod chaos;
 mod client_libraries;

@@ -1,0 +1,290 @@
+//! `--encrypt-to` and `--decrypt-with`, checked against the `age` program.
+
+use std::fs;
+
+use age::secrecy::ExposeSecret as _;
+use kubectl_zk::error::Exit;
+use serde_json::Value;
+
+use crate::backup::samples::BACKUP;
+use crate::backup::samples::Scratch;
+use crate::backup::unpacked;
+use crate::fake::World;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
+use crate::fake::members::Members;
+
+/// A folder with three key files, and the flag that encrypts to the first, `key`.
+pub(super) fn keys() -> (Scratch, String) {
+    let scratch = Scratch::new(
+        BACKUP,
+        "for it in key second wrong; do age-keygen -o $it; done; mkdir out",
+    );
+    let flag = format!("--encrypt-to={}", scratch.run("age-keygen -y key").1.trim());
+    (scratch, flag)
+}
+
+pub(super) async fn after(lines: &[&str]) -> World {
+    let world = World::default();
+    world.servers.set_members(Members::new(3, 0, 1));
+    for line in lines {
+        world.zk(line).await.succeeded();
+    }
+    world
+}
+
+async fn with_user() -> World {
+    after(&["create zk", "user create zk app"]).await
+}
+
+fn file(archive: &[u8], name: &str) -> Value {
+    serde_json::from_slice(&unpacked(archive)[name]).unwrap()
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_an_encrypted_backup_has_the_secrets() {
+    const NAMES: [&str; 5] = [
+        "zk-client-ca",
+        "zk-quorum-ca",
+        "zk-tls-app",
+        "zk-user-app",
+        "zk-user-kubectl-zk",
+    ];
+    let world = after(&[
+        "create zk --tls --sasl",
+        "user create zk app",
+        "tls client zk app --secret",
+    ])
+    .await;
+    let (scratch, flag) = keys();
+    scratch.run("cp in/snapshot.* snapshot");
+    let line = format!(
+        "backup zk -o - --from {}",
+        scratch.path("snapshot").display()
+    );
+    let plain = world.zk(&line).await;
+    assert!(
+        plain.succeeded().stderr.contains(&NAMES.join(", ")),
+        "{}",
+        plain.stderr
+    );
+    assert_eq!(unpacked(&plain.bytes).len(), 2);
+    assert_eq!(file(&plain.bytes, "manifest.json")["users"][0], "app");
+
+    let second = scratch.run("age-keygen -y second").1;
+    let encrypted = world
+        .zk(&format!("{line} {flag} --encrypt-to {second}"))
+        .await;
+    fs::write(scratch.path("b.age"), &encrypted.succeeded().bytes).unwrap();
+    let (code, said) = scratch.run(
+        "age -d -i key b.age >b.tgz; age -d -i second b.age | cmp - b.tgz; zk backup verify b.tgz",
+    );
+    assert!(
+        code == 0 && NAMES.iter().all(|it| said.contains(it)),
+        "{said}"
+    );
+    let saved = file(&fs::read(scratch.path("b.tgz")).unwrap(), "secrets.json");
+    let places = [
+        "/clientCa",
+        "/quorumCa",
+        "/clientCertificates/app",
+        "/users/app",
+        "/users/kubectl-zk",
+    ];
+    for (name, place) in NAMES.iter().zip(places) {
+        assert_eq!(
+            saved.pointer(place).unwrap()["data"],
+            world.api.object("secrets", name).unwrap()["data"]
+        );
+    }
+    assert!(!saved.to_string().contains("superDigest"));
+    let (code, said) = scratch
+        .run("tar -xf b.tgz -C out; sed -i s/app/apq/ out/secrets.json; zk backup verify out");
+    assert!(code == 2 && said.contains("it is damaged"), "{said}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn users_without_sasl_are_named_too() {
+    let world = after(&[
+        "create zk",
+        "user create zk app",
+        "user create zk old",
+        "user delete zk old --yes",
+    ])
+    .await;
+    let made = world.zk("backup zk -o -").await;
+    assert!(
+        made.succeeded()
+            .stderr
+            .contains("certificates: zk-user-app\nhint: "),
+        "{}",
+        made.stderr
+    );
+    let manifest = file(&made.bytes, "manifest.json");
+    assert_eq!(
+        [&manifest["users"][0], &manifest["deletedUsers"][0]],
+        ["app", "old"]
+    );
+}
+
+#[test]
+fn every_reader_opens_what_age_encrypted() {
+    let (scratch, _) = keys();
+    let (code, said) = scratch.run(
+        r#"age -e -i key original >b.age; age -e -a -i key original >armored; zip -q b.zip b.age
+        for it in b.age armored b.zip -; do zk backup verify $it --decrypt-with key <b.age; done
+        zk backup show b.age --tree --decrypt-with wrong --decrypt-with key | cmp - <(zk backup show original --tree)
+        zk backup diff b.age armored --decrypt-with - <key
+        zk backup diff original b.age --decrypt-with <(cat key)
+        sed 's/$/\r/' key >crlf; iconv -t UTF-16 crlf >utf16; echo $(cat key) >joined; cat wrong key >both
+        printf '\xef\xbb\xbf  %s ' $(tail -1 key) >bom; echo "KEY=\"$(tail -1 key)\"" >quoted
+        for it in crlf utf16 joined both bom quoted; do zk backup verify b.age --decrypt-with $it; done"#,
+    );
+    assert_eq!(code, 0, "{said}");
+}
+
+#[test]
+fn an_unusable_key_or_file_is_explained() {
+    let (scratch, _) = keys();
+    scratch.run("age -e -i key original >b.age; age-keygen -y key >public; head -c -9 key >short");
+    let key = scratch.run("tail -1 key").1;
+    for (arguments, expected) in [
+        ("b.age", "add --decrypt-with FILE"),
+        ("b.age --decrypt-with wrong", "not encrypted to any key"),
+        ("b.age --decrypt-with absent", "cannot read absent"),
+        ("b.age --decrypt-with public", "only a public key"),
+        ("b.age --decrypt-with short", "mistyped or incomplete"),
+        ("b.age --decrypt-with original", "no private key"),
+        ("key --decrypt-with b.age", "encrypted itself"),
+        (
+            "b.age --decrypt-with \"$(cat key)\"",
+            "was given a private key",
+        ),
+        ("- --decrypt-with - <b.age", "cannot both"),
+        ("<(head -c 60 b.age) --decrypt-with key", "cut short"),
+        ("<(head -c 184 b.age) --decrypt-with key", "cut short"),
+        ("<(head -c -1 b.age) --decrypt-with key", "cut short"),
+        ("<(cat b.age public) --decrypt-with key", "damaged"),
+    ] {
+        let (code, said) = scratch.run(&format!("zk backup verify {arguments}"));
+        assert!(
+            code == 2 && said.contains(expected) && !said.contains(&key[16..30]),
+            "{arguments}: {said}"
+        );
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_wrong_recipient_is_refused_and_not_repeated() {
+    let (world, (scratch, _)) = (World::with_zk().await, keys());
+    let [private, public] = ["tail -1 key", "age-keygen -y key"].map(|it| scratch.run(it).1);
+    for (value, expected) in [
+        (private.trim(), "a private key"),
+        (&public[..50], "mistyped"),
+        ("Cargo.toml", "the name of a file"),
+        ("ssh-ed25519", "an SSH key"),
+    ] {
+        for place in ["-o -", "--schedule @daily --to pvc/b --image zk:1"] {
+            let said = world
+                .zk(&format!("backup zk {place} --encrypt-to {value}"))
+                .await;
+            assert_eq!(said.exit, Exit::Usage);
+            assert!(
+                said.stderr.contains(expected) && !said.to_string().contains(value),
+                "{said}"
+            );
+        }
+    }
+    assert_eq!(world.api.log(), "");
+}
+
+#[tokio::test(start_paused = true)]
+async fn post_quantum_keys_work_but_do_not_mix() {
+    let (world, (scratch, classic)) = (World::with_zk().await, keys());
+    let key = age::pq::Identity::generate();
+    fs::write(scratch.path("pq"), key.to_string().expose_secret()).unwrap();
+    let line = format!(
+        "backup zk -o {} --encrypt-to {}",
+        scratch.path("b.age").display(),
+        key.to_public()
+    );
+    world.zk(&line).await.succeeded();
+    assert_eq!(scratch.run("zk backup verify b.age --decrypt-with pq").0, 0);
+    assert_eq!(
+        world.zk(&format!("{line} {classic}")).await.exit,
+        Exit::Usage
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_unreadable_secret_fails_the_backup_and_displaces_nothing() {
+    for denied in ["get secrets/zk-user-app", "get secrets/zk-identity"] {
+        let (world, (scratch, flag)) = (with_user().await, keys());
+        let [to_folder, to_file] = ["out --keep 1", "b.tar.zst.age"]
+            .map(|it| format!("backup zk {flag} -o {}", scratch.path(it).display()));
+        world.zk(&to_folder).await.succeeded();
+        world.zk(&to_file).await.succeeded();
+        assert_eq!(
+            scratch
+                .run("age -d -i key b.* | zstd -t; sha256sum b.* out/* >sums")
+                .0,
+            0
+        );
+        world
+            .api
+            .fault(Trigger::Always(denied), ApiFault::Forbidden);
+        let expected = denied.replace("get secrets/", "cannot read these Secrets: ");
+        for line in [&to_folder, &to_folder, &to_file] {
+            let said = world.zk(line).await;
+            assert!(said.failed().stderr.contains(&expected), "{said}");
+        }
+        let (code, said) =
+            scratch.run("sha256sum -c sums; zk backup verify out/*-partial.* --decrypt-with key");
+        assert!(code == 0 && said.contains("it is incomplete"), "{said}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_deleted_secret_is_named() {
+    let (world, (_, flag)) = (with_user().await, keys());
+    world.api.store(|it| it.remove("secrets", "zk-user-app"));
+    let made = world.zk(&format!("backup zk -o - {flag}")).await;
+    assert!(
+        made.succeeded()
+            .stderr
+            .contains("do not exist: zk-user-app")
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn retention_needs_no_key() {
+    let (world, (scratch, flag)) = (World::with_zk().await, keys());
+    world.zk("create zk -n other").await.succeeded();
+    let back_up = async |flags: &str| {
+        let line = format!("backup zk {} {flags}", scratch.path("out").display());
+        let made = world.zk(&line).await;
+        let path = made.succeeded().stderr.split_once("wrote ").unwrap().1;
+        path.split_once(':').unwrap().0.to_owned()
+    };
+    let exists = |path: &String| fs::exists(path).unwrap();
+    let keep = format!("{flag} --keep 2");
+    let foreign = back_up(&format!("{flag} -n other")).await;
+    let plain = back_up("").await;
+    let good = back_up(&keep).await;
+    let renamed = good.replace(".tgz", "-golden.tgz");
+    fs::copy(&good, &renamed).unwrap();
+    let damaged = back_up(&keep).await;
+    let mut bytes = fs::read(&damaged).unwrap();
+    bytes[600] ^= 1;
+    fs::write(&damaged, bytes).unwrap();
+    let newer = back_up(&keep).await;
+    assert_eq!([&plain, &good, &damaged].map(exists), [false, true, true]);
+    back_up(&format!("{flag} --keep-days 1")).await;
+    back_up("--keep 1").await;
+    assert_eq!([&good, &newer].map(exists), [true; 2]);
+    back_up(&keep).await;
+    assert_eq!(
+        [&good, &newer, &foreign, &renamed].map(exists),
+        [false, false, true, true]
+    );
+}
