@@ -194,8 +194,11 @@ impl From<Manifest> for BackupView {
             top,
             snapshot,
             ensemble,
+            user_names: users,
+            deleted_users,
+            secrets,
+            unread_secrets,
             checksum,
-            ..
         } = manifest;
         Self {
             api_version,
@@ -219,6 +222,10 @@ impl From<Manifest> for BackupView {
             top,
             snapshot,
             ensemble,
+            users,
+            deleted_users,
+            secrets,
+            unread_secrets,
             checksum,
         }
     }

@@ -1,5 +1,7 @@
 //! The output that describes a backup: its manifest, and the last scheduled backup.
 
+use std::collections::BTreeSet;
+
 use jiff::SignedDuration;
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -72,6 +74,18 @@ pub(crate) struct BackupView {
     /// ensemble.
     #[schemars(with = "Option<std::collections::BTreeMap<String, Value>>")]
     pub ensemble: Option<Value>,
+    /// The names of the ensemble's users; absent if it has none, or if they could not be read.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub users: BTreeSet<String>,
+    /// The names of the users that had been deleted.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub deleted_users: BTreeSet<String>,
+    /// The file with the CAs and passwords, which only an encrypted backup has.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub secrets: Option<FileView>,
+    /// The Secrets that an encrypted backup lacks because they could not be read.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub unread_secrets: Vec<String>,
     /// The SHA-256 of all other fields as compact JSON with sorted keys, in hexadecimal. A backup without it is valid.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub checksum: Option<String>,

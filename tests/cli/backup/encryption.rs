@@ -13,6 +13,7 @@ use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
+use crate::fake::schema::schema_errors;
 
 /// A folder with three key files, and the flag that encrypts to the first, `key`.
 pub(super) fn keys() -> (Scratch, String) {
@@ -84,6 +85,8 @@ async fn only_an_encrypted_backup_has_the_secrets() {
         "{said}"
     );
     let saved = file(&fs::read(scratch.path("b.tgz")).unwrap(), "secrets.json");
+    let manifest = file(&fs::read(scratch.path("b.tgz")).unwrap(), "manifest.json");
+    assert_eq!(schema_errors("Backup", &manifest), [""; 0]);
     let places = [
         "/clientCa",
         "/quorumCa",
