@@ -129,10 +129,21 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
 
     /// Runs the plan until it completes or another change preempts it.
     pub(crate) async fn run(&self, lease: &ChangeLease<'_>) -> Result<DriveResult, Error> {
+        self.run_checked(lease, async |_: &Observed, _: &Step| Ok(true))
+            .await
+    }
+
+    /// Like `run`, but performs a step only if `is_cleared` agrees, and otherwise observes again.
+    pub(crate) async fn run_checked(
+        &self,
+        lease: &ChangeLease<'_>,
+        is_cleared: impl AsyncFn(&Observed, &Step) -> Result<bool, Error>,
+    ) -> Result<DriveResult, Error> {
         let state = RefCell::new(DriverState::default());
         let pace = Pace::with_notifications(self.context.cluster.watch_pods(self.name));
         let reconciler = EnsembleReconciler {
             drive: self,
+            is_cleared,
             lease,
             pace: &pace,
             state: &state,
@@ -241,8 +252,9 @@ impl DriveResult {
 }
 
 /// One run of a `Drive`.
-struct EnsembleReconciler<'a, N> {
+struct EnsembleReconciler<'a, N, C> {
     drive: &'a Drive<'a, N>,
+    is_cleared: C,
     lease: &'a ChangeLease<'a>,
     pace: &'a Pace,
     state: &'a RefCell<DriverState>,
@@ -251,7 +263,11 @@ struct EnsembleReconciler<'a, N> {
     began: Instant,
 }
 
-impl<N: Fn(&Observed, &Run) -> Next> Reconciler for EnsembleReconciler<'_, N> {
+impl<N, C> Reconciler for EnsembleReconciler<'_, N, C>
+where
+    N: Fn(&Observed, &Run) -> Next,
+    C: AsyncFn(&Observed, &Step) -> Result<bool, Error>,
+{
     /// The ensemble, and the time at which it was observed.
     type Observation = (Observed, Instant);
     type Step = Step;
@@ -277,6 +293,10 @@ impl<N: Fn(&Observed, &Run) -> Next> Reconciler for EnsembleReconciler<'_, N> {
         }
         match next {
             Next::Done => Ok(Decision::Done(seen)),
+            Next::Do(step) if !(self.is_cleared)(&seen, &step).await? => {
+                pace.skip_wait();
+                Ok(Decision::Wait)
+            }
             Next::Do(step) => Ok(Decision::Do(step, (seen, looked))),
             Next::Wait(reason) => {
                 require_probe_permission(drive.context, &seen).await?;

@@ -34,6 +34,7 @@ use crate::error::Error;
 use crate::plan::create::await_quorum;
 use crate::plan::create::await_quorum::Next;
 use crate::plan::create::await_quorum::Waiting;
+use crate::plan::guard::data::intent_for_disks;
 use crate::poll;
 use crate::poll::Pace;
 use crate::ui::Line;
@@ -206,9 +207,7 @@ async fn mark_disks(context: &Context<'_>, seen: &Observed) -> Result<(), Fault>
     }
     let uuid = context.cluster.uuid(&seen.name).await?;
     let committed = seen.committed().map(quorum::voters);
-    let intent = seen
-        .ensemble()
-        .and_then(|ensemble| serde_json::to_string(ensemble).ok());
+    let intent = intent_for_disks(seen).and_then(|it| serde_json::to_string(&it).ok());
     let disk_mark = DiskMark {
         uuid: &uuid,
         intent: intent.as_deref().unwrap_or_default(),

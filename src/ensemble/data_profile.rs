@@ -10,6 +10,9 @@ pub(crate) struct DataProfile {
     /// The number of znodes that are not ephemeral.
     pub(crate) znodes: u64,
     pub(crate) ttl_znodes: u64,
+    /// Some TTL znodes, and some in the format of ZooKeeper 3.5.3. Known only for a serving ensemble.
+    pub(crate) ttl_examples: Vec<String>,
+    pub(crate) old_ttl_examples: Vec<String>,
     /// The size of the longest data or path, and its znode.
     pub(crate) largest_znode: (u64, String),
     /// Known only for data that came with its logs.

@@ -290,12 +290,14 @@ impl Ensemble {
     /// The value of the system property `zookeeper.KEY`. A key of `zoo.cfg` replaces one from the command line
     /// (`QuorumPeerConfig.parseProperties`).
     pub(crate) fn property(&self, key: &str) -> Option<&str> {
-        let prefix = format!("-Dzookeeper.{key}=");
+        let prefix = format!("-Dzookeeper.{key}");
         let flag = self
             .jvm_flags
             .split_whitespace()
             .rev()
-            .find_map(|it| it.strip_prefix(&prefix));
+            .filter_map(|it| it.strip_prefix(&prefix))
+            // Without a value, Java sets the property to the empty string.
+            .find_map(|rest| rest.strip_prefix('=').or(rest.is_empty().then_some("")));
         self.config.get(key).map(String::as_str).or(flag)
     }
 

@@ -11,6 +11,7 @@ pub(crate) mod hard_quotas;
 pub mod identity;
 pub mod inspection;
 pub(crate) mod known_or_hidden;
+pub(crate) mod launch;
 pub(crate) mod loaded_users;
 pub(crate) mod manual_peer_service;
 mod pod;

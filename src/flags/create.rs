@@ -9,9 +9,11 @@ use crate::ensemble::intent;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::roles::MAX_OBSERVERS;
+use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::security::SecurityFlags;
 pub(crate) use crate::flags::unset::Unset;
 pub use crate::flags::update::UpdateFlags;
 use crate::flags::value_parsers::User;
@@ -20,7 +22,7 @@ use crate::flags::value_parsers::object_name;
 use crate::flags::value_parsers::user;
 
 /// The desired ensemble.
-#[derive(Args, Debug, Default, PartialEq)]
+#[derive(Args, Clone, Debug, Default, PartialEq)]
 pub struct EnsembleFlags {
     /// Number of voting servers, 1 to 9, preferably odd [default: 3]
     #[arg(long, value_name = "N")]
@@ -86,6 +88,40 @@ impl EnsembleFlags {
         self.change.over(usual)
     }
 
+    /// Applies the flags to the settings on retained disks. `described` is the ensemble that they
+    /// describe on their own, with its security settings and network policy already decided.
+    pub(crate) fn over_retained(
+        &self,
+        described: &Ensemble,
+        retained: &Ensemble,
+    ) -> Result<Ensemble, Error> {
+        let (mut flags, mut base) = (self.clone(), retained.clone());
+        let change = &mut flags.change;
+        // The files have been read, and a pipe cannot be read again.
+        change.config_file = None;
+        change.config = described
+            .config
+            .iter()
+            .map(|(key, value)| format!("{key}={value}"))
+            .collect();
+        if change.pod_template.take().is_some() {
+            base.pod_template.clone_from(&described.pod_template);
+        }
+        if let Some(given) = &mut change.jvm_flags {
+            *given = with_omitted_properties(given, &retained.jvm_flags);
+        }
+        change.security = SecurityFlags::default();
+        (*base.security).clone_from(&described.security);
+        if !described.network_policy {
+            base.allow_from.clear();
+        }
+        let mut merged = flags.over(base)?;
+        (*merged.security).clone_from(&described.security);
+        merged.network_policy = described.network_policy;
+        merged.network_policy_mode = described.network_policy_mode;
+        Ok(merged)
+    }
+
     /// Returns the defaults that are left for the plugin to choose.
     pub(crate) fn omitted(&self) -> OmittedFlags {
         OmittedFlags {
@@ -104,6 +140,24 @@ impl EnsembleFlags {
     pub(crate) fn is_empty(&self) -> bool {
         *self == Self::default()
     }
+}
+
+/// Adds ZooKeeper's own system properties from `retained`, unless `given` sets them.
+fn with_omitted_properties(given: &str, retained: &str) -> String {
+    fn key(flag: &str) -> Option<&str> {
+        flag.strip_prefix("-D")?.split('=').next()
+    }
+    let is_omitted = |name: &str| {
+        (name.starts_with("zookeeper.")
+            || name.starts_with("jute.")
+            || SYSTEM_PROPERTIES.contains(&name))
+            && given.split_whitespace().all(|it| key(it) != Some(name))
+    };
+    let kept = retained
+        .split_whitespace()
+        .filter(|it| key(it).is_some_and(is_omitted));
+    let all: Vec<&str> = kept.chain([given]).filter(|it| !it.is_empty()).collect();
+    all.join(" ")
 }
 
 // Former public names, kept for compatibility.

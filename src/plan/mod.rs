@@ -12,6 +12,7 @@ pub mod conflict;
 pub mod create;
 pub(crate) mod disk_fit;
 pub mod durable_majority_checks;
+pub(crate) mod guard;
 pub mod members;
 pub(crate) mod observation_queries;
 pub mod refusal;

@@ -62,7 +62,7 @@ pub const VERB: VerbSpec = VerbSpec {
 /// Safe to run again: it completes a partial ensemble and leaves a complete one unchanged. If the
 /// flags differ from the ensemble's settings, it fails and lists the differences. With only a name,
 /// it keeps the current settings. Disks retained from a deleted ensemble of the same name are
-/// reused with their data.
+/// reused with their data, and with the settings that the flags omit.
 #[derive(Args, Debug)]
 pub struct CreateArgs {
     /// Name of the ensemble
@@ -136,6 +136,7 @@ impl CreateArgs {
             ));
         }
         let (name_only, omitted) = (desired.is_empty(), desired.omitted());
+        let flags = (!name_only).then(|| Box::new(desired.clone()));
         let ensemble = desired.intent(name)?;
         for advice in ensemble.warnings() {
             ui.warning(&advice);
@@ -144,6 +145,7 @@ impl CreateArgs {
             ensemble,
             CreateOptions {
                 name_only,
+                flags,
                 omitted,
                 restored: None,
                 must_exist: false,

@@ -47,6 +47,7 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
+use crate::workflow::guard;
 use crate::workflow::pod_admission;
 use crate::workflow::security::required_secrets;
 
@@ -133,6 +134,7 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
         output: &args.how.output,
     };
     let (seen, plan) = drive.preview(&aim, &first).await?;
+    guard::check_steps(context, &seen, &plan.steps, &what).await?;
     pod_admission::check_unchanged(context, &seen, &plan.steps, &args.how).await?;
     if args.how.is_dry_run() {
         return args

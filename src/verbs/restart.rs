@@ -27,6 +27,7 @@ use crate::flags::value_parsers;
 use crate::plan::rolling::restart;
 use crate::plan::rolling::restart::Targets;
 use crate::plan::run_state::Run;
+use crate::plan::step::Step;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
 use crate::rights::requirement::PORT_FORWARD;
@@ -41,6 +42,8 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
+use crate::workflow::guard::Guard;
+use crate::workflow::guard::verdict::Route;
 use crate::workflow::pod_admission;
 use crate::workflow::security::required_secrets;
 
@@ -142,6 +145,15 @@ pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error
     warn_of_drift(context, &first, |finding| {
         finding.servers.iter().any(|id| restarted.contains(id))
     });
+    let guard = Guard::new(context, "restart", Route::Pending);
+    // The plan may end at a wait, before it has named all servers.
+    let restart = |&server: &ServerId| Step::Restart {
+        server,
+        serves: true,
+        leads: false,
+    };
+    let restarts: Vec<Step> = restarted.iter().map(restart).collect();
+    guard.check_steps(&seen, &restarts).await?;
     pod_admission::check_unchanged(context, &seen, &plan.steps, &args.how).await?;
     if args.how.is_dry_run() {
         return args.how.print_dry_run(context, &seen, plan, "restarted");
@@ -149,7 +161,7 @@ pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error
     warn_of_outage(context, &first, &plan.steps);
     let lease = drive.acquire_lease(&goal, FenceScope::Servers).await?;
     let work = async {
-        let mut result = Box::pin(drive.run(&lease)).await?;
+        let mut result = Box::pin(guard.run(&drive, &lease)).await?;
         lease.release_and_update(&mut result.seen).await?;
         print_result(context, &args.how.output, &result, "restarted")?;
         Ok(Exit::Success)

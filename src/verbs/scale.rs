@@ -52,6 +52,7 @@ use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
+use crate::workflow::guard;
 use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `scale`. Permissions are listed in request order.
@@ -207,6 +208,7 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
     let aim = aim(goal);
     let (seen, plan) = drive.preview(&aim, &first).await?;
     check_current(&args, &seen)?;
+    guard::check_steps(context, &seen, &plan.steps, "scale").await?;
     if args.dry_run != DryRun::None {
         return dry_run(context, &args, &seen, &desired, plan).await;
     }

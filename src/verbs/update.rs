@@ -3,7 +3,6 @@
 
 mod args;
 mod desired_state;
-pub(crate) mod version_check;
 
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
@@ -12,6 +11,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::flags::value_parsers::check_release;
 use crate::health::checks::drift::removed_fields::REMOVED_FIELD;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
@@ -176,7 +176,9 @@ pub const VERB: VerbSpec = VerbSpec {
 pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "update").await?;
     let desired = desired_ensemble(context, &args, &first).await?;
-    version_check::check(context, &first, &desired)?;
+    if first.ensemble().is_some_and(|it| it.image != desired.image) {
+        check_release(&desired.image)?;
+    }
     advise(context, &first, &desired);
     if !args.force_conflicts {
         // The update restores removed fields, so they need no warning.

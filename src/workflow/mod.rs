@@ -4,6 +4,7 @@
 pub(crate) mod adopt;
 pub(crate) mod backup_schedule;
 pub(crate) mod create;
+pub(crate) mod guard;
 pub(crate) mod pod_admission;
 pub(crate) mod restore;
 pub(crate) mod security;

@@ -21,6 +21,7 @@ mod exec;
 mod fake;
 mod finding_ids;
 mod generated_pages;
+mod guard;
 mod help;
 mod input_parsing;
 mod logs;

@@ -38,6 +38,7 @@ mod disk_ownership;
 mod endpoints;
 mod failover;
 mod four_letter_words;
+mod guard;
 mod harness;
 mod hints;
 mod join_failures;

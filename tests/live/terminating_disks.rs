@@ -158,7 +158,7 @@ fn a_limit_that_is_too_small() {
     let big = "zkCli.sh create /big $(head -c 30000 /dev/zero | tr '\\0' x)";
     zk.in_pod(1, &["bash", "-c", big]).ok();
     let lowered = zk
-        .roll("update --jvm-flags=-Djute.maxbuffer=8192")
+        .roll("update --jvm-flags=-Djute.maxbuffer=8192 --force")
         .exits_with(1);
     println!("{}", lowered.error());
     let hints = lowered.hinted();

@@ -126,7 +126,9 @@ pub(crate) fn assemble_ensemble(
         seen.intent = Intent::Unreadable("it cannot be seen".to_owned());
     }
     add_objects(&mut seen, listed, &of_it);
-    if !seen.is_managed() {
+    if seen.is_managed() {
+        add_launches(&mut seen, listed, &of_it);
+    } else {
         add_manual_members(&mut seen, listed);
     }
     add_pods(&mut seen, listed, &of_it, probes);
@@ -182,6 +184,26 @@ fn add_objects(seen: &mut Observed, listed: &ObjectLists, of_it: &dyn Fn(&Metada
         let peer = peer.filter(|(prefix, _)| prefix == seen.name.as_str());
         if let Some(member) = peer.and_then(|(_, id)| seen.members.get_mut(id)) {
             member.address.clone_from(&service.fact.address);
+        }
+    }
+}
+
+fn add_launches(seen: &mut Observed, listed: &ObjectLists, of_it: &dyn Fn(&Metadata) -> bool) {
+    let launches = &mut seen.extension_mut().launches;
+    let sets = listed.stateful_sets.iter().map(|it| &it.meta);
+    let objects = sets.chain(listed.pods.iter().map(|it| &it.meta));
+    launches.by_object = objects
+        .filter(|it| of_it(it))
+        .filter_map(|it| Some((it.name.clone(), it.launch.as_deref()?.clone())))
+        .collect();
+    for map in listed
+        .config_maps
+        .iter()
+        .flatten()
+        .filter(|it| of_it(&it.meta))
+    {
+        if let Some(text) = map.fact.data.as_ref().and_then(|it| it.get("zoo.cfg")) {
+            launches.configs.insert(map.meta.name.clone(), text.clone());
         }
     }
 }

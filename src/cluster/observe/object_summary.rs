@@ -22,6 +22,7 @@ use serde::de::DeserializeOwned;
 use crate::cluster::observe::object_facts;
 use crate::cluster::observe::object_facts::externally_edited_fields::editor;
 use crate::cluster::observe::object_facts::externally_edited_fields::external_fields;
+use crate::cluster::observe::object_facts::launch::launch;
 use crate::cluster::observe::object_facts::qualified_name;
 use crate::cluster::observe::object_facts::scheduling::requests_cpu;
 use crate::cluster::observe::object_facts::stateful_set::template_users;
@@ -34,6 +35,7 @@ use crate::ensemble::observed;
 use crate::ensemble::observed::EditScope;
 use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::Workload;
+use crate::ensemble::observed::launch::Launch;
 use crate::ensemble::observed::user_logins::Revisions;
 use crate::ensemble::security;
 use crate::manifest::config_maps;
@@ -42,7 +44,8 @@ use crate::manifest::peer_address_config_map;
 use crate::manifest::scheduled_backup_objects;
 
 /// The ConfigMap keys that a summary retains.
-const RETAINED_KEYS: [&str; 3] = [
+const RETAINED_KEYS: [&str; 4] = [
+    "zoo.cfg",
     config_maps::INTENT,
     peer_address_config_map::ADDRESSES,
     scheduled_backup_objects::LAST_BACKUP_KEY,
@@ -73,6 +76,8 @@ pub(crate) struct Metadata {
     pub external_edits: Vec<ExternalEdit>,
     /// The SASL users of a pod template. `Workload` is public, so it cannot hold them.
     pub template_users: Option<Revisions>,
+    /// What a pod or a StatefulSet passes to its server.
+    pub launch: Option<Box<Launch>>,
 }
 
 /// The kind-specific part of a summary.
@@ -90,6 +95,10 @@ pub(crate) trait Fact: Clone + Debug {
 
     /// Returns an external edit outside the spec, if there is one.
     fn edited(_: &Self::Object) -> Option<ExternalEdit> {
+        None
+    }
+
+    fn pod_spec(_: &Self::Object) -> Option<&v1::PodSpec> {
         None
     }
 }
@@ -141,6 +150,7 @@ impl<'de, T: Fact> Deserialize<'de> for Summary<T> {
         let (mut about, fact) = (Metadata::of(&object), T::of(&object));
         about.external_edits.extend(T::edited(&object));
         about.template_users = T::template_users(&object);
+        about.launch = T::pod_spec(&object).and_then(launch).map(Box::new);
         Ok(Self { meta: about, fact })
     }
 }
@@ -162,6 +172,7 @@ impl Metadata {
             created: object_facts::created(metadata),
             external_edits: foreign.collect(),
             template_users: None,
+            launch: None,
         }
     }
 }
@@ -176,6 +187,10 @@ impl Fact for Pod {
             facts: object_facts::pod(pod),
         }
     }
+
+    fn pod_spec(pod: &v1::Pod) -> Option<&v1::PodSpec> {
+        pod.spec.as_ref()
+    }
 }
 
 impl Fact for Workload {
@@ -187,6 +202,10 @@ impl Fact for Workload {
 
     fn template_users(set: &StatefulSet) -> Option<Revisions> {
         template_users(set)
+    }
+
+    fn pod_spec(set: &StatefulSet) -> Option<&v1::PodSpec> {
+        set.spec.as_ref()?.template.spec.as_ref()
     }
 }
 

@@ -2,6 +2,7 @@
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
+use crate::ensemble::Version;
 use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::ensemble::intent::heap;
 use crate::ensemble::intent::image;
@@ -44,6 +45,12 @@ impl Ensemble {
         }
         if image::is_unpinned(&self.image) {
             advice.push(format!("the image {} can be another release tomorrow, and a server that restarts would run it: name a release, as in {DEFAULT_IMAGE}", self.image));
+        }
+        if let Some(version) = Version::of_image(&self.image)
+            && version < Version(3, 8, 5)
+            && self.security.tls.is_on()
+        {
+            advice.push(format!("ZooKeeper {version} lacks client.certReload, so a new certificate or CA of the client port may take effect only after a restart: use 3.8.5 or later"));
         }
         for flag in heap::ineffective_flags(&self.jvm_flags) {
             advice.push(format!(

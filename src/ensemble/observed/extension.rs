@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
+use crate::ensemble::observed::launch::Launches;
 use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::security_state::SecurityState;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
@@ -24,6 +25,8 @@ pub struct ObservedExtension {
     pub(crate) users: BTreeMap<String, UserLogin>,
     /// The SASL users of each pod template. Observed only if the ensemble has SASL.
     pub(crate) template_users: BTreeMap<ServerId, Revisions>,
+    /// What the pods and pod templates of a managed ensemble pass to their servers.
+    pub(crate) launches: Launches,
     /// The names of the pods whose server requests no CPU.
     pub(crate) pods_without_cpu: BTreeSet<String>,
     /// The room for moving servers, or the reason why it is unknown. Observed only if the servers of

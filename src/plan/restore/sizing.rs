@@ -1,4 +1,4 @@
-//! Checks that a backup's data fits the settings of the servers that will load it.
+//! Checks that data fits the settings of the servers that will load it.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
@@ -10,7 +10,10 @@ use crate::ensemble::shell;
 
 /// Without this setting, a server treats a TTL znode as an ephemeral znode of an expired session
 /// and deletes it (`EphemeralType.get`, `ZooKeeperServer.loadData`).
-const TTL: &str = "extendedTypesEnabled";
+pub(crate) const TTL: &str = "extendedTypesEnabled";
+
+/// The TTL znodes that ZooKeeper 3.5.3 wrote need this setting as well.
+pub(crate) const OLD_TTL: &str = "emulate353TTLNodes";
 
 /// The heap of a server without data, in MiB.
 const BASE_HEAP: i128 = 12;
@@ -28,12 +31,30 @@ pub(crate) enum Severity {
     Fatal,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Setting {
     MaxBuffer,
     Memory,
     Storage,
     Ttl,
+    OldTtl,
+}
+
+impl Setting {
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::MaxBuffer => "jute.maxbuffer",
+            Self::Memory => "memory",
+            Self::Storage => "storage",
+            Self::Ttl => TTL,
+            Self::OldTtl => OLD_TTL,
+        }
+    }
+
+    /// Whether a server that lacks the setting deletes znodes, instead of failing to start.
+    pub(crate) fn protects_znodes(self) -> bool {
+        matches!(self, Self::Ttl | Self::OldTtl)
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -76,6 +97,7 @@ pub(crate) fn mismatches(data: &DataProfile, ensemble: &Ensemble) -> Vec<Mismatc
         ),
         (Setting::Storage, check_disk(data, ensemble)),
         (Setting::Ttl, check_ttl(data, ensemble)),
+        (Setting::OldTtl, check_old_ttl(data, ensemble)),
     ];
     let found = all.into_iter().filter_map(|(setting, result)| {
         result.map(|(severity, problem)| Mismatch {
@@ -87,14 +109,26 @@ pub(crate) fn mismatches(data: &DataProfile, ensemble: &Ensemble) -> Vec<Mismatc
     found.collect()
 }
 
+pub(crate) fn problems(mismatches: &[Mismatch]) -> String {
+    let all: Vec<&str> = mismatches.iter().map(|it| it.problem.as_str()).collect();
+    all.join("; ")
+}
+
+/// Returns the largest request and the largest record on disk, in bytes.
+///
 /// A server reads records of up to `jute.maxbuffer` plus its `extrasize` from its disk (`BinaryInputArchive.checkLength`).
-fn check_max_buffer(data: &DataProfile, ensemble: &Ensemble) -> Option<(Severity, String)> {
+pub(crate) fn record_limits(ensemble: &Ensemble) -> (u32, u64) {
     let limit = max_buffer_errors::from_jvm_flags(&ensemble.jvm_flags)
         .unwrap_or(max_buffer_errors::DEFAULT);
     let extra = ensemble
         .property("jute.maxbuffer.extrasize")
         .and_then(max_buffer_errors::parse);
     let readable = u64::from(limit) + u64::from(extra.unwrap_or(limit).max(1024));
+    (limit, readable)
+}
+
+fn check_max_buffer(data: &DataProfile, ensemble: &Ensemble) -> Option<(Severity, String)> {
+    let (limit, readable) = record_limits(ensemble);
     let (znode, path) = &data.largest_znode;
     let transaction = data.largest_transaction;
     let (severity, what) = if u64::from(limit) < *znode {
@@ -166,16 +200,41 @@ fn disk_to_run(data: &DataProfile) -> i128 {
     BASE_DISK + mebibytes(5 * data.snapshot_bytes)
 }
 
+/// Reads a setting as Java's `Boolean.getBoolean` does.
+pub(crate) fn is_true(ensemble: &Ensemble, key: &str) -> bool {
+    ensemble
+        .property(key)
+        .is_some_and(|it| it.eq_ignore_ascii_case("true"))
+}
+
+pub(crate) fn allows_ttl(ensemble: &Ensemble) -> bool {
+    is_true(ensemble, TTL)
+}
+
+pub(crate) fn allows_old_ttl(ensemble: &Ensemble) -> bool {
+    allows_ttl(ensemble) && is_true(ensemble, OLD_TTL)
+}
+
 fn check_ttl(data: &DataProfile, ensemble: &Ensemble) -> Option<(Severity, String)> {
-    let is_enabled = ensemble
-        .property(TTL)
-        .is_some_and(|it| it.eq_ignore_ascii_case("true"));
-    (0 < data.ttl_znodes && !is_enabled).then(|| {
-        (
-            Severity::Fatal,
-            "the data has TTL znodes, which the servers would delete".to_owned(),
+    (0 < data.ttl_znodes && !allows_ttl(ensemble))
+        .then(|| deletion("TTL znodes", &data.ttl_examples))
+}
+
+fn check_old_ttl(data: &DataProfile, ensemble: &Ensemble) -> Option<(Severity, String)> {
+    (!data.old_ttl_examples.is_empty() && !allows_old_ttl(ensemble))
+        .then(|| deletion("TTL znodes of ZooKeeper 3.5.3", &data.old_ttl_examples))
+}
+
+fn deletion(znodes: &str, examples: &[String]) -> (Severity, String) {
+    let problem = if examples.is_empty() {
+        format!("the data has {znodes}, which the servers would delete")
+    } else {
+        format!(
+            "the servers would delete the {znodes}, such as {}",
+            examples.join(", ")
         )
-    })
+    };
+    (Severity::Fatal, problem)
 }
 
 /// Returns the ensemble with settings that resolve these mismatches.
@@ -212,6 +271,9 @@ pub(crate) fn resolved(
                 }
             }
             Setting::Ttl => drop(ensemble.config.insert(TTL.to_owned(), "true".to_owned())),
+            Setting::OldTtl => ensemble
+                .config
+                .extend([TTL, OLD_TTL].map(|key| (key.to_owned(), "true".to_owned()))),
         }
     }
     ensemble
@@ -226,6 +288,9 @@ pub(crate) fn flags(data: &DataProfile, old: &Ensemble, mismatches: &[Mismatch])
         }
         _ => None,
     };
+    let enabled = |key: &str| {
+        (new.config.get(key) != old.config.get(key)).then(|| format!("--config {key}=true"))
+    };
     let flags = [
         (new.jvm_flags != old.jvm_flags)
             .then(|| format!("--jvm-flags={}", shell::quote(&new.jvm_flags))),
@@ -235,7 +300,8 @@ pub(crate) fn flags(data: &DataProfile, old: &Ensemble, mismatches: &[Mismatch])
             .filter(|_| new.heap != old.heap)
             .map(|it| format!("--heap {it}")),
         storage,
-        (new.config != old.config).then(|| format!("--config {TTL}=true")),
+        enabled(TTL),
+        enabled(OLD_TTL),
     ];
     flags
         .into_iter()

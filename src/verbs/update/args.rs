@@ -34,7 +34,7 @@ pub struct UpdateArgs {
     /// Take ownership of fields that other field managers own
     #[arg(long)]
     pub(crate) force_conflicts: bool,
-    /// Change the TLS mode or the required login even if connected clients are cut off
+    /// Continue even if connected clients are cut off, or the data is too large or cannot be examined
     #[arg(long, help_heading = "Security options")]
     pub(crate) force: bool,
     #[command(flatten)]

@@ -63,6 +63,7 @@ use crate::view::status::EnsembleStatus;
 use crate::view::steps::StepsView;
 use crate::workflow::adopt::options::ADOPT_NEEDS;
 use crate::workflow::adopt::options::AdoptOptions;
+use crate::workflow::guard;
 use crate::workflow::update;
 use crate::workflow::update::options::UpdateOptions;
 
@@ -80,10 +81,14 @@ pub(crate) async fn run(
             if adoption.phase != Phase::Joining || !adoption.stopped.is_empty() =>
         {
             check_resumable(context, options, existing).await?;
-            (
-                preflight::with_flags(context, options, existing, flags)?,
-                None,
-            )
+            let ensemble = preflight::with_flags(context, options, existing, flags)?;
+            let holder = if adoption.involves_source() {
+                &options.source
+            } else {
+                &existing.name
+            };
+            guard::check_adoption(context, holder, existing, &ensemble).await?;
+            (ensemble, None)
         }
         _ => Box::pin(preflight::prepare(
             context,

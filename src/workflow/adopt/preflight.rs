@@ -41,6 +41,7 @@ use crate::workflow::adopt::source_logins::SourceLogins;
 use crate::workflow::adopt::source_record::gitops_controller;
 use crate::workflow::adopt::source_record::initial_record;
 use crate::workflow::create::admission;
+use crate::workflow::guard;
 use crate::workflow::restore::settings_for_data::require_references;
 use crate::workflow::security::required_secrets;
 
@@ -107,6 +108,13 @@ pub(super) async fn prepare(
                 options.command(context, &ensemble.name, "--dry-run")
             )));
     }
+    let config = &found.leader().config;
+    let running = Ensemble {
+        config: config.entries.clone(),
+        jvm_flags: config.flags.join(" "),
+        ..ensemble.clone()
+    };
+    guard::check_adoption(context, &options.source, &running, &ensemble).await?;
     logins.missing_secrets(context, &ensemble).await?;
     Box::pin(check_network_policies(context, options, &found, &ensemble)).await?;
     briefing::print(context, &found, &ensemble, &defaults.not_carried_over);

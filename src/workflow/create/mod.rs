@@ -41,6 +41,7 @@ pub(crate) mod preflight;
 mod reserve_name;
 mod restored_disk_checks;
 mod resume_checks;
+mod retained_settings;
 
 /// Creates or completes the ensemble for a known desired state.
 pub(crate) async fn converge(

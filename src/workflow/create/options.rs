@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
+use crate::flags::create::EnsembleFlags;
 use crate::flags::dry_run::DryRun;
 use crate::ui::Format;
 
@@ -10,6 +11,8 @@ use crate::ui::Format;
 pub(crate) struct CreateOptions {
     /// Only the name was given.
     pub(crate) name_only: bool,
+    /// The flags, if they are to be applied to the settings on retained disks.
+    pub(crate) flags: Option<Box<EnsembleFlags>>,
     /// The settings for which an existing ensemble keeps the defaults that it was created with.
     pub(crate) omitted: OmittedFlags,
     /// The UUID of the data to start with: of a restored backup, or of the old data after `restore --undo`.
@@ -35,6 +38,7 @@ impl CreateOptions {
     ) -> Self {
         Self {
             name_only: true,
+            flags: None,
             omitted: OmittedFlags::default(),
             restored,
             must_exist: true,

@@ -1,5 +1,6 @@
 //! `check --pre`: finds obstacles to `create` without creating anything.
 
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use futures::StreamExt as _;
@@ -36,6 +37,7 @@ use crate::workflow::create::permissions::CREATE_NEEDS;
 use crate::workflow::create::reserve_name::check_create_conflict;
 use crate::workflow::create::reserve_name::exists;
 use crate::workflow::create::reserve_name::plan_creation;
+use crate::workflow::create::retained_settings;
 
 /// The number of concurrent access reviews.
 const CONCURRENT_REVIEWS: usize = 8;
@@ -56,8 +58,11 @@ pub(crate) async fn run_checks(
     let name = name.as_str().parse();
     let name = name.map_err(|why| Error::new(Kind::Usage, format!("{why}")))?;
     let (name_only, omitted) = (desired.is_empty(), desired.omitted());
+    let flags = desired.clone();
     let desired = with_cluster_defaults(context, desired.intent(name)?, omitted).await?;
+    let remembered = RefCell::new(Intent::Absent);
     let meant = |existing: &Intent| {
+        remembered.replace(existing.clone());
         effective_ensemble(
             &with_existing_defaults(&desired, omitted, existing),
             name_only,
@@ -65,7 +70,11 @@ pub(crate) async fn run_checks(
         )
     };
     let (found, hidden) = match context.cluster.preflight(&desired.name, meant).await {
-        Ok(found) => (Some(found), None),
+        Ok(found) => {
+            let remembered = remembered.replace(Intent::Absent);
+            let kept = retained_settings::keep(context, found, &flags, &remembered);
+            (Some(Box::pin(kept).await?), None)
+        }
         Err(fault) if fault.is_forbidden() => (None, Some(fault)),
         Err(fault) => return Err(fault.into()),
     };

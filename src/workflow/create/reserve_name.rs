@@ -38,6 +38,7 @@ use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::restored_disk_checks::require_restored_disk;
 use crate::workflow::create::restored_disk_checks::require_restored_settings;
 use crate::workflow::create::resume_checks::require_not_deleted;
+use crate::workflow::create::retained_settings;
 
 /// The number of attempts when racing with other commands.
 const MAX_ATTEMPTS: usize = 5;
@@ -279,7 +280,14 @@ async fn preflight(
         if found.terminating.is_empty() {
             require_restored_disk(context, &found, options)?;
             require_retained_tls_mode(context, &found, options, &remembered.borrow())?;
-            require_restored_settings(context, &found, options, &remembered.into_inner())?;
+            require_restored_settings(context, &found, options, &remembered.borrow())?;
+            if options.discard_data {
+                retained_settings::warn_of_discarded(context, &found, desired);
+            } else if let Some(flags) = &options.flags {
+                let remembered = remembered.into_inner();
+                let kept = retained_settings::keep(context, found, flags, &remembered);
+                return Box::pin(kept).await.map(Some);
+            }
             return Ok(Some(found));
         }
         if going.replace(found.terminating.clone()) != found.terminating {

@@ -14,10 +14,16 @@ use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::create::UpdateFlags;
+use crate::plan::guard;
+use crate::plan::guard::Data;
+use crate::plan::guard::Evidence;
+use crate::plan::guard::Review;
+use crate::plan::guard::Transition;
 use crate::plan::restore::sizing;
 use crate::plan::restore::sizing::Mismatch;
 use crate::plan::restore::sizing::Setting;
 use crate::plan::restore::sizing::Severity;
+use crate::plan::restore::sizing::problems;
 use crate::ui::Ui;
 
 /// Raises the settings of a new ensemble. A value that the user gave in `flags` is never changed.
@@ -27,7 +33,12 @@ pub(super) fn adapt_settings(
     ensemble: &Ensemble,
     flags: &ExplicitSettings,
 ) -> Result<Ensemble, Error> {
-    let (explicit, free): (Vec<Mismatch>, Vec<Mismatch>) = sizing::mismatches(data, ensemble)
+    let Review {
+        mismatches,
+        warnings,
+        ..
+    } = review(data, ensemble);
+    let (explicit, free): (Vec<Mismatch>, Vec<Mismatch>) = mismatches
         .into_iter()
         .partition(|it| flags.0.contains(&it.setting));
     if explicit.iter().any(|it| Severity::Unusable <= it.severity) {
@@ -48,7 +59,7 @@ pub(super) fn adapt_settings(
             sizing::flags(data, ensemble, &free)
         ));
     }
-    for warning in sizing::locked_out(data, ensemble) {
+    for warning in warnings {
         ui.warning(&warning);
     }
     Ok(sizing::resolved(data, ensemble, &free))
@@ -79,7 +90,11 @@ pub(super) fn require_settings(
     ensemble: &Ensemble,
     severity: Severity,
 ) -> Result<(), Error> {
-    let mismatches = sizing::mismatches(data, ensemble);
+    let Review {
+        mismatches,
+        warnings,
+        ..
+    } = review(data, ensemble);
     let update = update_command(context, data, ensemble);
     if mismatches.iter().any(|it| severity <= it.severity) {
         return Err(refusal(ensemble, &mismatches).hint(format!("run this first: {update}")));
@@ -89,7 +104,7 @@ pub(super) fn require_settings(
             .ui
             .warning(&format!("{}; consider: {update}", problems(&mismatches)));
     }
-    for warning in sizing::locked_out(data, ensemble) {
+    for warning in warnings {
         context.ui.warning(&warning);
     }
     Ok(())
@@ -100,7 +115,7 @@ pub(super) fn update_command(
     data: &DataProfile,
     ensemble: &Ensemble,
 ) -> String {
-    let flags = sizing::flags(data, ensemble, &sizing::mismatches(data, ensemble));
+    let flags = sizing::flags(data, ensemble, &review(data, ensemble).mismatches);
     context.in_namespace(&format!("kubectl zk update {} {flags}", ensemble.name))
 }
 
@@ -190,7 +205,10 @@ fn refusal(ensemble: &Ensemble, mismatches: &[Mismatch]) -> Error {
     Error::new(Kind::Refused, text)
 }
 
-fn problems(mismatches: &[Mismatch]) -> String {
-    let all: Vec<&str> = mismatches.iter().map(|it| it.problem.as_str()).collect();
-    all.join("; ")
+fn review(data: &DataProfile, ensemble: &Ensemble) -> Review {
+    let evidence = Evidence {
+        data: Data::Restored(data.clone()),
+        ..Evidence::default()
+    };
+    guard::review(&Transition::between(ensemble, ensemble), &evidence)
 }

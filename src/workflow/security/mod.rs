@@ -1,7 +1,6 @@
 //! Manages an ensemble's certificates and logins.
 
 pub(crate) mod acl_rewrite;
-pub(crate) mod affected_clients;
 pub(crate) mod certificate_issuer;
 pub(crate) mod certificate_rotation;
 pub(crate) mod required_secrets;

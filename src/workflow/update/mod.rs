@@ -6,7 +6,7 @@ mod differences;
 mod disk_move;
 mod disk_trial;
 pub(crate) mod options;
-mod security_checks;
+mod preflight;
 
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::FenceScope;
@@ -38,12 +38,13 @@ use crate::plan::run_state::Run;
 use crate::plan::simulate;
 use crate::plan::simulate::Plan;
 use crate::plan::step::Next;
+use crate::plan::step::Step;
 use crate::plan::tls_migration;
 use crate::plan::tls_migration::next_pass;
 use crate::workflow::backup_schedule;
+use crate::workflow::guard::Guard;
 use crate::workflow::pod_admission;
 use crate::workflow::pod_admission::PodChange;
-use crate::workflow::security::affected_clients;
 use crate::workflow::security::required_secrets;
 use crate::workflow::update::differences::changes;
 use crate::workflow::update::disk_move::DiskMove;
@@ -78,8 +79,8 @@ pub(crate) async fn run_without_output(
     let desired = &Box::pin(disk_move::with_named_class(context, first, desired)).await?;
     let disks = Box::pin(DiskMove::find(context, options, first, desired)).await?;
     let old_disks = disks.old_disks();
-    Box::pin(security_checks::check(context, options, first, desired)).await?;
-    let pass = next_pass(first, desired);
+    let guard = Guard::new(context, "update", options.route());
+    let pass = Box::pin(preflight::check(context, options, &guard, first, desired)).await?;
     let (found, templates) = Box::pin(changes(context, options, first, &pass, &old_disks)).await?;
     // If no setting changes, `--undo` would revert the previous update.
     let attempt = attempt(context, options, first.updating || !found.intent.is_empty());
@@ -136,7 +137,9 @@ pub(crate) async fn run_without_output(
     if is_idle(&seen, &plan) && pass == *desired && seen.disk_move_leftovers().is_empty() {
         return Ok(Some(DriveResult::unchanged(seen)));
     }
-    required_secrets::require_mountable(context, Some(&pass)).await?;
+    if !templates.is_empty() || pass != *desired || may_start_pods(&plan) {
+        required_secrets::require_mountable(context, Some(&pass)).await?;
+    }
     let lease = match options.held.clone() {
         Some(change) => ChangeLease::new(context, &options.name, change, true),
         None => drive.acquire_lease(&aim, FenceScope::All).await?,
@@ -144,7 +147,13 @@ pub(crate) async fn run_without_output(
     let work = async {
         Box::pin(disks.begin(&lease, &seen, trial.as_ref())).await?;
         let passes = run_passes(
-            &drive, &lease, options, &planned, first, desired, &old_disks,
+            (&drive, &guard),
+            &lease,
+            options,
+            &planned,
+            (first, pass.clone()),
+            desired,
+            &old_disks,
         );
         let DriveResult { mut seen, steps } = Box::pin(passes).await?;
         if disks.is_complete(&seen).await? {
@@ -168,17 +177,22 @@ pub(crate) async fn run_without_output(
     lease.abandon_on_error(Box::pin(work)).await
 }
 
+fn may_start_pods(plan: &Plan) -> bool {
+    let starts = |step: &Step| matches!(step, Step::Restart { .. } | Step::Empty { .. });
+    plan.waits.is_some() || plan.steps.iter().any(starts)
+}
+
 /// Drives one pass after another. `planned` is the input of the drive's planner.
 async fn run_passes(
-    drive: &Drive<'_, impl Fn(&Observed, &Run) -> Next>,
+    (drive, guard): (&Drive<'_, impl Fn(&Observed, &Run) -> Next>, &Guard<'_>),
     lease: &ChangeLease<'_>,
     options: &UpdateOptions,
     planned: &RefCell<Changes>,
-    first: &Observed,
+    (first, mut pass): (&Observed, Ensemble),
     desired: &Ensemble,
     old_disks: &OldDisks,
 ) -> Result<DriveResult, Error> {
-    let (context, mut pass) = (drive.context, next_pass(first, desired));
+    let context = drive.context;
     let (mut have, mut steps) = (first.ensemble().cloned(), Vec::new());
     loop {
         // `have` is from before this observation, so that a concurrent change is detected.
@@ -196,7 +210,7 @@ async fn run_passes(
             have: have.map(Box::new),
             ..fresh
         });
-        let result = Box::pin(drive.run(lease)).await?;
+        let result = Box::pin(guard.run(drive, lease)).await?;
         steps.extend(result.steps);
         if pass == *desired {
             return Ok(DriveResult {
@@ -212,13 +226,8 @@ async fn run_passes(
             return Err(completion_record::external_edit_error(context, options));
         }
         // Clients may have connected since the first check.
-        Box::pin(affected_clients::check(
-            context,
-            &result.seen,
-            &pass,
-            options.force,
-        ))
-        .await?;
+        let transition = preflight::transition(options, &result.seen, &pass);
+        Box::pin(guard.check(&result.seen, &transition)).await?;
     }
 }
 

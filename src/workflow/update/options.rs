@@ -5,13 +5,14 @@ use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::announcement::Announcement;
+use crate::workflow::guard::verdict::Route;
 use crate::workflow::pod_admission::MissingRights;
 
 pub(crate) struct UpdateOptions {
     pub(crate) name: EnsembleName,
     pub(crate) undo: bool,
     pub(crate) force_conflicts: bool,
-    /// Whether to continue although connected clients are cut off.
+    /// Whether to continue although clients are cut off, or the data may not fit.
     pub(crate) force: bool,
     /// Whether disks that cannot be changed in place may be deleted.
     pub(crate) replace_disks: bool,
@@ -39,6 +40,14 @@ impl UpdateOptions {
             missing_rights: MissingRights::Expected,
             held: None,
             how,
+        }
+    }
+
+    pub(super) fn route(&self) -> Route {
+        if self.follows_changes {
+            Route::Pending
+        } else {
+            Route::Update { force: self.force }
         }
     }
 

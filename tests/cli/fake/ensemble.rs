@@ -279,7 +279,8 @@ impl FakeServers {
         }
         if port == 2888 {
             self.question(&pod, "copy");
-            return leader_sync::serve(&mut stream).await;
+            let copied = self.tree(|it| it.copied.clone());
+            return leader_sync::serve(&mut stream, &copied).await;
         }
         if port == 9000 {
             helper_pod::serve(&mut stream, &self).await;

@@ -34,7 +34,7 @@ pub(crate) enum SnapshotSupport {
 
 /// The AdminServer's response to `snapshot`, if it supports the command.
 pub(crate) fn snapshot(sends: SnapshotSupport) -> Option<Vec<u8>> {
-    let (mut file, _) = written().end_at(ZXID).unwrap();
+    let (mut file, _) = written(&[]).end_at(ZXID).unwrap();
     let head = format!(
         "HTTP/1.1 200 OK\r\nlast_zxid: {ZXID:#x}\r\nsnapshot_size: {}\r\n\r\n",
         file.len()
@@ -54,12 +54,12 @@ pub(crate) fn snapshot(sends: SnapshotSupport) -> Option<Vec<u8>> {
 }
 
 /// Serves an observer whose first bytes have already been read.
-pub(crate) async fn serve(stream: &mut DuplexStream) {
+pub(crate) async fn serve(stream: &mut DuplexStream, more: &[StoredZnode]) {
     let mut words = [0; 256];
     let _ = stream.read(&mut words).await;
     let _ = stream.write_all(&packet(17, 1 << 32, &[0, 1, 0, 0])).await;
     let _ = stream.read(&mut words).await;
-    let (tree, digest) = tree();
+    let (tree, digest) = tree(more);
     let mut signature = Encoder::default();
     signature.ustring(Some("BenWasHere"));
     let mut begins = Encoder::default();
@@ -92,12 +92,12 @@ fn packet(kind: i32, zxid: i64, data: &[u8]) -> Vec<u8> {
 }
 
 /// The serialized tree and its digest.
-fn tree() -> (Vec<u8>, u64) {
-    let (file, digest) = written().end().unwrap();
+fn tree(more: &[StoredZnode]) -> (Vec<u8>, u64) {
+    let (file, digest) = written(more).end().unwrap();
     (file[BEFORE..file.len() - BEHIND].to_vec(), digest)
 }
 
-fn written() -> Writer<Vec<u8>> {
+fn written(more: &[StoredZnode]) -> Writer<Vec<u8>> {
     let head = Head {
         sessions: vec![(7, 4000)],
         ..Head::default()
@@ -111,6 +111,9 @@ fn written() -> Writer<Vec<u8>> {
             stat: StatPersisted::new(3, 1000, 0),
         };
         tree.node(&node).unwrap();
+    }
+    for node in more {
+        tree.node(node).unwrap();
     }
     tree
 }

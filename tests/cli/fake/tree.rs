@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use kubectl_zk::zookeeper::message::stat_and_acl::Acl;
+use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;
 
 /// The types of watch events.
 const CREATED: i32 = 1;
@@ -42,6 +43,8 @@ pub(crate) struct Tree {
     pub(crate) closed: bool,
     /// Created znodes vanish at once.
     pub(crate) leaks: bool,
+    /// Further znodes in the copy that the leader sends to an observer.
+    pub(crate) copied: Vec<StoredZnode>,
 }
 
 impl Default for Tree {
@@ -53,6 +56,7 @@ impl Default for Tree {
             hidden: None,
             closed: false,
             leaks: false,
+            copied: Vec::new(),
         }
     }
 }

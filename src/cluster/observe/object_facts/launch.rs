@@ -1,0 +1,29 @@
+//! Reads what a pod or a pod template passes to a managed server.
+
+use k8s_openapi::api::core::v1::PodSpec;
+
+use crate::cluster::observe::object_facts::container_ports_and_failures::server;
+use crate::cluster::observe::object_facts::server_detection;
+use crate::ensemble::observed::launch::Launch;
+
+pub(crate) fn launch(spec: &PodSpec) -> Option<Launch> {
+    let container = server(spec)?;
+    let value = |name: &str| {
+        let variable = container.env.iter().flatten().rfind(|it| it.name == name);
+        variable
+            .and_then(|it| it.value.as_deref())
+            .unwrap_or_default()
+    };
+    let volume = spec.volumes.iter().flatten().find(|it| it.name == "config");
+    Some(Launch {
+        config_map: volume?.config_map.as_ref()?.name.clone(),
+        jvm_flags: value("SERVER_JVMFLAGS").replace("$$", "$"),
+        other_flags: [
+            ["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"],
+            ["JVMFLAGS", "_JAVA_OPTIONS"],
+        ]
+        .map(|names| names.map(value).join(" ")),
+        heap_mebibytes: value("ZK_SERVER_HEAP").parse().ok(),
+        security: server_detection::security(container),
+    })
+}

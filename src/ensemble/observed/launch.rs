@@ -1,0 +1,35 @@
+//! The settings that a server runs with, and those that its next pod would get. Both can differ
+//! from the intent: during an update, after a sync from Git, or after a manual edit.
+
+use std::collections::BTreeMap;
+
+use crate::ensemble::observed::security_state::ServerSecurity;
+
+/// What a pod or a pod template passes to its server.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Launch {
+    /// The name of the ConfigMap with `zoo.cfg`.
+    pub(crate) config_map: String,
+    /// The value of `--jvm-flags`.
+    pub(crate) jvm_flags: String,
+    /// The flags in variables that the plugin never sets, which Java reads before and after those.
+    pub(crate) other_flags: [String; 2],
+    pub(crate) heap_mebibytes: Option<u32>,
+    pub(crate) security: ServerSecurity,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Launches {
+    /// The pods and the StatefulSets, by name.
+    pub(crate) by_object: BTreeMap<String, Launch>,
+    /// The text of `zoo.cfg`, by the name of its ConfigMap.
+    pub(crate) configs: BTreeMap<String, String>,
+}
+
+impl Launch {
+    /// Returns all flags in the order in which Java reads them, if `--jvm-flags` is `own`.
+    pub(crate) fn all_flags(&self, own: &str) -> String {
+        let [before, after] = &self.other_flags;
+        format!("{before} {own} {after}").trim().to_owned()
+    }
+}

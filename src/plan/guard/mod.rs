@@ -1,0 +1,193 @@
+//! The guard on every route to a new desired state. `review` compares what the servers run, and the
+//! data and clients that they have, with the settings that they are to get.
+//!
+//! The stored intent is no input: after an interrupted command, it already equals the goal.
+
+pub(crate) mod data;
+pub(crate) mod running;
+pub(crate) mod security;
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+use std::net::IpAddr;
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::Version;
+use crate::ensemble::data_profile::DataProfile;
+use crate::plan::client_impact::ClientFacts;
+use crate::plan::client_impact::Impact;
+use crate::plan::client_impact::Restriction;
+use crate::plan::guard::security::Exposure;
+use crate::plan::guard::security::Obstacle;
+use crate::plan::restore::sizing;
+use crate::plan::restore::sizing::Mismatch;
+use crate::plan::restore::sizing::Setting;
+use crate::plan::step::Step;
+
+/// A change of the settings that servers run with.
+#[derive(Clone, Debug)]
+pub(crate) struct Transition {
+    /// The settings of each server that has the data.
+    pub(crate) running: BTreeMap<ServerId, Ensemble>,
+    pub(crate) wanted: Ensemble,
+}
+
+/// What was found out about the servers. `Transition` says what is worth finding out.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Evidence {
+    pub(crate) data: Data,
+    pub(crate) clients: Vec<Client>,
+    /// The newest release that a server reports.
+    pub(crate) version: Option<Version>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) enum Data {
+    #[default]
+    Unknown,
+    /// The servers' own data. It fits them now, so only the settings that are lowered matter.
+    Served(DataProfile),
+    /// Data from elsewhere, which every setting must suit.
+    Restored(DataProfile),
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Client {
+    pub(crate) server: ServerId,
+    pub(crate) address: IpAddr,
+    pub(crate) facts: ClientFacts,
+}
+
+/// All that speaks against a transition.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Review {
+    pub(crate) obstacle: Option<Obstacle>,
+    pub(crate) mismatches: Vec<Mismatch>,
+    /// The settings that are lowered although it is unknown whether the data needs them.
+    pub(crate) unverified: BTreeSet<Setting>,
+    pub(crate) clients: BTreeSet<(Impact, IpAddr)>,
+    pub(crate) exposure: Option<Exposure>,
+    pub(crate) warnings: Vec<String>,
+}
+
+pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
+    let Transition { running, wanted } = transition;
+    let mut review = Review {
+        obstacle: running
+            .values()
+            .find_map(|it| security::obstacle(it, wanted)),
+        exposure: running
+            .values()
+            .find_map(|it| security::exposure(&it.security, &wanted.security)),
+        warnings: version_warnings(transition, evidence.version),
+        ..Review::default()
+    };
+    match &evidence.data {
+        Data::Unknown => review.unverified = transition.needing_znodes(),
+        Data::Served(data) => {
+            let mut lowered = transition.lowered();
+            lowered.retain(|it| *it != Setting::Memory || data::SMALL_DATA <= data.heap_bytes);
+            review.mismatches = sizing::mismatches(data, wanted);
+            review.mismatches.retain(|it| lowered.contains(&it.setting));
+            if lowered.contains(&Setting::MaxBuffer) && review.mismatches.is_empty() {
+                review.warnings.push("the znodes fit the lower jute.maxbuffer, but a server whose disk still has a larger record will not start until the limit is raised again".to_owned());
+            }
+        }
+        Data::Restored(data) => {
+            review.mismatches = sizing::mismatches(data, wanted);
+            review.warnings.extend(sizing::locked_out(data, wanted));
+        }
+    }
+    for client in &evidence.clients {
+        let restrictions = transition.restrictions(client.server).into_iter();
+        let impacts = restrictions.filter_map(|it| it.impact(client.facts));
+        review
+            .clients
+            .extend(impacts.map(|it| (it, client.address)));
+    }
+    for server in running.values() {
+        for effect in security::side_effects(&server.security, &wanted.security) {
+            if review.warnings.iter().all(|it| it != effect) {
+                review.warnings.push(effect.to_owned());
+            }
+        }
+    }
+    review
+}
+
+impl Transition {
+    /// Returns the transition of servers that all have the same settings.
+    pub(crate) fn between(running: &Ensemble, wanted: &Ensemble) -> Self {
+        Self {
+            running: [(ServerId::any(1), running.clone())].into(),
+            wanted: wanted.clone(),
+        }
+    }
+
+    /// Returns the transitions that steps cause by starting servers: an existing server gets its pod
+    /// template, and a new one the intent.
+    pub(crate) fn of_steps(seen: &Observed, steps: &[Step]) -> Vec<Self> {
+        let mut all: Vec<Self> = Vec::new();
+        for step in steps {
+            let (running, wanted) = match (step, seen.ensemble()) {
+                (Step::Restart { server, .. } | Step::Empty { server, .. }, _) => {
+                    let mut running = running::servers(seen);
+                    running.retain(|id, _| id == server);
+                    (running, running::template(seen, *server))
+                }
+                (Step::Start { .. }, Some(intent)) => {
+                    // A new server gets the data of the others, but they keep their clients.
+                    let mut running = running::servers(seen);
+                    for server in running.values_mut() {
+                        server.security.clone_from(&intent.security);
+                    }
+                    (running, Some(intent.clone()))
+                }
+                _ => continue,
+            };
+            match all
+                .iter_mut()
+                .find(|it| Some(&it.wanted) == wanted.as_ref())
+            {
+                Some(same) => same.running.extend(running),
+                None => all.extend(wanted.map(|wanted| Self { running, wanted })),
+            }
+        }
+        all
+    }
+
+    /// Returns the lowered settings that only the znodes themselves can show to be unneeded.
+    pub(crate) fn needing_znodes(&self) -> BTreeSet<Setting> {
+        &self.lowered() - &BTreeSet::from([Setting::Memory])
+    }
+
+    /// Returns what a server will demand of its clients, and does not demand now.
+    pub(crate) fn restrictions(&self, id: ServerId) -> Vec<Restriction> {
+        let added = |it: &Ensemble| Restriction::added(&it.security, &self.wanted.security);
+        self.running.get(&id).map(added).unwrap_or_default()
+    }
+
+    fn lowered(&self) -> BTreeSet<Setting> {
+        let servers = self.running.values();
+        servers
+            .flat_map(|it| data::lowered(it, &self.wanted))
+            .collect()
+    }
+}
+
+fn version_warnings(transition: &Transition, reported: Option<Version>) -> Vec<String> {
+    let image = &transition.wanted.image;
+    let changes = transition.running.values().any(|it| it.image != *image);
+    let Some(to) = Version::of_image(image).filter(|_| changes) else {
+        return Vec::new();
+    };
+    let downgrade = reported.filter(|from| to < *from).map(|from| {
+        format!("{from} -> {to} is a downgrade: between 3.8 and 3.9 it loses no data, but settings that {to} does not know must be removed first")
+    });
+    let defects = to.has_data_loss_bugs().then(|| {
+        format!("ZooKeeper {to} can lose committed transactions because of known defects (ZOOKEEPER-4785, 4394, 4643, 4646, 4712, 4925), which 3.9.4 and 3.8.5 fix")
+    });
+    downgrade.into_iter().chain(defects).collect()
+}

@@ -1,0 +1,122 @@
+//! Expresses what the pods run, and what their successors would run, as settings of an ensemble.
+
+use std::collections::BTreeMap;
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::Quantity;
+use crate::ensemble::ServerId;
+use crate::ensemble::adoption::server_config::ServerConfig;
+use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::launch::Launch;
+use crate::plan::restore::sizing::TTL;
+
+/// Returns the settings that each server runs with. One without a pod is about to run its template.
+pub(crate) fn servers(seen: &Observed) -> BTreeMap<ServerId, Ensemble> {
+    let all = seen.members.values();
+    all.filter_map(|it| Some((it.id, of_pod(seen, it).or_else(|| template(seen, it.id))?)))
+        .collect()
+}
+
+/// Like `servers`, without those that an unfinished update has broken. Going back must stay
+/// possible although they cannot be asked for their data.
+pub(crate) fn servers_before_undo(seen: &Observed) -> BTreeMap<ServerId, Ensemble> {
+    let is_alive = |member: &Member| {
+        matches!(member.probe, Probe::Answered(_) | Probe::NotServing)
+            || member.pod.as_ref().is_some_and(|it| it.ready)
+    };
+    let mut all = servers(seen);
+    all.retain(|id, _| !seen.updating || seen.members.get(id).is_some_and(is_alive));
+    all
+}
+
+/// Returns the settings that a server's next pod would get.
+pub(crate) fn template(seen: &Observed, id: ServerId) -> Option<Ensemble> {
+    let workload = seen.members.get(&id)?.workload.as_ref()?;
+    let mut settings = settings(seen, launch(seen, &workload.name))?;
+    settings.image = workload.image.clone().unwrap_or(settings.image);
+    Some(settings)
+}
+
+/// Adds the JVM flags that others have put into every pod template, which an update leaves there.
+pub(crate) fn with_external_flags(seen: &Observed, desired: &Ensemble) -> Ensemble {
+    let flags = |member: &Member| {
+        let launch = launch(seen, &member.workload.as_ref()?.name)?;
+        let mut edits = seen
+            .foreign
+            .iter()
+            .filter(|it| it.server == Some(member.id));
+        let stays =
+            desired.jvm_flags.is_empty() && edits.any(|it| it.field.contains("SERVER_JVMFLAGS"));
+        Some(launch.all_flags(if stays {
+            &launch.jvm_flags
+        } else {
+            &desired.jvm_flags
+        }))
+    };
+    let mut all: Vec<String> = seen.members.values().filter_map(flags).collect();
+    all.dedup();
+    let mut wanted = desired.clone();
+    if let [common] = all.as_slice() {
+        wanted.jvm_flags.clone_from(common);
+    }
+    wanted
+}
+
+fn of_pod(seen: &Observed, member: &Member) -> Option<Ensemble> {
+    let (pod, workload) = (member.pod.as_ref()?, member.workload.as_ref());
+    // What admission has added to a pod, it also adds to the next one.
+    if pod.revision.is_some() && workload.is_some_and(|it| it.revision == pod.revision) {
+        return template(seen, member.id);
+    }
+    let own = launch(seen, &pod.name);
+    let mut settings = settings(seen, own)?;
+    settings.image.clone_from(&pod.image);
+    // A sync from Git may have pruned the configuration, which may have allowed TTL znodes.
+    let is_pruned = |it: &Launch| {
+        config(seen, it).is_none()
+            && workload.is_some_and(|next| !next.config_maps.contains(&it.config_map))
+    };
+    if member.answer().is_some() && own.is_some_and(is_pruned) {
+        settings.config.insert(TTL.to_owned(), "true".to_owned());
+    }
+    Some(settings)
+}
+
+fn launch<'a>(seen: &'a Observed, object: &str) -> Option<&'a Launch> {
+    seen.extension()?.launches.by_object.get(object)
+}
+
+fn config<'a>(seen: &'a Observed, launch: &Launch) -> Option<&'a String> {
+    seen.extension()?.launches.configs.get(&launch.config_map)
+}
+
+/// The intent supplies what the launch does not show.
+fn settings(seen: &Observed, launch: Option<&Launch>) -> Option<Ensemble> {
+    let mut settings = seen.ensemble()?.clone();
+    let Some(launch) = launch else {
+        return Some(settings);
+    };
+    if let Some(text) = config(seen, launch) {
+        let mut parsed = ServerConfig::default();
+        parsed.add_entries(text);
+        settings.config = parsed.entries;
+    }
+    settings.jvm_flags = launch.all_flags(&launch.jvm_flags);
+    let heap = launch.heap_mebibytes.map(i128::from);
+    settings.heap = heap.map(Quantity::from_mebibytes).or(settings.heap);
+    let security = &mut *settings.security;
+    security.tls = launch.security.tls;
+    security.require_auth = launch.security.require_auth;
+    if launch.security.has_sasl {
+        security
+            .sasl_users
+            .entry(PLUGIN_USER.to_owned())
+            .or_insert(0);
+    } else {
+        security.sasl_users.clear();
+    }
+    Some(settings)
+}

@@ -1,0 +1,87 @@
+//! The guard's rules about a change of the TLS mode or the logins.
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::intent::security_settings::SecuritySettings;
+use crate::ensemble::intent::security_settings::TlsStage;
+use crate::plan::restore::sizing::is_true;
+
+/// A change that running servers cannot make.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Obstacle {
+    /// Servers without disks cannot change their client address.
+    NoDisks,
+    /// The servers have quorum certificates of the user's own.
+    OwnQuorumTls,
+}
+
+/// The protection that a change removes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Exposure {
+    /// The flags that provide it.
+    pub(crate) flags: Vec<String>,
+    /// Whether a required login ends, or all encryption where it was required.
+    pub(crate) is_grave: bool,
+}
+
+pub(super) fn obstacle(running: &Ensemble, wanted: &Ensemble) -> Option<Obstacle> {
+    let (from, to) = (running.security.tls, wanted.security.tls);
+    if wanted.is_ephemeral() && (from == TlsStage::Only) != (to == TlsStage::Only) {
+        return Some(Obstacle::NoDisks);
+    }
+    (!from.is_on() && to.is_on() && is_true(running, "sslQuorum")).then_some(Obstacle::OwnQuorumTls)
+}
+
+pub(super) fn exposure(running: &SecuritySettings, wanted: &SecuritySettings) -> Option<Exposure> {
+    let login = running
+        .require_auth
+        .filter(|_| wanted.require_auth.is_none());
+    let loses_tls = running.tls.requires_quorum_tls() && wanted.tls < running.tls;
+    let flags = [
+        loses_tls.then(|| format!("--tls={}", running.tls.as_str())),
+        (running.has_sasl() && !wanted.has_sasl()).then(|| "--sasl".to_owned()),
+        login.map(|it| format!("--require-auth {}", it.as_str())),
+    ];
+    let flags: Vec<String> = flags.into_iter().flatten().collect();
+    let is_grave = login.is_some() || running.tls == TlsStage::Only && !wanted.tls.is_on();
+    (!flags.is_empty()).then_some(Exposure { flags, is_grave })
+}
+
+/// Describes the effects on clients that cannot be told from their connections.
+pub(super) fn side_effects(
+    running: &SecuritySettings,
+    wanted: &SecuritySettings,
+) -> Vec<&'static str> {
+    let becomes = |stage| running.tls != stage && wanted.tls == stage;
+    let (has_tls, gains_sasl) = (
+        running.tls.is_on(),
+        !running.has_sasl() && wanted.has_sasl(),
+    );
+    let all = [
+        (
+            becomes(TlsStage::Only),
+            "the member list will name a loopback address, so Curator clients need ensembleTracker(false)",
+        ),
+        (
+            becomes(TlsStage::Off),
+            "without TLS, ACL entries of the x509 scheme match nobody; TLS clients that Curator's ensemble tracker moved to the plaintext port cannot be listed, and are cut off",
+        ),
+        (
+            running.has_sasl() && !wanted.has_sasl(),
+            "without SASL, ACL entries of the sasl scheme match nobody",
+        ),
+        (
+            has_tls && wanted.tls.is_on() && running.tls_secret != wanted.tls_secret,
+            "the client port gets another certificate, and TLS clients cannot reconnect unless they trust its issuer",
+        ),
+        (
+            gains_sasl && has_tls,
+            "`connection-string --login` will print a SASL login, which does not match the ACL entries of a certificate (x509) or of the digest scheme; before a client changes to it, run `user create` with --path to add it to the user's znodes",
+        ),
+        (
+            gains_sasl && !has_tls && 1 < wanted.sasl_users.len(),
+            "a SASL login does not match ACL entries of the digest scheme; afterwards, run `user create` with --path again to add it to a user's znodes",
+        ),
+    ];
+    let found = all.into_iter().filter(|(applies, _)| *applies);
+    found.map(|(_, text)| text).collect()
+}

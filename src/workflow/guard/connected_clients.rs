@@ -1,0 +1,97 @@
+//! Lists the clients of the servers that a transition makes stricter.
+
+use std::collections::BTreeSet;
+use std::net::IpAddr;
+use std::net::Ipv4Addr;
+use std::net::Ipv6Addr;
+use std::time::Duration;
+
+use crate::engine::Context;
+use crate::engine::ensemble_lookup::require_managed;
+use crate::ensemble::Observed;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::client_impact::ClientFacts;
+use crate::plan::guard::Client;
+use crate::plan::guard::Transition;
+use crate::poll;
+
+/// The sources of port-forwards, including the plugin's own. A service mesh has another loopback address.
+const OWN_POD: [IpAddr; 2] = [
+    IpAddr::V4(Ipv4Addr::LOCALHOST),
+    IpAddr::V6(Ipv6Addr::LOCALHOST),
+];
+
+/// The time allowed for every server to list its clients.
+const SETTLE_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Retries while servers start or elect a leader, as they do right after an interrupted update.
+/// With `force`, a server that does not answer is left out.
+pub(super) async fn list(
+    context: &Context<'_>,
+    seen: &Observed,
+    transition: &Transition,
+    force: bool,
+) -> Result<Vec<Client>, Error> {
+    let first = match list_once(context, seen, transition, force).await {
+        Err(error) => error,
+        found => return found,
+    };
+    context
+        .ui
+        .status("waiting until every server lists its clients");
+    // Not `until`: the user cannot be prompted once signal handlers are installed.
+    let retried = poll::within(SETTLE_TIMEOUT, || async {
+        let seen = Box::pin(require_managed(context, &seen.name, "update")).await?;
+        Ok::<_, Error>(list_once(context, &seen, transition, force).await.ok())
+    });
+    retried.await.map_err(|error| match error.kind {
+        Kind::Deadline => first,
+        _ => error,
+    })
+}
+
+async fn list_once(
+    context: &Context<'_>,
+    seen: &Observed,
+    transition: &Transition,
+    force: bool,
+) -> Result<Vec<Client>, Error> {
+    let mut clients = Vec::new();
+    for (&server, member) in &seen.members {
+        let restrictions = transition.restrictions(server);
+        let Some(pod) = member.pod.as_ref().filter(|_| !restrictions.is_empty()) else {
+            continue;
+        };
+        // A server that answers neither the plugin nor its kubelet must not block its own cure.
+        if member.answer().is_none() && !(member.probe.is_inconclusive() && pod.ready) {
+            continue;
+        }
+        let connections = match context.cluster.client_connections(pod).await {
+            Ok(connections) => connections,
+            Err(_) if force => continue,
+            Err(why) => {
+                let text = format!("cannot tell which clients of server {server} would be cut off");
+                return Err(Error::new(Kind::Refused, text).caused_by(why));
+            }
+        };
+        let logins = if restrictions.iter().any(|it| it.depends_on_sasl()) {
+            context.cluster.sasl_sessions(pod).await
+        } else {
+            None
+        };
+        let logins = logins.or((!pod.security.has_sasl).then(BTreeSet::new));
+        let others = connections
+            .iter()
+            .filter(|it| !OWN_POD.contains(&it.address));
+        clients.extend(others.map(|connection| Client {
+            server,
+            address: connection.address,
+            facts: ClientFacts {
+                uses_tls_port: connection.uses_tls_port,
+                has_sasl_login: logins.as_ref().map(|it| it.contains(&connection.session)),
+            },
+        }));
+    }
+    Ok(clients)
+}

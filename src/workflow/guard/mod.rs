@@ -1,0 +1,232 @@
+//! Gathers the evidence for `plan::guard`, and acts on its review. A change that takes nothing away
+//! from the servers costs no request.
+
+mod connected_clients;
+mod served_data;
+pub(crate) mod verdict;
+
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+use crate::engine::Context;
+use crate::engine::driver::Drive;
+use crate::engine::driver::DriveResult;
+use crate::engine::lease::ChangeLease;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::Version;
+use crate::ensemble::data_profile::DataProfile;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::guard::Data;
+use crate::plan::guard::Evidence;
+use crate::plan::guard::Review;
+use crate::plan::guard::Transition;
+use crate::plan::guard::data;
+use crate::plan::guard::review;
+use crate::plan::run_state::Run;
+use crate::plan::step::Next;
+use crate::plan::step::Step;
+use crate::workflow::guard::verdict::Route;
+use crate::workflow::guard::verdict::Verdict;
+
+/// The time for which an examination of the data clears a restart.
+const CLEARANCE: Duration = Duration::from_secs(15);
+
+/// The guard of one command.
+pub(crate) struct Guard<'a> {
+    context: &'a Context<'a>,
+    action: &'a str,
+    route: Route,
+    /// The warnings that were printed, which a later check does not repeat.
+    warned: RefCell<BTreeSet<String>>,
+}
+
+/// Checks the settings with which these steps would start servers, for a verb that changes no
+/// setting itself. `action` completes "cannot ACTION ensemble zk".
+pub(crate) async fn check_steps(
+    context: &Context<'_>,
+    seen: &Observed,
+    steps: &[Step],
+    action: &str,
+) -> Result<(), Error> {
+    Guard::new(context, action, Route::Pending)
+        .check_steps(seen, steps)
+        .await
+}
+
+/// Checks the settings of an ensemble that is created on the disks of a deleted one.
+pub(crate) fn check_retained(
+    context: &Context<'_>,
+    retained: &Ensemble,
+    wanted: &Ensemble,
+) -> Result<(), Error> {
+    let evidence = Evidence {
+        version: Version::of_image(&retained.image),
+        ..Evidence::default()
+    };
+    let data = Err(Error::new(Kind::Refused, "no server is running"));
+    let guard = Guard::new(context, "create", Route::RetainedDisks);
+    let review = guard.judge(
+        &Transition::between(retained, wanted),
+        evidence,
+        &data,
+        false,
+    )?;
+    guard.warn(review.warnings);
+    Ok(())
+}
+
+/// Checks the settings of an ensemble that takes over the data which `source` serves with `running`.
+pub(crate) async fn check_adoption(
+    context: &Context<'_>,
+    source: &EnsembleName,
+    running: &Ensemble,
+    wanted: &Ensemble,
+) -> Result<(), Error> {
+    let transition = Transition::between(running, wanted);
+    if transition.needing_znodes().is_empty() {
+        return Ok(());
+    }
+    let data = Box::pin(served_data::copy(context, source)).await;
+    let guard = Guard::new(context, "move the data to", Route::Adoption);
+    let review = guard.judge(&transition, Evidence::default(), &data, false)?;
+    guard.warn(review.warnings);
+    Ok(())
+}
+
+impl<'a> Guard<'a> {
+    pub(crate) fn new(context: &'a Context<'a>, action: &'a str, route: Route) -> Self {
+        Self {
+            context,
+            action,
+            route,
+            warned: RefCell::default(),
+        }
+    }
+
+    /// Refuses a harmful transition of a running ensemble, and warns of its side effects. Returns
+    /// the review, whose doubts the caller may put to the user.
+    pub(crate) async fn check(
+        &self,
+        seen: &Observed,
+        transition: &Transition,
+    ) -> Result<Review, Error> {
+        let verdict = self.verdict(transition);
+        verdict.require_possible(&review(transition, &Evidence::default()))?;
+        let data = Box::pin(self.examine(seen, transition)).await;
+        let clients = connected_clients::list(self.context, seen, transition, verdict.is_forced());
+        let clients = Box::pin(clients).await.map_err(|error| {
+            error.hint(format!(
+                "run the same command again when it answers, or {}",
+                verdict.way_to_insist()
+            ))
+        })?;
+        let evidence = Evidence {
+            clients,
+            version: seen.serving().filter_map(|(_, it)| it.version).max(),
+            ..Evidence::default()
+        };
+        let is_stored = |it: &Ensemble| {
+            Transition::between(it, &transition.wanted)
+                .needing_znodes()
+                .is_empty()
+        };
+        let is_pending = self.route == Route::Pending
+            || !transition.needing_znodes().is_empty() && seen.ensemble().is_some_and(is_stored);
+        let review = self.judge(transition, evidence, &data, is_pending)?;
+        Box::pin(verdict.require_clients_served(&review)).await?;
+        self.warn(review.warnings.clone());
+        Ok(review)
+    }
+
+    pub(crate) async fn check_steps(&self, seen: &Observed, steps: &[Step]) -> Result<(), Error> {
+        for transition in Transition::of_steps(seen, steps) {
+            Box::pin(self.check(seen, &transition)).await?;
+        }
+        Ok(())
+    }
+
+    /// Runs a rollout, and examines the data again before each restart that lowers a setting:
+    /// until the last server has restarted, clients can still write what needs it.
+    pub(crate) async fn run(
+        &self,
+        drive: &Drive<'_, impl Fn(&Observed, &Run) -> Next>,
+        lease: &ChangeLease<'_>,
+    ) -> Result<DriveResult, Error> {
+        let cleared: RefCell<Option<(Step, Instant)>> = RefCell::default();
+        let is_cleared = async |seen: &Observed, step: &Step| {
+            let is_recent = |(last, at): &(Step, Instant)| last == step && at.elapsed() < CLEARANCE;
+            if matches!(step, Step::Restart { serves: false, .. })
+                || cleared.borrow().as_ref().is_some_and(is_recent)
+            {
+                return Ok(true);
+            }
+            let transition = Transition::of_steps(seen, std::slice::from_ref(step)).pop();
+            let Some(transition) = transition.filter(|it| !it.needing_znodes().is_empty()) else {
+                return Ok(true);
+            };
+            let data = Box::pin(self.examine(seen, &transition)).await;
+            self.judge(&transition, Evidence::default(), &data, true)?;
+            cleared.replace(Some((step.clone(), Instant::now())));
+            Ok::<bool, Error>(false)
+        };
+        Box::pin(drive.run_checked(lease, is_cleared)).await
+    }
+
+    async fn examine(
+        &self,
+        seen: &Observed,
+        transition: &Transition,
+    ) -> Result<DataProfile, Error> {
+        if transition.needing_znodes().is_empty() {
+            Ok(data::estimate(seen).unwrap_or_default())
+        } else {
+            served_data::of_leader(self.context, seen).await
+        }
+    }
+
+    /// Reviews the transition, and refuses if it endangers the data.
+    fn judge(
+        &self,
+        transition: &Transition,
+        evidence: Evidence,
+        data: &Result<DataProfile, Error>,
+        is_pending: bool,
+    ) -> Result<Review, Error> {
+        let evidence = Evidence {
+            data: data
+                .as_ref()
+                .map_or(Data::Unknown, |it| Data::Served(it.clone())),
+            ..evidence
+        };
+        let (verdict, review) = (self.verdict(transition), review(transition, &evidence));
+        match data {
+            Ok(data) => verdict.require_fit(&review, data, is_pending)?,
+            Err(why) => self.warn(verdict.require_verified(&review, why)?),
+        }
+        self.warn(review.mismatches.iter().map(|it| it.problem.clone()));
+        Ok(review)
+    }
+
+    fn verdict<'t>(&'t self, transition: &'t Transition) -> Verdict<'t> {
+        Verdict {
+            context: self.context,
+            action: self.action,
+            route: self.route,
+            transition,
+        }
+    }
+
+    fn warn(&self, warnings: impl IntoIterator<Item = String>) {
+        for warning in warnings {
+            if self.warned.borrow_mut().insert(warning.clone()) {
+                self.context.ui.warning(&warning);
+            }
+        }
+    }
+}

@@ -1,0 +1,119 @@
+//! Examines the data of a serving ensemble in a copy of its leader's memory. Clients cannot tell a
+//! TTL znode from a persistent one, and the copy also has what ACLs hide or no snapshot has yet.
+
+use std::time::Duration;
+
+use jiff::Timestamp;
+
+use crate::backup::capture::BackupCapture;
+use crate::backup::input_source::BackupSource;
+use crate::backup::reader;
+use crate::cluster::server::access::Access;
+use crate::cluster::server::logins::Login;
+use crate::cluster::server::probe_options::ProbeOptions;
+use crate::engine::Context;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::data_profile::DataProfile;
+use crate::ensemble::formatting::abridged;
+use crate::ensemble::observed::Pod;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::poll;
+use crate::zookeeper::four_letter::query::query_word;
+use crate::zookeeper::four_letter::srvr::Srvr;
+use crate::zookeeper::four_letter::word::Word;
+use crate::zookeeper::snapshot::data_profiler::Profiler;
+use crate::zookeeper::snapshot::tree_records::Part;
+
+const COPY_TIMEOUT: Duration = Duration::from_secs(15 * 60);
+
+/// The time allowed for an election, such as the one that an interrupted restart leaves behind.
+const ELECTION_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// The number of TTL znodes that a refusal names.
+const EXAMPLES: usize = 5;
+
+/// Examines the data of a managed ensemble. The error has `lacks` if a right is missing.
+pub(super) async fn of_leader(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<DataProfile, Error> {
+    let (cluster, pod) = (context.cluster, Box::pin(leader(context, seen)).await?);
+    cluster.quorum_certificate(&pod.security).await?;
+    let login = cluster.with_required_login(Login::default(), &seen.namespace, &pod.security);
+    login.await?;
+    Ok(DataProfile {
+        largest_transaction: largest_proposal(context, &pod).await.unwrap_or(0),
+        ..Box::pin(copy(context, &seen.name)).await?
+    })
+}
+
+/// Examines the data of an ensemble of any origin.
+pub(super) async fn copy(context: &Context<'_>, name: &EnsembleName) -> Result<DataProfile, Error> {
+    context
+        .ui
+        .status("checking that the data suits the new settings");
+    let capture = BackupCapture {
+        context,
+        name,
+        needs: &[],
+        with_settings: false,
+        folder: &std::env::temp_dir(),
+        now: Timestamp::now(),
+    };
+    let backup = Box::pin(capture.copy_leader(COPY_TIMEOUT)).await?;
+    let snapshot = BackupSource::from_file(name.as_str(), backup.snapshot);
+    let (mut profiler, mut extra) = (Profiler::default(), DataProfile::default());
+    reader::scan(context.ui, &snapshot, |part| {
+        profiler.add(&part);
+        let Part::Node(node) = part else { return };
+        let note = |paths: &mut Vec<String>| {
+            paths.extend((paths.len() < EXAMPLES).then(|| abridged(node.name())));
+        };
+        if node.stat.has_ttl() {
+            note(&mut extra.ttl_examples);
+        } else if node.stat.session().is_some_and(i64::is_negative) {
+            note(&mut extra.old_ttl_examples);
+        }
+        // Unlike a restore, a restart also loads the ephemeral znodes.
+        if extra.largest_znode.0 < node.size() {
+            extra.largest_znode = (node.size(), abridged(node.name()));
+        }
+    })?;
+    let profile = profiler.finish();
+    Ok(DataProfile {
+        largest_znode: extra.largest_znode.max(profile.largest_znode),
+        ttl_examples: extra.ttl_examples,
+        old_ttl_examples: extra.old_ttl_examples,
+        ..profile
+    })
+}
+
+async fn leader(context: &Context<'_>, seen: &Observed) -> Result<Pod, Error> {
+    let pod = |seen: &Observed| seen.leader()?.0.pod.clone();
+    if let Some(pod) = pod(seen) {
+        return Ok(pod);
+    }
+    context
+        .ui
+        .status("waiting for a leader, to examine its data");
+    let elected = poll::within(ELECTION_TIMEOUT, || async {
+        let now = context.cluster.observe(&seen.name, ProbeOptions::default());
+        Ok::<_, Error>(Box::pin(now).await?.as_ref().and_then(pod))
+    });
+    elected.await.map_err(|error| match error.kind {
+        Kind::Deadline => Error::new(Kind::Cluster, "no server leads"),
+        _ => error,
+    })
+}
+
+/// Returns the size of the largest transaction since the leader's election.
+async fn largest_proposal(context: &Context<'_>, pod: &Pod) -> Option<u64> {
+    let cluster = context.cluster;
+    let (dial, deadline) = (cluster.dial(&cluster.namespace), cluster.deadline());
+    let stream = Access::new(&*dial, pod, deadline).client().await.ok()?;
+    let text = query_word(stream, Word::Srvr, deadline).await.ok()?;
+    let sizes = Srvr::parse(&String::from_utf8_lossy(&text)).proposal_sizes?;
+    sizes.max.try_into().ok()
+}

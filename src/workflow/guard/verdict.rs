@@ -1,0 +1,207 @@
+//! Turns the guard's review into warnings, questions and refusals, with the hints that suit a verb.
+
+use std::collections::BTreeSet;
+use std::net::IpAddr;
+
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::data_profile::DataProfile;
+use crate::ensemble::formatting::count;
+use crate::ensemble::intent::security_settings::AuthScheme;
+use crate::ensemble::intent::security_settings::TlsStage;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::client_impact::Impact;
+use crate::plan::client_impact::Restriction;
+use crate::plan::guard::Review;
+use crate::plan::guard::Transition;
+use crate::plan::guard::security::Obstacle;
+use crate::plan::restore::sizing;
+use crate::plan::restore::sizing::Mismatch;
+use crate::plan::restore::sizing::Severity;
+
+/// The way by which a command leads to new settings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Route {
+    Update {
+        force: bool,
+    },
+    /// Another verb starts servers with the settings of an unfinished change.
+    Pending,
+    RetainedDisks,
+    Adoption,
+}
+
+pub(super) struct Verdict<'a> {
+    pub(super) context: &'a Context<'a>,
+    /// Completes "cannot ACTION ensemble zk".
+    pub(super) action: &'a str,
+    pub(super) route: Route,
+    pub(super) transition: &'a Transition,
+}
+
+impl Verdict<'_> {
+    pub(super) fn is_forced(&self) -> bool {
+        self.route == Route::Update { force: true }
+    }
+
+    pub(super) fn require_possible(&self, review: &Review) -> Result<(), Error> {
+        let Ensemble { name, security, .. } = &self.transition.wanted;
+        let (text, hint) = match review.obstacle {
+            None => return Ok(()),
+            Some(Obstacle::NoDisks) => (
+                format!("ensemble {name} has no disks, so its servers cannot change to or from TLS mode only while it runs"),
+                format!("copy it instead: {}", self.command("clone", &format!("NEW --tls={}", security.tls.as_str()))),
+            ),
+            Some(Obstacle::OwnQuorumTls) => (
+                format!("the servers of ensemble {name} use quorum TLS from --config, and would refuse the plugin's certificates"),
+                "turn it off first, with one update for --config portUnification=true and another for --config sslQuorum=false".to_owned(),
+            ),
+        };
+        Err(Error::new(Kind::Refused, text).hint(hint))
+    }
+
+    /// Refuses settings that the data does not fit. `--force` never accepts the loss of znodes.
+    /// `is_pending` says whether the settings are already stored.
+    pub(super) fn require_fit(
+        &self,
+        review: &Review,
+        data: &DataProfile,
+        is_pending: bool,
+    ) -> Result<(), Error> {
+        let all = &review.mismatches;
+        let deletes = all.iter().any(|it| it.setting.protects_znodes());
+        let is_harmful = |it: &Mismatch| Severity::Unusable <= it.severity;
+        if !deletes && (self.is_forced() || !all.iter().any(is_harmful)) {
+            return Ok(());
+        }
+        let flags = sizing::flags(data, &self.transition.wanted, all);
+        let error = self.refusal(&format!("with the new settings, {}", sizing::problems(all)));
+        let error = error.hint(if is_pending {
+            format!(
+                "a server that restarts may get those settings, so correct them now: {}",
+                self.command("update", &flags)
+            )
+        } else {
+            format!("the data needs {flags}")
+        });
+        Err(if deletes {
+            error.hint("or delete those znodes with `znode rm`, stop the clients that create them, and try again")
+        } else {
+            error.hint(format!("or {}", self.way_to_insist()))
+        })
+    }
+
+    /// Refuses to risk znodes in data that could not be examined. A limit that is too low only
+    /// keeps a server from starting, and a check that lacks a right is skipped.
+    pub(super) fn require_verified(
+        &self,
+        review: &Review,
+        why: &Error,
+    ) -> Result<Option<String>, Error> {
+        let names: Vec<&str> = review.unverified.iter().map(|it| it.name()).collect();
+        let cause = match &why.lacks {
+            Some(denied) => format!("this right is missing: {}", denied.right),
+            None => why.to_string(),
+        };
+        let text = format!(
+            "it is unknown whether the data still needs its {}: {cause}",
+            names.join(" and ")
+        );
+        let deletes = review.unverified.iter().any(|it| it.protects_znodes());
+        if !deletes || self.is_forced() || why.lacks.is_some() {
+            return Ok((!names.is_empty()).then_some(text));
+        }
+        let error = self.refusal(&format!(
+            "the new settings would delete TTL znodes, and {text}"
+        ));
+        Err(match self.route {
+            Route::RetainedDisks | Route::Adoption => error.hint(self.way_to_insist()),
+            Route::Update { .. } | Route::Pending => error.hint(self.command("status", "")).hint(
+                format!("if there are no TTL znodes, {}", self.way_to_insist()),
+            ),
+        })
+    }
+
+    /// Prints the affected clients, and refuses if any would be cut off.
+    pub(super) async fn require_clients_served(&self, review: &Review) -> Result<(), Error> {
+        let mut cut_off: BTreeSet<IpAddr> = BTreeSet::new();
+        for (impact @ (Impact::CutOff(why) | Impact::Unknown(why)), address) in &review.clients {
+            let client = match self.context.cluster.pod_with_address(*address).await {
+                Some(pod) => format!("pod {pod} ({address})"),
+                None => format!("client {address}"),
+            };
+            self.context.ui.warning(&format!("{client} {why}"));
+            cut_off.extend(matches!(impact, Impact::CutOff(_)).then_some(*address));
+        }
+        if self.is_forced() || cut_off.is_empty() {
+            return Ok(());
+        }
+        let clients = count(cut_off.len(), "client");
+        let again = "reconfigure those clients and run the same command again";
+        if self.route == Route::Pending {
+            return Err(self
+                .refusal(&format!("the servers would get the settings of an unfinished change, and {clients} would be cut off"))
+                .hint(again)
+                .hint(format!("or {}", self.way_to_insist())));
+        }
+        let mut error = self.refusal(&format!("{clients} would be cut off"));
+        let flags = self.flags_for_all_clients();
+        if !flags.is_empty() {
+            error = error.hint(format!(
+                "first serve both kinds of clients: {}",
+                self.command("update", &flags)
+            ));
+        }
+        Err(error.hint(format!("{again}, or add --force to cut them off")))
+    }
+
+    pub(super) fn way_to_insist(&self) -> String {
+        match self.route {
+            Route::Update { .. } => "add --force".to_owned(),
+            Route::Pending => format!(
+                "finish the change regardless: {}",
+                self.command("update", "--force")
+            ),
+            Route::RetainedDisks => format!(
+                "start it as it was, and then change the setting with update: {}",
+                self.command("create", "")
+            ),
+            Route::Adoption => {
+                "adopt it with its present settings, and then change them with update".to_owned()
+            }
+        }
+    }
+
+    /// Returns the flags of an intermediate state in which clients can be reconfigured.
+    fn flags_for_all_clients(&self) -> String {
+        let mut flags = BTreeSet::new();
+        for (id, Ensemble { security, .. }) in &self.transition.running {
+            let restrictions = self.transition.restrictions(*id).into_iter();
+            flags.extend(restrictions.filter_map(|it| match it {
+                Restriction::NoPlaintext | Restriction::Require(AuthScheme::X509)
+                    if !security.tls.is_on() =>
+                {
+                    Some("--tls=both")
+                }
+                Restriction::NoTls if security.tls == TlsStage::Only => Some("--tls=both"),
+                Restriction::Require(AuthScheme::Sasl) if !security.has_sasl() => Some("--sasl"),
+                _ => None,
+            }));
+        }
+        Vec::from_iter(flags).join(" ")
+    }
+
+    fn command(&self, verb: &str, flags: &str) -> String {
+        let command = format!("kubectl zk {verb} {} {flags}", self.transition.wanted.name);
+        self.context.in_namespace(command.trim_end())
+    }
+
+    fn refusal(&self, why: &str) -> Error {
+        let (action, name) = (self.action, &self.transition.wanted.name);
+        Error::new(
+            Kind::Refused,
+            format!("cannot {action} ensemble {name}: {why}"),
+        )
+    }
+}
