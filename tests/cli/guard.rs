@@ -315,6 +315,11 @@ async fn a_bad_secret_blocks_restarts_but_no_way_out() {
         for line in ["restart zk --yes", "update zk", "update zk --memory 2Gi"] {
             assert_refused(&world, line, "Secret mine").await;
         }
+        if way_out == "--unset tls-secret" {
+            world.zk("delete zk --yes").await.succeeded();
+            let again = world.zk("create zk").await;
+            assert!(again.stderr.contains("because Secret mine"), "{again}");
+        }
         world.zk(&format!("update zk {way_out}")).await.succeeded();
     }
 }

@@ -85,6 +85,9 @@ async fn attempt(
         else {
             return Ok(None);
         };
+        if !reservation.begin.taken_back.is_empty() {
+            retained_settings::warn_of_unusable_secret(context, &reservation.found.ensemble).await;
+        }
         if !options.wait {
             return exit_without_waiting(context, &reservation.found, lease)
                 .await

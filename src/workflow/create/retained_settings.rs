@@ -14,6 +14,7 @@ use crate::plan::guard::Evidence;
 use crate::plan::guard::Transition;
 use crate::plan::guard::review;
 use crate::workflow::guard;
+use crate::workflow::security::required_secrets;
 
 /// The annotation on the intent of an ensemble that has settings which its `create` did not name.
 /// The same command still matches that ensemble, so that it can be resumed and repeated.
@@ -79,6 +80,20 @@ pub(super) fn warn_of_discarded(context: &Context<'_>, found: &Preflight, desire
     }
     if desired.allow_from.is_empty() && !found.ensemble.allow_from.is_empty() {
         context.ui.warning("--discard-data also discards the list of admitted clients; to restrict them again, add --allow-from");
+    }
+}
+
+/// Warns of a kept `--tls-secret` that has become unusable. Only `update` can unset it, so the
+/// ensemble must be created all the same.
+pub(super) async fn warn_of_unusable_secret(context: &Context<'_>, ensemble: &Ensemble) {
+    if ensemble.security.tls_secret.is_some()
+        && let Err(error) =
+            Box::pin(required_secrets::require_mountable(context, Some(ensemble))).await
+    {
+        context.ui.warning(&error.message);
+        for hint in &error.hints {
+            context.ui.hint(hint);
+        }
     }
 }
 

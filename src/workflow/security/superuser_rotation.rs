@@ -38,6 +38,7 @@ use crate::plan::rolling::restart;
 use crate::plan::run_state::Run;
 use crate::poll::cancellation::interruptible;
 use crate::ui::Format;
+use crate::workflow::guard;
 use crate::workflow::security::acl_rewrite;
 use crate::workflow::security::required_secrets;
 use crate::zookeeper::acl_edit::AclEdit;
@@ -72,6 +73,7 @@ pub(crate) async fn rotate(
         output: &Format::Table,
     };
     let (_, plan) = drive.preview(&goal, seen).await?;
+    guard::check_steps(context, seen, &plan.steps, drive.attempt.action).await?;
     warn_of_outage(context, seen, &plan.steps);
     if dry_run != DryRun::None {
         let restarts = require_complete_plan(context, seen, plan)?;

@@ -25,6 +25,7 @@ use crate::plan::rolling::update::next;
 use crate::plan::run_state::Run;
 use crate::plan::user::UserStep;
 use crate::ui::Format;
+use crate::workflow::guard;
 use crate::workflow::pod_admission;
 use crate::workflow::security::acl_rewrite::REQUEST_TIMEOUT;
 use crate::workflow::security::required_secrets;
@@ -85,6 +86,7 @@ pub(super) async fn require_restartable(
     let (seen, plan) = rollout
         .preview(&ChangeGoal::of_user(&change.goal), seen)
         .await?;
+    guard::check_steps(context, &seen, &plan.steps, "change the users of").await?;
     if change.dry_run != DryRun::None || !steps.contains(&UserStep::UpdateServers) {
         warn_of_outage(context, &seen, &plan.steps);
     }
