@@ -3,7 +3,6 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
@@ -26,7 +25,6 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
-use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::load_sample::Breakdown;
 use crate::ensemble::load_sample::LoadSample;
 use crate::ensemble::max_buffer_errors::encoded_size;
@@ -79,7 +77,7 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
     });
     join_all(ports).await;
     let mut quotas = None;
-    let (znodes, admins, managed_by, metrics, policies) = join!(
+    let (znodes, admins, managed_by, metrics) = join!(
         znodes(context, seen, &mut quotas),
         query_serving(context, seen, async |server, said| admin_report(
             server, said, seen
@@ -89,8 +87,7 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
         Box::pin(query_serving(context, seen, async |server, _| metrics(
             server, seen
         )
-        .await)),
-        policies(context, seen)
+        .await))
     );
     if let Some(quotas) = quotas.as_mut().filter(|it| !it.limits.is_empty()) {
         let settings = Box::pin(query_serving(context, seen, async |it, _| {
@@ -104,10 +101,6 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
     seen.admins = Fact::Known(with_client_pod_names(context, admins).await);
     seen.maker = managed_by;
     seen.extension_mut().metrics = metrics;
-    if let Some((blocking, ingress)) = policies {
-        seen.barriers = Fact::Known(blocking);
-        seen.ingress = Fact::Known(ingress);
-    }
 }
 
 /// Without an intent, only the server knows its `jute.maxbuffer`.
@@ -190,15 +183,6 @@ async fn with_client_pod_names(
         }
     }
     reports
-}
-
-/// Network policies may refer to ports by name, and those names are known only for managed pods.
-async fn policies(context: &Context<'_>, seen: &Observed) -> Option<(BTreeSet<String>, Ingress)> {
-    context
-        .cluster
-        .current_policies(seen.ensemble()?)
-        .await
-        .ok()
 }
 
 /// Reads the quotas, and scans the znodes near the root. Without a quorum, no session can be opened.

@@ -55,11 +55,12 @@ pub(crate) enum Depth {
     /// The identity, certificates, evictions, and whether the leader is stalled. Omits the backup schedule, whose
     /// findings waiting cannot fix.
     Health,
-    /// The backup schedule, and exceptions in the logs of servers that cannot join.
+    /// The backup schedule, network policies, and the logs of servers that cannot join or have not
+    /// loaded a Secret.
     Status,
     /// The metrics of every server.
     Metrics,
-    /// Znodes, AdminServer reports, all metrics, network policies and third-party details.
+    /// Znodes, AdminServer reports, all metrics and third-party details.
     Diagnostics,
     /// Volume usage, if `always` is set or a disk looks half full.
     Volumes { always: bool },
@@ -109,14 +110,19 @@ pub(crate) async fn refresh(
 ) -> Result<Observed, Error> {
     let cluster = context.cluster;
     let backups = (depth >= Depth::Diagnostics).then(|| cluster.backups(&cluster.namespace, name));
-    let (seen, identity, backups) = join!(
+    let policies = (depth >= Depth::Status).then(|| Box::pin(cluster.list_all()));
+    let (seen, identity, backups, policies) = join!(
         cluster.observe_and_prefetch_tls(name, depth.probe_options()),
         cluster.identity(&cluster.namespace, name),
-        OptionFuture::from(backups)
+        OptionFuture::from(backups),
+        OptionFuture::from(policies)
     );
     let (Some(mut seen), tls) = seen? else {
         return Err(not_found(context, name).await);
     };
+    if let Some(Ok(policies)) = policies {
+        Box::pin(cluster.add_policies(slice::from_mut(&mut seen), policies)).await;
+    }
     let prefetched = Prefetched::Named {
         identity,
         backups,
@@ -182,12 +188,16 @@ pub(crate) async fn observe_all(
     depth: Depth,
 ) -> Result<Vec<Observed>, Error> {
     let cluster = context.cluster;
-    let (all, third_party, identities) = join!(
+    let (all, third_party, identities, policies) = join!(
         cluster.observe_all(scope, depth.probe_options()),
         cluster.observe_all_third_party(scope, depth.probe_options()),
-        cluster.identities(scope)
+        cluster.identities(scope),
+        Box::pin(cluster.policies(scope))
     );
     let mut all = all?;
+    if let Some(policies) = policies {
+        Box::pin(cluster.add_policies(&mut all, policies)).await;
+    }
     all.extend(third_party?);
     fill(context, &mut all, depth, Prefetched::Listed(identities)).await;
     all.sort_by(|one, other| (&one.namespace, &one.name).cmp(&(&other.namespace, &other.name)));

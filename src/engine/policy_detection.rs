@@ -1,8 +1,10 @@
 //! Chooses the mode of an ensemble's NetworkPolicy from the policies of its namespace.
 
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::preflight::network_policies::CILIUM_API;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
+use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::network_policy::PolicyMode;
@@ -22,6 +24,7 @@ pub(crate) async fn with_policy_mode(
     ensemble: Ensemble,
     detection: PolicyDetection,
 ) -> Result<Ensemble, Error> {
+    warn_of_address_ranges(context, &ensemble).await;
     match detection {
         PolicyDetection::None => Ok(ensemble),
         PolicyDetection::Optional => Box::pin(with_default_policy(context, ensemble)).await,
@@ -39,6 +42,7 @@ pub(crate) async fn with_updated_policy_mode(
     desired: Ensemble,
     detection: PolicyDetection,
 ) -> Result<Ensemble, Error> {
+    warn_of_address_ranges(context, &desired).await;
     if detection == PolicyDetection::None {
         return Ok(desired);
     }
@@ -170,8 +174,21 @@ async fn warn(context: &Context<'_>, ensemble: &Ensemble, ingress: &Ingress) {
         ui.warning("another NetworkPolicy admits clients in addition to those of --allow-from");
     }
     if ingress.neutral_mode() == PolicyMode::Open
-        && let Ok(Some(group)) = context.cluster.other_policy_api().await
+        && let Some(group) = context.cluster.other_policy_apis().await.first()
     {
         ui.warning(&format!("the ensemble's NetworkPolicy leaves its other ports open, and policies of {group} were not read; if one of those isolates the pods, use --network-policy=isolated"));
+    }
+}
+
+/// By default, Cilium applies address ranges only to traffic from outside the cluster (Cilium:
+/// "Selecting pods or nodes with CIDR / ipBlock").
+async fn warn_of_address_ranges(context: &Context<'_>, ensemble: &Ensemble) {
+    let is_range = |it: &ClientSource| matches!(it, ClientSource::Cidr(_));
+    if !ensemble.allow_from.iter().any(is_range) {
+        return;
+    }
+    let apis = Box::pin(context.cluster.other_policy_apis()).await;
+    if apis.iter().any(|it| it == CILIUM_API) {
+        context.ui.warning("with Cilium's default settings, an address range in --allow-from admits no pod or node of this cluster; name such clients by namespace or label");
     }
 }

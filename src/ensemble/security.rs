@@ -19,8 +19,10 @@ pub(crate) const RESTORE_PORT: u16 = 9000;
 
 /// The ports that servers use among themselves.
 pub(crate) const QUORUM_PORTS: [i32; 2] = [PEER.1, ELECTION.1];
+/// The port on which a pod in Istio's ambient mode receives the mesh's traffic for all its ports.
+pub(crate) const MESH_TUNNEL_PORT: i32 = 15008;
 /// The inbound ports of Linkerd's and Istio's proxies, which no pod template declares.
-pub(crate) const MESH_PORTS: [i32; 6] = [4143, 4191, 15008, 15020, 15021, 15090];
+pub(crate) const MESH_PORTS: [i32; 6] = [4143, 4191, MESH_TUNNEL_PORT, 15020, 15021, 15090];
 
 /// The ports that no setting or sidecar may use.
 pub(crate) const RESERVED_PORTS: [i64; 3] =

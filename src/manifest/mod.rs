@@ -8,7 +8,7 @@ pub mod disruption_budget;
 mod env_escape;
 pub(crate) mod environment;
 pub mod identity_secret;
-mod network_policy;
+pub(crate) mod network_policy;
 pub mod peer_address_config_map;
 pub mod pod;
 pub(crate) mod pod_overrides;

@@ -19,8 +19,10 @@ use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::intent::setting::keys::PORT_KEYS;
+use crate::ensemble::security::CLIENT;
 use crate::ensemble::security::ELECTION;
 use crate::ensemble::security::MESH_PORTS;
+use crate::ensemble::security::MESH_TUNNEL_PORT;
 use crate::ensemble::security::METRICS;
 use crate::ensemble::security::NamedPort;
 use crate::ensemble::security::PEER;
@@ -28,6 +30,14 @@ use crate::ensemble::security::QUORUM_PORTS;
 
 /// The label that the API server sets on every namespace.
 const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
+
+/// The source address of the kubelet's probes in Istio's ambient mode. Unlike the node's address,
+/// it is not exempt from policies (Istio: "Ambient and Kubernetes NetworkPolicy").
+pub(crate) const MESH_PROBE_SOURCE: &str = "169.254.7.127/32";
+
+/// The port entries that Amazon's network policy agent keeps for one source, over all rules that
+/// match it. It drops further ones at random (`ComputeTrieValue`).
+const MAX_PORT_ENTRIES: usize = 24;
 
 /// Builds the policy, if it is enabled.
 pub(super) fn build(ensemble: &Ensemble, servers: &[StatefulSet]) -> Option<NetworkPolicy> {
@@ -62,44 +72,70 @@ fn rules(ensemble: &Ensemble, servers: &[StatefulSet]) -> Vec<NetworkPolicyIngre
     if ensemble.network_policy_mode.is_none() && ensemble.allow_from.is_empty() {
         return vec![
             rule(None, clients.chain([METRICS]).map(named)),
-            rule(members, [PEER, ELECTION].map(named)),
+            rule(
+                members,
+                [named(PEER), named(ELECTION), tcp(MESH_TUNNEL_PORT)],
+            ),
         ];
     }
-    let client_ports: BTreeSet<i32> = configured_port(ensemble, "secureClientPort")
+    let mut client_ports: BTreeSet<i32> = configured_port(ensemble, "secureClientPort")
         .into_iter()
         .chain(clients.map(|(_, port)| port))
         .collect();
+    let restricts_clients = !ensemble.allow_from.is_empty()
+        || ensemble.network_policy_mode == Some(PolicyMode::Isolated);
+    client_ports.extend(restricts_clients.then_some(MESH_TUNNEL_PORT));
     // A follower sends all data to whoever connects to its `observerMasterPort`.
     let mut restricted: BTreeSet<i32> = configured_port(ensemble, "observerMasterPort")
         .into_iter()
         .chain(QUORUM_PORTS)
         .collect();
     // The start script reads the member list from the other servers' client port.
-    let mut rules = vec![rule(
-        members,
-        restricted.union(&client_ports).copied().map(tcp),
-    )];
+    let member_ports = &restricted | &client_ports;
+    let mut rules = vec![rule(members, member_ports.iter().copied().map(tcp))];
     if !ensemble.allow_from.is_empty() {
         let clients = ensemble.allow_from.iter().map(peer).collect();
         rules.push(rule(Some(clients), client_ports.iter().copied().map(tcp)));
-        restricted.extend(client_ports);
+        restricted.extend(&client_ports);
     }
     match ensemble.network_policy_mode {
-        Some(PolicyMode::Open) => rules.push(rule(
-            None,
-            all_ports_except(&restricted, known_ports(ensemble, servers)),
-        )),
+        Some(PolicyMode::Open) => {
+            let mut known = known_ports(ensemble, servers);
+            known.sort_by_key(|port| !client_ports.contains(port));
+            let limit = MAX_PORT_ENTRIES - member_ports.len();
+            rules.push(rule(None, open_ports(&restricted, &known, limit)));
+        }
         Some(PolicyMode::Isolated) => {}
         None => rules.push(rule(None, [named(METRICS)])),
+    }
+    // An exec probe would need no rule, but then a change of the policy would restart the servers.
+    if restricts_clients {
+        let kubelet = peer(&ClientSource::Cidr(MESH_PROBE_SOURCE.to_owned()));
+        rules.push(rule(Some(vec![kubelet]), [tcp(CLIENT.1)]));
     }
     rules
 }
 
-/// Lists every port but the restricted TCP ports. A range starts at each known port, because a
-/// network plugin without support for `endPort` opens only the first port of a range.
-fn all_ports_except(restricted: &BTreeSet<i32>, known: BTreeSet<i32>) -> Vec<NetworkPolicyPort> {
+/// Lists every port but the restricted TCP ports, in at most `limit` entries. A range starts at as
+/// many of the first known ports as fit, because a network plugin without support for `endPort`
+/// opens only the first port of a range.
+fn open_ports(
+    restricted: &BTreeSet<i32>,
+    mut known: &[i32],
+    limit: usize,
+) -> Vec<NetworkPolicyPort> {
+    loop {
+        let ports = all_ports_except(restricted, known);
+        match known {
+            [fewer @ .., _] if limit < ports.len() => known = fewer,
+            _ => return ports,
+        }
+    }
+}
+
+fn all_ports_except(restricted: &BTreeSet<i32>, starts: &[i32]) -> Vec<NetworkPolicyPort> {
     let end = i32::from(u16::MAX) + 1;
-    let mut bounds = known;
+    let mut bounds: BTreeSet<i32> = starts.iter().copied().collect();
     bounds.extend(
         restricted
             .iter()
@@ -119,7 +155,7 @@ fn all_ports_except(restricted: &BTreeSet<i32>, known: BTreeSet<i32>) -> Vec<Net
 }
 
 /// Returns the ports of the containers, the settings and service meshes.
-fn known_ports(ensemble: &Ensemble, servers: &[StatefulSet]) -> BTreeSet<i32> {
+fn known_ports(ensemble: &Ensemble, servers: &[StatefulSet]) -> Vec<i32> {
     let pods = servers
         .iter()
         .filter_map(|set| set.spec.as_ref()?.template.spec.as_ref());
@@ -137,7 +173,7 @@ fn known_ports(ensemble: &Ensemble, servers: &[StatefulSet]) -> BTreeSet<i32> {
     declared.chain(configured).chain(MESH_PORTS).collect()
 }
 
-fn configured_port(ensemble: &Ensemble, key: &str) -> Option<i32> {
+pub(crate) fn configured_port(ensemble: &Ensemble, key: &str) -> Option<i32> {
     let port: u16 = ensemble.config.get(key)?.trim().parse().ok()?;
     (0 < port).then_some(port.into())
 }

@@ -5,6 +5,7 @@ use serde_json::json;
 
 use crate::clone::original;
 use crate::fake::World;
+use crate::fake::members::Members;
 
 fn add_policy(world: &World, name: &str, spec: &Value) {
     let policy = json!({"metadata": {"name": name}, "spec": spec});
@@ -74,7 +75,7 @@ async fn in_an_isolated_namespace_it_admits_only_members() {
     let world = original().await;
     add_policy(&world, "deny", &json!({"podSelector": {}}));
     world.zk("clone zk new").await.succeeded();
-    insta::assert_snapshot!(Value::from(rules(&world, "new")), @r#"[{"from":[{"podSelector":{"matchLabels":{"app.kubernetes.io/instance":"new","name":"zookeeper-pod"}}}],"ports":[{"port":2181,"protocol":"TCP"},{"port":2888,"protocol":"TCP"},{"port":3888,"protocol":"TCP"}]}]"#);
+    insta::assert_snapshot!(Value::from(rules(&world, "new")), @r#"[{"from":[{"podSelector":{"matchLabels":{"app.kubernetes.io/instance":"new","name":"zookeeper-pod"}}}],"ports":[{"port":2181,"protocol":"TCP"},{"port":2888,"protocol":"TCP"},{"port":3888,"protocol":"TCP"},{"port":15008,"protocol":"TCP"}]},{"from":[{"ipBlock":{"cidr":"169.254.7.127/32"}}],"ports":[{"port":2181,"protocol":"TCP"}]}]"#);
 }
 
 #[tokio::test(start_paused = true)]
@@ -177,7 +178,7 @@ async fn allow_from() {
             .stderr
             .contains("ensemble/zk unchanged")
     );
-    assert_eq!(closed_ports(&world), [2181, 2191, 2888, 3888]);
+    assert_eq!(closed_ports(&world), [2181, 2191, 2888, 3888, 15008]);
     let peers: Vec<String> = rules(&world, "zk")[1]["from"]
         .as_array()
         .unwrap()
@@ -245,7 +246,7 @@ async fn choosing_the_mode_again_does_not_cut_off_all_clients() {
         .await
         .succeeded();
     let restricted = rules(&world, "zk");
-    assert!(restricted.len() == 2 && restricted.iter().all(|it| it["from"].is_array()));
+    assert!(restricted.len() == 3 && restricted.iter().all(|it| it["from"].is_array()));
     // The restriction also stays with the retained disks.
     world.zk("delete zk --yes").await.succeeded();
     world.zk("create zk --memory 2Gi").await.succeeded();
@@ -310,4 +311,174 @@ async fn a_cidr_needs_a_prefix_and_no_host_bits() {
         assert_eq!(outcome.exit as u8, code, "{outcome}");
         assert!(outcome.to_string().contains(text), "{outcome}");
     }
+}
+
+/// Whether a rule admits the source that has this text to a TCP port.
+fn admits(world: &World, source: &str, port: u64) -> bool {
+    let has_port = |it: &Value| match it["port"].as_u64() {
+        Some(first) => (first..=it["endPort"].as_u64().unwrap_or(first)).contains(&port),
+        None => it["port"] == "client" && port == 2181,
+    };
+    rules(world, "zk").iter().any(|rule| {
+        (rule["from"].is_null() || rule["from"].to_string().contains(source))
+            && rule["ports"].as_array().unwrap().iter().any(has_port)
+    })
+}
+
+#[tokio::test(start_paused = true)]
+async fn members_clients_and_probes_get_through_an_ambient_mesh() {
+    let world = World::with_zk().await;
+    let pod = || world.api.object("pods", "zk-server-1-0").unwrap();
+    let before = pod();
+    for (flags, admitted) in [
+        ("open", [true, true]),
+        ("true", [false, false]),
+        ("isolated", [false, false]),
+        ("isolated --allow-from kafka", [true, false]),
+        ("open --allow-from kafka", [true, false]),
+        ("true --allow-from kafka", [true, false]),
+    ] {
+        let update = format!("update zk --network-policy={flags}");
+        world.zk(&update).await.succeeded();
+        assert!(admits(&world, "zookeeper-pod", 15008), "{flags}");
+        assert!(admits(&world, "169.254.7.127", 2181), "{flags}");
+        let clients = ["kafka", "stranger"].map(|it| admits(&world, it, 15008));
+        assert_eq!(clients, admitted, "{flags}");
+    }
+    assert_eq!(pod()["spec"], before["spec"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn many_sidecar_ports_fit_into_the_entries_that_amazon_keeps() {
+    let ports: Vec<Value> = (0..30)
+        .map(|it| json!({"containerPort": 1000 + 2 * it}))
+        .collect();
+    let sidecar = json!({"name": "sidecar", "image": "sidecar:1", "ports": ports});
+    let file = tempfile::NamedTempFile::new().unwrap();
+    serde_json::to_writer(&file, &json!({"spec": {"containers": [sidecar]}})).unwrap();
+    let world = World::default();
+    let create = format!("create zk --tls --pod-template {}", file.path().display());
+    world.zk(&create).await.succeeded();
+    let ports = |rule: &Value| rule["ports"].as_array().unwrap().clone();
+    let rules = rules(&world, "zk");
+    assert_eq!(rules.iter().flat_map(ports).count(), 24);
+    assert_eq!(closed_ports(&world), [2888, 3888]);
+    for port in [2181, 2182, 7000] {
+        assert!(
+            ports(&rules[1]).iter().any(|it| it["port"] == port),
+            "{port}"
+        );
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_address_range_gets_a_warning_under_cilium() {
+    let world = World::default();
+    for (group, command, warns) in [
+        (
+            "cilium.io",
+            "create zk --network-policy --allow-from 10.0.0.0/8",
+            true,
+        ),
+        ("cilium.io", "update zk --allow-from kafka", false),
+        ("cilium.io", "update zk --allow-from 10.1.0.0/16", true),
+        ("crd.antrea.io", "update zk --allow-from 10.2.0.0/16", false),
+    ] {
+        world
+            .api
+            .store(|store| store.groups = vec!["policy.networking.k8s.io", group]);
+        let said = world.zk(command).await;
+        assert_eq!(
+            said.succeeded().stderr.contains("admits no pod or node"),
+            warns,
+            "{said}"
+        );
+    }
+}
+
+/// Returns the finding `blocked-clients` of `status`.
+async fn blocked(world: &World) -> Option<Value> {
+    let status: Value = serde_json::from_str(&world.zk("status zk -o json").await.stdout).unwrap();
+    let mut findings = status["findings"].as_array().unwrap().iter();
+    findings.find(|it| it["id"] == "blocked-clients").cloned()
+}
+
+#[tokio::test(start_paused = true)]
+async fn status_reports_that_no_client_is_admitted_and_its_fix_works() {
+    for (mode, denies) in [
+        ("false", true),
+        ("isolated", true),
+        ("isolated", false),
+        ("open", true),
+    ] {
+        let world = World::default();
+        world
+            .zk(&format!("create zk --network-policy={mode}"))
+            .await
+            .succeeded();
+        if denies {
+            add_policy(&world, "deny", &json!({"podSelector": {}}));
+        }
+        if mode == "open" {
+            assert_eq!(blocked(&world).await, None);
+            world.api.store(|store| {
+                store.change("networkpolicies", "zk", |it| {
+                    it["spec"]["ingress"] = json!([])
+                });
+            });
+        }
+        let finding = blocked(&world).await.expect(mode);
+        assert!(world.zk("status -A").await.stdout.contains("degraded"));
+        let fix = finding["fix"].as_str().unwrap();
+        world
+            .zk(fix.strip_prefix("kubectl zk ").unwrap())
+            .await
+            .succeeded();
+        assert_eq!(blocked(&world).await, None, "{fix}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_the_ports_of_the_tls_mode_admit_clients() {
+    let world = World::default();
+    let mut members = Members::new(3, 0, 1);
+    members.listed_on_loopback = [1, 2, 3].into();
+    world.servers.set_members(members);
+    world
+        .zk("create zk --tls=only --network-policy=isolated")
+        .await
+        .succeeded();
+    for (port, is_blocked) in [
+        (json!(2181), true),
+        (json!(2182), false),
+        (json!("client-tls"), false),
+    ] {
+        let spec = json!({"podSelector": {}, "ingress": [{"ports": [{"port": port}]}]});
+        add_policy(&world, "clients", &spec);
+        assert_eq!(blocked(&world).await.is_some(), is_blocked, "{port}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn unread_policies_raise_no_alarm() {
+    let world = World::default();
+    world
+        .zk("create zk --network-policy=isolated")
+        .await
+        .succeeded();
+    assert_ne!(world.zk("status zk --exit-code").await.exit as u8, 0);
+    world.api.store(|store| store.groups = vec!["cilium.io"]);
+    assert_eq!(blocked(&world).await.unwrap()["severity"], "info");
+    world.zk("status zk --exit-code").await.succeeded();
+
+    world.api.deny("list networkpolicies.networking.k8s.io");
+    assert_eq!(blocked(&world).await, None);
+    world.zk("status zk --exit-code").await.succeeded();
+    let check = world
+        .zk(r#"check zk -o jsonpath={.checks[?(@.id=="blocked-clients")]}"#)
+        .await;
+    assert!(
+        check.stdout.contains("unknown") && check.stdout.contains("list networkpolicies"),
+        "{check}"
+    );
 }

@@ -59,8 +59,14 @@ pub struct Ingress {
     pub(crate) isolating: Vec<String>,
     /// The policies that admit anything but members to a quorum port.
     pub(crate) exposing_quorum: Vec<String>,
-    /// Whether another policy admits anything but members to the client port.
+    /// Whether another policy admits anything but members to a client port.
     pub(crate) admits_clients: bool,
+    /// Whether policies select every server, and none of them, not even the ensemble's own, admits
+    /// anything but members to a client port.
+    pub(crate) blocks_clients: bool,
+    /// The API group of other kinds of policy, which may admit them. Observed only if clients are
+    /// blocked.
+    pub(crate) unread_api: Option<String>,
     /// Whether other policies select only some of the servers, so that no mode is neutral.
     pub(crate) is_uneven: bool,
 }

@@ -124,6 +124,7 @@ pub const GROUPS: &[Group] = &[
             disruption_budget::NO_BUDGET,
             disruption_budget::LOW_BUDGET,
             disruption_budget::HIGH_BUDGET,
+            zones_network_and_probes::BLOCKED_CLIENTS,
             backups::LATE_BACKUP,
             backups::BACKUP_ACCESS,
             drift::STRANGER,

@@ -22,8 +22,9 @@ use crate::security::refusal;
 /// recreate a failed pod at once.
 const FOR_MORE: [&str; 2] = ["get nodes", "delete pods"];
 
-/// Three more matter only to `check`: the identity, the last scheduled backup and the policies. A
-/// read-only Role need not grant them. `monitoring` lists the Prometheus objects of all namespaces.
+/// Three more matter only to `check`: the identity, the last scheduled backup and the policies,
+/// which `status` reads too. A read-only Role need not grant them. `monitoring` lists the
+/// Prometheus objects of all namespaces.
 fn is_for_more(verb: &str, right: &str) -> bool {
     let of_check = [
         "get secrets",
@@ -32,6 +33,7 @@ fn is_for_more(verb: &str, right: &str) -> bool {
     ];
     FOR_MORE.contains(&right)
         || verb == "check" && of_check.contains(&right)
+        || verb == "status" && right == "list networkpolicies.networking.k8s.io"
         || verb == "monitoring" && right == "list prometheuses.monitoring.coreos.com"
 }
 

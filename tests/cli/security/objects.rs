@@ -89,10 +89,10 @@ async fn tls_modes() {
     - command [bash,/zk/start]
     + env {name:ZK_TEST_SECRETS,value:true}
     + env {name:ZK_TLS,value:both}
-    + policy [{port:2181,protocol:TCP},{port:2182,protocol:TCP},{port:2888,protocol:TCP},{port:3888,protocol:TCP}]
-    + policy [{port:2181,protocol:TCP},{port:2182,protocol:TCP}]
-    - policy [{port:2181,protocol:TCP},{port:2888,protocol:TCP},{port:3888,protocol:TCP}]
-    - policy [{port:2181,protocol:TCP}]
+    - policy [{port:2181,protocol:TCP},{port:15008,protocol:TCP}]
+    + policy [{port:2181,protocol:TCP},{port:2182,protocol:TCP},{port:15008,protocol:TCP}]
+    + policy [{port:2181,protocol:TCP},{port:2182,protocol:TCP},{port:2888,protocol:TCP},{port:3888,protocol:TCP},{port:15008,protocol:TCP}]
+    - policy [{port:2181,protocol:TCP},{port:2888,protocol:TCP},{port:3888,protocol:TCP},{port:15008,protocol:TCP}]
     + ports {containerPort:2182,name:client-tls,protocol:TCP}
     + script secure
     + service zk-client 2182

@@ -45,6 +45,11 @@ fn only_the_quorum_ports_are_closed() {
     // Servers join, and the plugin reaches them, with nothing but the rule for members.
     zk.roll("update --unset allow-from").ok();
     await_open_ports(&zk, "kafka", "");
+    assert!(
+        zk.status()["findings"]
+            .to_string()
+            .contains("blocked-clients")
+    );
     zk.scale_to("--replicas 3").ok();
     zk.roll("backup -o /dev/null").ok();
 

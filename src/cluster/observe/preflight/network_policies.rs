@@ -2,6 +2,7 @@
 //! additive, and pods that none selects are unrestricted (Kubernetes: "Network Policies"). IP
 //! blocks and namespace selectors are assumed to match.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use k8s_openapi::api::apps::v1::StatefulSet;
@@ -12,26 +13,38 @@ use k8s_openapi::api::networking::v1::NetworkPolicySpec;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 use kube::ResourceExt as _;
+use kube::api::ListParams;
 use kube::core::Selector;
 use kube::core::SelectorExt as _;
+use tokio::sync::OnceCell;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::lists;
+use crate::cluster::observe::lists::Scope;
 use crate::cluster::observe::object_facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
 use crate::ensemble::intent::labels::INSTANCE;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::network_policy::Ingress;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::security::CLIENT;
 use crate::ensemble::security::ELECTION;
+use crate::ensemble::security::MESH_TUNNEL_PORT;
+use crate::ensemble::security::NamedPort;
 use crate::ensemble::security::PEER;
 use crate::manifest;
 use crate::manifest::Objects;
+use crate::manifest::network_policy::MESH_PROBE_SOURCE;
+use crate::manifest::network_policy::configured_port;
+
+pub(crate) const CILIUM_API: &str = "cilium.io";
 
 /// The API groups of policies whose default deny a NetworkPolicy can override.
 const OTHER_POLICY_APIS: [&str; 4] = [
-    "cilium.io",
+    CILIUM_API,
     "crd.antrea.io",
     "crd.projectcalico.org",
     "policy.networking.k8s.io",
@@ -59,29 +72,48 @@ impl Cluster {
         &self,
         ensemble: &Ensemble,
     ) -> Result<(BTreeSet<String>, Ingress), Fault> {
-        let objects = manifest::build(ensemble);
-        let labels = &pod_labels(&objects);
         let policies: Vec<NetworkPolicy> = self.list_all().await?;
-        let blocking = ["Ingress", "Egress"]
-            .into_iter()
-            .flat_map(|way| blocking_names(&policies, labels, way));
-        let servers = objects
-            .stateful_sets
-            .iter()
-            .map(|set| ingress(&policies, &ensemble.name, &template_labels(set)));
-        Ok((
-            blocking.collect(),
-            servers.reduce(combine).unwrap_or_default(),
-        ))
+        Ok(effect(&policies, ensemble))
     }
 
-    /// Returns the API group of a network plugin's own kinds of policy, if the cluster serves one.
-    pub(crate) async fn other_policy_api(&self) -> Result<Option<String>, Fault> {
-        let groups = self.client.list_api_groups().await?.groups;
-        Ok(groups
-            .into_iter()
-            .map(|it| it.name)
-            .find(|it| OTHER_POLICY_APIS.contains(&it.as_str())))
+    /// Lists the policies of a scope, if they can be read.
+    pub(crate) async fn policies(&self, scope: &Scope) -> Option<Vec<NetworkPolicy>> {
+        lists::list(&scope.api(&self.client), &ListParams::default())
+            .await
+            .ok()
+    }
+
+    /// Records the effect of these policies on each managed ensemble. Policies may refer to ports
+    /// by name, and those names are known only for managed pods.
+    pub(crate) async fn add_policies(&self, all: &mut [Observed], policies: Vec<NetworkPolicy>) {
+        let mut by_namespace: BTreeMap<String, Vec<NetworkPolicy>> = BTreeMap::new();
+        for policy in policies {
+            let namespace = policy.namespace().unwrap_or_default();
+            by_namespace.entry(namespace).or_default().push(policy);
+        }
+        let apis = OnceCell::new();
+        for seen in all {
+            let Some(ensemble) = seen.ensemble() else {
+                continue;
+            };
+            let policies = by_namespace.entry(seen.namespace.clone()).or_default();
+            let (blocking, mut ingress) = effect(policies, ensemble);
+            if ingress.blocks_clients {
+                let apis = apis.get_or_init(|| self.other_policy_apis()).await;
+                ingress.unread_api = apis.first().cloned();
+            }
+            (seen.barriers, seen.ingress) = (Fact::Known(blocking), Fact::Known(ingress));
+        }
+    }
+
+    /// Returns the API groups of network plugins' own kinds of policy that the cluster is known to
+    /// serve.
+    pub(crate) async fn other_policy_apis(&self) -> Vec<String> {
+        let served = self.client.list_api_groups().await.unwrap_or_default();
+        let names = served.groups.into_iter().map(|it| it.name);
+        names
+            .filter(|it| OTHER_POLICY_APIS.contains(&it.as_str()))
+            .collect()
     }
 
     /// Returns the policies that would block the servers once `objects` are applied.
@@ -99,8 +131,34 @@ impl Cluster {
     }
 }
 
-fn ingress(policies: &[NetworkPolicy], name: &EnsembleName, labels: &Labels) -> Ingress {
-    let mut ingress = Ingress::default();
+fn effect(policies: &[NetworkPolicy], ensemble: &Ensemble) -> (BTreeSet<String>, Ingress) {
+    let objects = manifest::build(ensemble);
+    let labels = &pod_labels(&objects);
+    let blocking = ["Ingress", "Egress"]
+        .into_iter()
+        .flat_map(|way| blocking_names(policies, labels, way));
+    let servers = objects
+        .stateful_sets
+        .iter()
+        .map(|set| ingress(policies, ensemble, &template_labels(set)));
+    (
+        blocking.collect(),
+        servers.reduce(combine).unwrap_or_default(),
+    )
+}
+
+/// Returns the ports through which other pods can open a session.
+fn client_ports(ensemble: &Ensemble) -> impl Iterator<Item = NamedPort> {
+    let unnamed = configured_port(ensemble, "secureClientPort")
+        .into_iter()
+        .chain([MESH_TUNNEL_PORT]);
+    let named = ensemble.security.tls.client_ports().iter().copied();
+    named.chain(unnamed.map(|port| ("", port)))
+}
+
+fn ingress(policies: &[NetworkPolicy], ensemble: &Ensemble, labels: &Labels) -> Ingress {
+    let (name, mut ingress) = (&ensemble.name, Ingress::default());
+    let mut is_reachable = false;
     for policy in policies {
         let has_name = policy.name_any() == name.intent();
         let is_own = has_name && object_facts::is_ours(&policy.metadata, name);
@@ -121,7 +179,10 @@ fn ingress(policies: &[NetworkPolicy], name: &EnsembleName, labels: &Labels) -> 
                 .into_iter()
                 .any(|(peers, ports)| allows_port(ports, port) && !admits_only_members(peers, name))
         };
-        ingress.admits_clients |= !is_own && exposes(CLIENT);
+        let admits_clients = client_ports(ensemble).any(exposes);
+        is_reachable |= admits_clients;
+        ingress.blocks_clients = !is_reachable;
+        ingress.admits_clients |= !is_own && admits_clients;
         if exposes(PEER) || exposes(ELECTION) {
             ingress.exposing_quorum.push(policy.name_any());
         }
@@ -129,6 +190,7 @@ fn ingress(policies: &[NetworkPolicy], name: &EnsembleName, labels: &Labels) -> 
     ingress
 }
 
+/// The kubelet's probes are no clients either.
 fn admits_only_members(peers: Option<&Vec<NetworkPolicyPeer>>, name: &EnsembleName) -> bool {
     let is_member = |peer: &NetworkPolicyPeer| {
         let instance = peer
@@ -137,12 +199,20 @@ fn admits_only_members(peers: Option<&Vec<NetworkPolicyPeer>>, name: &EnsembleNa
             .and_then(|it| it.match_labels.as_ref()?.get(INSTANCE));
         peer.namespace_selector.is_none() && instance.is_some_and(|it| it == name.as_str())
     };
-    peers.is_some_and(|peers| !peers.is_empty() && peers.iter().all(is_member))
+    let is_probe = |peer: &NetworkPolicyPeer| {
+        peer.ip_block
+            .as_ref()
+            .is_some_and(|it| it.cidr == MESH_PROBE_SOURCE)
+    };
+    peers.is_some_and(|peers| {
+        !peers.is_empty() && peers.iter().all(|it| is_member(it) || is_probe(it))
+    })
 }
 
 fn combine(mut all: Ingress, server: Ingress) -> Ingress {
     all.is_uneven |= all.neutral_mode() != server.neutral_mode();
     all.admits_clients &= server.admits_clients;
+    all.blocks_clients &= server.blocks_clients;
     for (names, more) in [
         (&mut all.isolating, server.isolating),
         (&mut all.exposing_quorum, server.exposing_quorum),

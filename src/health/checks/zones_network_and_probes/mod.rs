@@ -7,6 +7,7 @@ use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
+use crate::health::checks::required_objects::is_settled;
 use crate::health::failure_domains::Domain;
 use crate::health::failure_domains::has_majority_without;
 use crate::health::finding::Severity;
@@ -57,6 +58,51 @@ fn blocked_peers(seen: &Observed) -> Vec<Case> {
     );
     let describe = format!("kubectl describe networkpolicy {}", names.join(" "));
     vec![Case::new(what).with_fix(in_namespace(seen, &describe))]
+}
+
+pub(super) const BLOCKED_CLIENTS: Rule = Rule {
+    id: "blocked-clients",
+    severity: Severity::Warning,
+    fine: "NetworkPolicies do not block every client",
+    sees: &[Source::Intent, Source::Policies, Source::Settled],
+    check: blocked_clients,
+};
+
+/// The plugin's own probes use port-forwards, to which no policy applies.
+fn blocked_clients(seen: &Observed) -> Vec<Case> {
+    let (Fact::Known(ingress), Some(ensemble)) = (&seen.ingress, seen.ensemble()) else {
+        return Vec::new();
+    };
+    if !ingress.blocks_clients || !is_settled(seen) {
+        return Vec::new();
+    }
+    let mut names = ingress.isolating.clone();
+    names.extend(ingress.has_own_policy.then(|| seen.name.intent()));
+    let ports = ensemble.security.tls.client_ports().iter();
+    let ports: Vec<String> = ports.map(|(_, port)| port.to_string()).collect();
+    let what = format!(
+        "NetworkPolicies select the servers, and none admits a client to port {}: {}",
+        ports.join(" or "),
+        names.join(", ")
+    );
+    if let Some(group) = &ingress.unread_api {
+        let what = format!("{what}; policies of {group} were not read, and may admit clients");
+        return vec![Case::new(what).with_severity(Severity::Info)];
+    }
+    let should_admit = !ensemble.allow_from.is_empty()
+        || ensemble.network_policy_mode != Some(PolicyMode::Isolated);
+    let update = format!("kubectl zk update {}", seen.name);
+    let fix = if ingress.is_name_taken {
+        format!("kubectl describe networkpolicy {}", names.join(" "))
+    } else if ensemble.network_policy && should_admit {
+        // The ensemble's own policy was edited or deleted.
+        format!("{update} --force-conflicts")
+    } else if ingress.isolating.is_empty() {
+        format!("{update} --network-policy=auto")
+    } else {
+        format!("{update} --allow-from {}", seen.namespace)
+    };
+    vec![Case::new(what).with_fix(in_namespace(seen, &fix))]
 }
 
 pub(super) const OPEN_QUORUM_PORTS: Rule = Rule {

@@ -89,3 +89,22 @@ fn ingress() {
         findings(isolated, &[], &[]).starts_with("policy-mode: no NetworkPolicy admits clients")
     );
 }
+
+#[test]
+fn clients_count_as_blocked_only_once_the_ensemble_is_complete() {
+    let mut seen = fixture::ensemble(3, 3);
+    seen.sealed = Fact::Known(true);
+    seen.ingress = Fact::Known(Ingress {
+        isolating: vec!["deny".to_owned()],
+        blocks_clients: true,
+        ..Ingress::default()
+    });
+    assert_eq!(
+        finding_lines(&BLOCKED_CLIENTS, &seen),
+        [
+            "blocked-clients: NetworkPolicies select the servers, and none admits a client to port 2181: deny [kubectl zk update zk --allow-from default -n default]"
+        ]
+    );
+    seen.updating = true;
+    assert!(finding_lines(&BLOCKED_CLIENTS, &seen).is_empty());
+}
