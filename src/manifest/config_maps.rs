@@ -25,6 +25,12 @@ pub(crate) const START_SCRIPT: &str = include_str!("files/start.sh");
 /// The script that the start script runs for a server with TLS or SASL.
 pub(super) const SECURE_SCRIPT: &str = include_str!("files/secure.sh");
 
+/// The functions that the secure script sources for a server with TLS.
+const TLS_SCRIPTS: [(&str, &str); 2] = [
+    ("pem", include_str!("files/pem.sh")),
+    ("handshake", include_str!("files/handshake.sh")),
+];
+
 /// The logging configuration, which suppresses probe requests.
 const LOGBACK: &str = include_str!("files/logback.xml");
 
@@ -65,6 +71,9 @@ pub fn config(ensemble: &Ensemble) -> ConfigMap {
         files.map(|(name, text)| (name.to_owned(), text)).into();
     if ensemble.security.needs_secrets() {
         data.insert("secure".to_owned(), SECURE_SCRIPT.to_owned());
+    }
+    if ensemble.security.tls.is_on() {
+        data.extend(TLS_SCRIPTS.map(|(name, text)| (name.to_owned(), text.to_owned())));
     }
     let name = ensemble.name.config_prefix() + &hash(&data);
     ConfigMap {

@@ -3,6 +3,7 @@
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::os::unix::fs::symlink;
+use std::path::Path;
 use std::process::Command;
 
 use crate::disk_ownership::unshare;
@@ -11,6 +12,10 @@ use crate::script_process::Running;
 use crate::script_process::eventually;
 use crate::sigkill::member;
 use crate::sigkill::survives_every_kill;
+use crate::tls_files::ca;
+use crate::tls_files::files;
+use crate::tls_files::java_logs;
+use crate::tls_files::key_store;
 
 const SECURE: &[&str] = &[
     "bash",
@@ -18,27 +23,13 @@ const SECURE: &[&str] = &[
 ];
 const LOOPBACK: &str = "127.0.0.1:2181";
 
-/// A PEM block without a final newline.
-fn pem(label: &str, text: &str) -> String {
-    format!("-----BEGIN {label}-----\n{text}\n-----END {label}-----")
-}
-
-fn key_store(version: &str) -> String {
-    [pem("PRIVATE KEY", version), pem("CERTIFICATE", version)].join("\n")
-}
-
-fn ca(version: &str) -> String {
-    pem("CERTIFICATE", &format!("CA of {version}"))
-}
-
 /// Replaces a mounted Secret atomically, as the kubelet does. `changes` replace or remove files.
-fn mount(pod: &Pod, name: &str, version: &str, changes: &[(&str, Option<&str>)]) {
+pub(crate) fn mount(pod: &Pod, name: &str, version: &str, changes: &[(&str, Option<&str>)]) {
     let dir = tempfile::tempdir_in(pod.root()).unwrap().keep();
-    for (file, text) in [
-        ("tls.key", pem("PRIVATE KEY", version)),
-        ("tls.crt", pem("CERTIFICATE", version)),
-        ("ca.crt", ca(version)),
-    ] {
+    for (file, text) in ["tls.key", "tls.crt", "ca.crt"]
+        .into_iter()
+        .zip(files(version))
+    {
         if let Some(text) = changes
             .iter()
             .find(|it| it.0 == file)
@@ -53,7 +44,7 @@ fn mount(pod: &Pod, name: &str, version: &str, changes: &[(&str, Option<&str>)])
 }
 
 /// The stores are linked into the disk, so that the kill tests copy and compare them too.
-fn secured(mut pod: Pod, mode: &str) -> Pod {
+pub(crate) fn secured(mut pod: Pod, mode: &str) -> Pod {
     let root = pod.root().to_owned();
     fs::create_dir(pod.path("stores")).unwrap();
     symlink(pod.path("stores"), root.join("stores")).unwrap();
@@ -63,13 +54,19 @@ fn secured(mut pod: Pod, mode: &str) -> Pod {
     pod.command = SECURE;
     pod.server(r#"echo "$* | $ZOOCFGDIR | $SERVER_JVMFLAGS""#);
     if mode != "off" {
+        for name in ["pem", "handshake"] {
+            let script = Path::new(SECURE[1]).with_file_name(format!("{name}.sh"));
+            symlink(script, root.join("zk").join(name)).unwrap();
+        }
+        pod.set("ZK_CGROUP", root.join("cgroup").to_str().unwrap());
+        java_logs(&pod, "QuorumCnxManager -- SSL handshake complete\n");
         mount(&pod, "quorum", "q1", &[]);
         mount(&pod, "client", "c1", &[]);
     }
     pod
 }
 
-fn with_users(mut pod: Pod, users: &[(&str, &str)]) -> Pod {
+pub(crate) fn with_users(mut pod: Pod, users: &[(&str, &str)]) -> Pod {
     pod.set("ZK_SASL_USERS", "kubectl-zk=1");
     fs::create_dir(pod.root().join("users")).unwrap();
     for (user, password) in users {
@@ -133,16 +130,18 @@ fn an_unusable_secret_leaves_the_stores_untouched() {
     let pod = long_running("both");
     let _running = start(&pod);
     let inode = || fs::metadata(pod.path("stores/quorum.pem")).unwrap().ino();
-    let (before, pkcs1) = (inode(), pem("RSA PRIVATE KEY", "q2"));
+    let (before, [other_key, ..]) = (inode(), files("q2"));
+    let damaged = ca("q2") + "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----";
     await_round(&pod, "client");
     for change in [
         ("tls.key", None),
         ("tls.key", Some("-----BEGIN PRIVATE KEY-----\nhalf")),
-        ("tls.key", Some(&pkcs1)),
+        ("tls.key", Some(&other_key)),
         ("tls.crt", Some("")),
         ("tls.crt", Some("-----BEGIN CERTIFICATE-----\nhalf")),
         ("ca.crt", None),
         ("ca.crt", Some("garbage")),
+        ("ca.crt", Some(&damaged)),
     ] {
         mount(&pod, "quorum", change.0, &[change]);
         await_round(&pod, "client");
@@ -157,11 +156,18 @@ fn an_unusable_secret_leaves_the_stores_untouched() {
 }
 
 #[test]
-fn without_a_usable_secret_only_a_restarted_container_starts() {
+fn only_a_new_pod_without_a_usable_quorum_secret_refuses_to_start() {
     for name in ["quorum", "client"] {
         let pod = secured(Pod::new(), "both");
         mount(&pod, name, "bad", &[("tls.key", None)]);
-        pod.refused(&format!("Secret zk-{name}-tls has no usable certificate"));
+        if name == "quorum" {
+            pod.refused(
+                "Secret zk-quorum-tls has no usable certificate (tls.key has no private key",
+            );
+        } else {
+            pod.starts();
+            assert_eq!(stores(&pod, name), [key_store("q1"), ca("q1")]);
+        }
         mount(&pod, name, "good", &[]);
         pod.starts();
         fs::remove_file(pod.root().join(name)).unwrap();
@@ -172,7 +178,8 @@ fn without_a_usable_secret_only_a_restarted_container_starts() {
 
 #[test]
 fn an_external_secret_provides_only_the_certificate_of_the_client_port() {
-    let pod = secured(Pod::new(), "both");
+    let mut pod = secured(Pod::new(), "both");
+    pod.set("ZK_TLS_SECRET", "pub");
     for (version, missing, presented) in [
         ("e0", &["tls.key", "ca.crt"][..], "c1"),
         ("e1", &[], "e1"),

@@ -1,55 +1,127 @@
 #!/usr/bin/env bash
 # Runs a server that has TLS or SASL. The start script calls it with the path of zoo.cfg, once the disk is locked and prepared.
 # It builds the key stores and the JAAS file from the mounted Secrets, on a memory volume, and keeps the key stores current.
-# Keys and passwords pass only through builtins, so no process list shows them.
+# A changed Secret reaches all servers at once, so the server never sees content that it could not load.
+# Keys and passwords pass only through builtins and pipes, so no process list shows them.
 set -euo pipefail
-: "${ZK_SECRETS:=/kubectl-zk}" "${ZK_BASE:=/zk}" "${ZK_TLS:=off}" "${ZK_TERMINATION_LOG:=/dev/termination-log}"
+: "${ZK_SECRETS:=/kubectl-zk}" "${ZK_BASE:=/zk}" "${ZK_TLS:=off}" "${ZK_ENSEMBLE_NAME:=zk}"
+: "${ZK_TERMINATION_LOG:=/dev/termination-log}"
 config=$1 conf=${1%/*} stores=$ZK_SECRETS/stores
 client_address=2181
 [[ $ZK_TLS != only ]] || client_address=127.0.0.1:2181
 
 refuse() { printf '%s\n' "$*" | tee "$ZK_TERMINATION_LOG" >&2 2>/dev/null || :; exit 78; }
 
-# load VARIABLE FILE: the variable is empty if the file is missing.
-load() { printf -v "$1" %s ''; IFS= read -rd '' "$1" 2>/dev/null <"$2" || :; }
+# The plugin reads the lines about Secrets from the log.
+log() { printf 'kubectl-zk: %s\n' "$*" >&2; }
+
+# load VARIABLE FILE [MAX_BYTES]: the variable is empty if the file is missing. Fails if the file is longer or has a NUL byte.
+load() { printf -v "$1" %s ''; ! IFS= read -rd '' ${3:+"-n$(($3 + 1))"} "$1" 2>/dev/null <"$2"; }
+
+has_text() { local current; load current "$1" && [[ $current == "$2" ]]; }
 
 # put FILE TEXT: replaces the file by a rename, which is also what makes ZooKeeper reload a store.
-put() {
-  local current
-  load current "$1"
-  [[ $current == "$2" ]] || { printf %s "$2" >"$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
-}
+put() { has_text "$1" "$2" || { printf %s "$2" >"$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }; }
 
-has_pem() { [[ $2 == *"-----BEGIN $1-----"*"-----END $1-----"* ]]; }
+# The TLS Secrets by their volume: the name, the content that was last examined, and why that is unusable.
+declare -A secrets=([quorum]=$ZK_ENSEMBLE_NAME-quorum-tls [client]=$ZK_ENSEMBLE_NAME-client-tls) examined=() problems=()
+[[ -z ${ZK_TLS_SECRET:-} ]] || secrets[external]=$ZK_TLS_SECRET
+next_report=0
 
-# Reads a mounted Secret into key, chain and trusted. Fails if ZooKeeper could not use it, or if the kubelet replaced it meanwhile.
+# read_secret VOLUME: sets `key`, `chain`, `trusted` and `problem`, and `content` to all of them.
 read_secret() {
-  local again
-  load key "$ZK_SECRETS/$1/tls.key"; load chain "$ZK_SECRETS/$1/tls.crt"; load trusted "$ZK_SECRETS/$1/ca.crt"
-  load again "$ZK_SECRETS/$1/tls.key"
-  [[ $again == "$key" ]] && has_pem 'PRIVATE KEY' "$key" && has_pem CERTIFICATE "$chain"
+  problem='' trusted=''
+  load key "$ZK_SECRETS/$1/tls.key" 65536 || problem='tls.key is not PEM text of at most 64 KiB'
+  load chain "$ZK_SECRETS/$1/tls.crt" 65536 || problem='tls.crt is not PEM text of at most 64 KiB'
+  # The issuer of an external certificate is not trusted for clients: others could get a certificate with any name from it.
+  [[ $1 == external ]] || load trusted "$ZK_SECRETS/$1/ca.crt" 524288 || problem='ca.crt is not PEM text of at most 512 KiB'
+  [[ -n $problem$key$chain ]] || problem='it does not exist, or lacks tls.key and tls.crt'
+  content="$problem|$key|$chain|$trusted"
 }
 
-# Builds the trust store and the key store of `quorum` or `client`. An unusable Secret leaves the previous stores in place.
-build_stores() {
-  local key chain trusted identity authorities
-  read_secret "$1" && has_pem CERTIFICATE "$trusted" || return 1
-  identity=$key$'\n'$chain authorities=$trusted
-  # The issuer of an external certificate is not trusted for clients: others could get a certificate with any name from it.
-  if [[ $1 == client && -d $ZK_SECRETS/external ]]; then
-    if read_secret external; then identity=$key$'\n'$chain
-    elif [[ -s $stores/client.pem ]]; then load identity "$stores/client.pem"; fi
+# is_from_plugin VOLUME: whether all `issuers` are the plugin's CAs.
+is_from_plugin() {
+  local issuer name
+  name=$(printf %s "$ZK_ENSEMBLE_NAME $1 CA " | to_hex)
+  for issuer in "${issuers[@]}"; do [[ $issuer == *"$name"* ]] || return 1; done
+}
+
+# accept_secret VOLUME: saves what read_secret has read as the Secret's last usable stores, or sets `problem`.
+accept_secret() {
+  local key_store trust_store='' leaf issuers=() result usable=$stores/usable-$1
+  build_key_store "$key" "$chain" && { [[ $1 == external ]] || build_trust_store "$trusted"; } || return 0
+  if has_text "$usable" "$key_store" && has_text "$usable-ca" "$trust_store"; then return; fi
+  # A new pod with the plugin's own certificates does not wait for Java. The test trusts the leaf, and so ignores dates and issuers.
+  if [[ -s $usable ]] || ! is_from_plugin "$1"; then
+    result=$(try_handshake "$stores/test" "$key_store" "$trust_store$leaf")
+    case $? in
+      0) ;;
+      1) problem="Java cannot use it: $result"; return 0 ;;
+      # Refusing every renewal would let the certificate expire.
+      *) log "only the format of Secret ${secrets[$1]} was checked: $result" ;;
+    esac
   fi
-  put "$stores/$1-ca.pem" "$authorities" && put "$stores/$1.pem" "$identity"
+  put "$usable-ca" "$trust_store" && put "$usable" "$key_store"
+}
+
+# examine_secret VOLUME: does nothing unless the Secret has changed.
+examine_secret() {
+  local key chain trusted problem content previous=''
+  read_secret "$1"
+  [[ $content != "${examined[$1]:-}" ]] || return 0
+  # The kubelet may have replaced the Secret between two of its files.
+  until [[ $content == "$previous" ]]; do previous=$content; read_secret "$1"; done
+  [[ -n $problem ]] || accept_secret "$1" || return
+  if [[ -n $problem ]]; then next_report=0; elif [[ -n ${examined[$1]:-} ]]; then log "Secret ${secrets[$1]} is loaded"; fi
+  examined[$1]=$content problems[$1]=$problem
+}
+
+# install_store STORE CANDIDATE...: gives the server the first candidate that has ever been usable in this pod.
+install_store() {
+  local name text
+  for name in "${@:2}"; do
+    load text "$stores/usable-$name"
+    [[ -z $text ]] || { put "$stores/$1.pem" "$text"; return; }
+  done
+  return 1
+}
+
+# Without a client store, ZooKeeper would close the plaintext port too. The quorum never falls back to the clients' CA.
+update_stores() {
+  local -x LC_ALL=C
+  local volume
+  for volume in "${!secrets[@]}"; do examine_secret "$volume"; done
+  if ((next_report <= SECONDS)); then # repeated, so that the end of the log has the reasons
+    for volume in "${!problems[@]}"; do
+      [[ -z ${problems[$volume]} ]] || log "Secret ${secrets[$volume]} is not loaded: ${problems[$volume]}"
+    done
+    next_report=$((SECONDS + 30))
+  fi
+  install_store quorum-ca quorum-ca && install_store quorum quorum &&
+    install_store client-ca client-ca quorum-ca && install_store client external client quorum
+}
+
+# The syntax of RFC 3629. Java would replace other bytes, and so accept another password.
+is_utf8() {
+  local more=$'[\x80-\xbf]' two=$'[\xc2-\xdf]' three four
+  three=$'\xe0[\xa0-\xbf]|\xed[\x80-\x9f]|[\xe1-\xec\xee\xef]'$more four=$'\xf0[\x90-\xbf]|\xf4[\x80-\x8f]|[\xf1-\xf3]'$more
+  local pattern=$'^([^\x80-\xff]|'"($two|$three|($four)$more)$more)*\$"
+  [[ $1 =~ $pattern ]]
 }
 
 build_jaas_file() {
-  local file password quorum users='' backslash=\\
+  local -x LC_ALL=C
+  local file password quorum users='' backslash=\\ opening="\${" escaped_opening="\${kubectl-zk.dollar}{"
   for file in "$ZK_SECRETS"/users/*; do
-    load password "$file"
-    [[ -n $password ]] || continue
+    [[ -e $file ]] || continue
+    if ! { load password "$file" 16384 && [[ -n $password ]] && is_utf8 "$password"; }; then
+      log "user ${file##*/} is left out: its password is not UTF-8 text of 1 to 16384 bytes"
+      continue
+    fi
     password=${password//"$backslash"/"$backslash$backslash"} password=${password//\"/"$backslash\""}
     password=${password//$'\n'/"${backslash}n"} password=${password//$'\r'/"${backslash}r"}
+    # Java expands system properties and has no escape for them, but it does not expand their values again.
+    password=${password//"$opening"/"$escaped_opening"}
     users+=$'\n'"    user_${file##*/}=\"$password\""
   done
   load quorum "$ZK_SECRETS/quorum-login/jaas.conf" # exists only during an adoption
@@ -85,8 +157,7 @@ has_lost_client_port() {
 
 watch_server() {
   while sleep "${ZK_RELOAD:-2}" && kill -0 $$ 2>/dev/null; do
-    build_stores quorum || :
-    build_stores client || :
+    update_stores || :
     if has_lost_client_port; then
       printf 'the member list moved the client port of this server: restarting\n' >&2
       kill -TERM $$
@@ -103,15 +174,17 @@ set_client_address "$conf/zoo.cfg.dynamic.next" "$ZK_SERVER_ID"
 flags=-XX:InitialRAMPercentage=25.0
 if [[ -n ${ZK_SASL_USERS:-} ]]; then
   build_jaas_file || refuse "cannot write $stores/jaas.conf"
-  flags+=" -Djava.security.auth.login.config=$stores/jaas.conf"
+  flags+=" -Djava.security.auth.login.config=$stores/jaas.conf -Dkubectl-zk.dollar=\$"
 fi
 logback=$(<"$ZK_BASE/logback.xml") || refuse "no $ZK_BASE/logback.xml: is the ConfigMap complete?"
 put "$conf/logback.xml" "$logback"$'\n' || refuse "cannot write $conf/logback.xml: is the disk full or read-only?"
 if [[ $ZK_TLS != off ]]; then
-  for name in quorum client; do
-    build_stores "$name" || [[ -s $stores/$name.pem ]] ||
-      refuse "Secret ${ZK_ENSEMBLE_NAME:-zk}-$name-tls has no usable certificate: kubectl zk tls rotate issues one"
-  done
+  # shellcheck source-path=SCRIPTDIR source=pem.sh
+  source "$ZK_BASE/pem"
+  # shellcheck source-path=SCRIPTDIR source=handshake.sh
+  source "$ZK_BASE/handshake"
+  update_stores ||
+    refuse "Secret ${secrets[quorum]} has no usable certificate (${problems[quorum]:-cannot write $stores}): kubectl zk tls rotate issues one"
   watch_server 9>&- &
 fi
 export ZOOCFGDIR=$conf SERVER_JVMFLAGS="$flags ${SERVER_JVMFLAGS:-}"
