@@ -245,6 +245,9 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
             if state.is_some() {
                 seen.extension_mut().security = state;
             }
+            if depth >= Depth::Status {
+                Box::pin(cluster.add_rejected_secrets(seen, depth >= Depth::Diagnostics)).await;
+            }
         });
     each.await;
     if depth >= Depth::Status {

@@ -3,6 +3,7 @@
 
 mod log_exceptions;
 mod missing_references;
+mod rejected_secrets;
 
 use std::net::IpAddr;
 
@@ -183,6 +184,9 @@ impl Cluster {
             let nodes: Api<Node> = Api::all(self.client.clone());
             let node = nodes.get(node).await.ok();
             pod.node_trouble = node.as_ref().and_then(object_facts::node_trouble);
+        }
+        if silent {
+            Box::pin(self.add_store_exception(namespace, pod, now)).await;
         }
     }
 

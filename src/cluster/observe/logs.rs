@@ -14,6 +14,7 @@ use kube::api::LogParams;
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::cluster::fault::connection::describe_disconnect;
+use crate::ensemble::observed::trouble::exception::without_password;
 
 /// A container of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,7 +77,7 @@ pub async fn tail(pods: &Api<Pod>, container: Container<'_>, tail: Tail) -> Resu
         previous: tail.previous,
         ..LogParams::default()
     };
-    Ok(pods.logs(container.pod, &params).await?)
+    Ok(without_password(pods.logs(container.pod, &params).await?))
 }
 
 impl Cluster {

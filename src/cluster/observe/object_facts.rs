@@ -29,6 +29,7 @@ use crate::ensemble::adoption::ADOPTED_BY;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
 use crate::ensemble::observed::ContainerExit;
+use crate::ensemble::observed::trouble::exception::without_password;
 use kube::Resource;
 use kube::ResourceExt as _;
 use std::collections::BTreeMap;
@@ -229,7 +230,7 @@ fn last_termination(status: &ContainerStatus) -> Option<ContainerExit> {
     Some(ContainerExit {
         reason: end.reason.unwrap_or_default(),
         code: end.exit_code,
-        message: end.message.unwrap_or_default(),
+        message: without_password(end.message.unwrap_or_default()),
     })
 }
 

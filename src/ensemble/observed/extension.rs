@@ -27,6 +27,8 @@ pub struct ObservedExtension {
     pub(crate) template_users: BTreeMap<ServerId, Revisions>,
     /// What the pods and pod templates of a managed ensemble pass to their servers.
     pub(crate) launches: Launches,
+    /// Why pods have not loaded a TLS Secret, by its name, for each server whose log was read.
+    pub(crate) rejected_secrets: BTreeMap<ServerId, BTreeMap<String, String>>,
     /// The names of the pods whose server requests no CPU.
     pub(crate) pods_without_cpu: BTreeSet<String>,
     /// The room for moving servers, or the reason why it is unknown. Observed only if the servers of

@@ -69,6 +69,7 @@ impl Member {
                 let trouble = self.allow_for_stale_scheduler(pod, pod.trouble(seen)?);
                 Some(self.with_volume_affinity_hint(pod, seen, trouble))
             })
+            .or_else(|| pod.diagnose_unusable_store(seen))
             .or_else(|| self.diagnose_join_failure(pod, seen))
             .or_else(|| match (&self.probe, self.probe.failure_reason()) {
                 (_, Some(why)) if pod.has_started() => {

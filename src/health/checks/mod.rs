@@ -17,6 +17,7 @@ pub(crate) mod passed_rule_values;
 mod peer_discovery;
 mod pending_changes;
 pub(super) mod quotas;
+mod rejected_secrets;
 pub(crate) mod required_objects;
 mod retained_disks;
 mod rollout_and_placement;
@@ -74,6 +75,7 @@ pub const GROUPS: &[Group] = &[
             servers::STANDALONE,
             servers::RESTARTED,
             servers::EVICTED,
+            rejected_secrets::REJECTED_SECRET,
             servers::MIXED_VERSIONS,
             manual_ensemble::MEMBERS_UNKNOWN,
             manual_ensemble::SYNC_UNKNOWN,
@@ -213,6 +215,7 @@ const PRECONDITIONS: &[Preconditions] = &[
     backups::PRECONDITIONS,
     defaults::PRECONDITIONS,
     quotas::PRECONDITIONS,
+    rejected_secrets::PRECONDITIONS,
     disk_forecast::PRECONDITIONS,
     heap::PRECONDITIONS,
 ];

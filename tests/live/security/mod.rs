@@ -11,3 +11,4 @@ mod logins;
 mod manual_sasl;
 mod operations;
 mod quorum_ports;
+mod unusable_secrets;

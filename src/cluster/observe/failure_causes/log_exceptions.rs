@@ -1,4 +1,4 @@
-//! Finds repeated exceptions in the logs of servers that run without a quorum.
+//! Finds repeated exceptions in the logs of servers that run but do not serve.
 
 use std::time::Duration;
 
@@ -17,12 +17,10 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::trouble::exception;
 
 /// Enough for several elections, each of which logs about a hundred lines. A server waits up to a minute between two of them.
-const TAIL: Tail = Tail {
-    lines: 1000,
-    bytes: 1 << 20,
-    since: Some(180),
-    previous: false,
-};
+const ELECTIONS_SECS: i64 = 180;
+
+/// Enough for several readiness probes, for each of which a server loads its stores.
+const PROBES_SECS: i64 = 20;
 
 /// The maximum number of concurrent log reads.
 const CONCURRENCY: usize = 16;
@@ -47,14 +45,49 @@ impl Cluster {
     }
 
     async fn add_exception(&self, namespace: &str, pod: &mut Pod) {
+        if let Some(log) = self.recent_log(namespace, pod, ELECTIONS_SECS).await {
+            pod.exception = exception::find_repeated(&log).map(str::to_owned);
+        }
+    }
+
+    /// Records why an unresponsive server cannot load its key store or trust store, if that is the
+    /// cause. A server that has only just started is not examined.
+    pub(super) async fn add_store_exception(&self, namespace: &str, pod: &mut Pod, now: i64) {
+        let is_suspect = pod.security.tls.is_on() && !pod.ready && pod.is_running_stably(now);
+        if is_suspect
+            && pod.node_trouble.is_none()
+            && !pod.deleting
+            && let Some(log) = self.recent_log(namespace, pod, PROBES_SECS).await
+        {
+            let mut thrown = log.lines().rev().filter_map(exception::from_log_line);
+            pod.exception = thrown
+                .find(|it| exception::store_failure(it).is_some())
+                .map(str::to_owned);
+        }
+    }
+
+    /// Returns the end of what a server logged in the last seconds, if that can be read in time.
+    pub(super) async fn recent_log(
+        &self,
+        namespace: &str,
+        pod: &Pod,
+        seconds: i64,
+    ) -> Option<String> {
         let pods = Api::namespaced(self.client.clone(), namespace);
         let container = Container {
             pod: &pod.name,
             name: &pod.container,
         };
+        let tail = Tail {
+            lines: 1000,
+            bytes: 1 << 20,
+            since: Some(seconds),
+            previous: false,
+        };
         let deadline = self.patience.of(DEADLINE).max(DEADLINE);
-        if let Ok(Ok(log)) = timeout(deadline, logs::tail(&pods, container, TAIL)).await {
-            pod.exception = exception::find_repeated(&log).map(str::to_owned);
-        }
+        timeout(deadline, logs::tail(&pods, container, tail))
+            .await
+            .ok()?
+            .ok()
     }
 }

@@ -57,7 +57,8 @@ impl Member {
             matches!(member.probe, Probe::NotServing)
                 && since.is_some_and(|it| it + MAX_ELECTION_SECS < seen.now)
         };
-        let throws = self.pod.as_ref().is_some_and(|pod| pod.exception.is_some());
+        let throws = self.pod.as_ref().is_some_and(|pod| pod.exception.is_some())
+            && matches!(self.probe, Probe::NotServing);
         seen.serving().next().is_none()
             && (throws || has_looked_long(self) && seen.is_majority(has_looked_long))
     }

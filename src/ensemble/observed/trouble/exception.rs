@@ -39,6 +39,29 @@ pub(crate) fn from_log_line(line: &str) -> Option<&str> {
     (is_thrown && is_cause).then_some(line)
 }
 
+/// Returns which TLS store a server could not load, and why, if the exception is about that.
+pub(crate) fn store_failure(exception: &str) -> Option<(&'static str, &str)> {
+    let stores = [
+        ("key store", "$KeyManagerException: "),
+        ("trust store", "$TrustManagerException: "),
+    ];
+    stores
+        .into_iter()
+        .find_map(|(store, class)| Some((store, exception.rsplit_once(class)?.1)))
+}
+
+/// Cuts a log off where Java quotes a part of a SASL password, as it does in the pods of earlier
+/// releases. That part can span lines, and the server exits after it.
+pub(crate) fn without_password(mut log: String) -> String {
+    if let Some(start) = log.find("unable to expand property ") {
+        log.replace_range(
+            start..,
+            "a value in the JAAS file, such as a SASL password, contains ${…}",
+        );
+    }
+    log
+}
+
 /// Whether the server has accepted a later epoch than the leader's.
 pub(super) fn is_later_epoch(exception: &str) -> bool {
     exception.contains(LATER_EPOCH)

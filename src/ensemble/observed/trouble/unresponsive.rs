@@ -1,5 +1,5 @@
 //! Diagnoses a running server that does not respond: it may be loading data, at its connection
-//! limit, or hung.
+//! limit, without a usable certificate, or hung.
 
 use crate::ensemble::Member;
 use crate::ensemble::Membership;
@@ -8,6 +8,25 @@ use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::trouble::Trouble;
+use crate::ensemble::observed::trouble::exception;
+
+impl Pod {
+    /// Without its stores, a server closes even plaintext connections. It recovers as soon as the
+    /// Secret is corrected.
+    pub(super) fn diagnose_unusable_store(&self, seen: &Observed) -> Option<Trouble> {
+        let thrown = self
+            .exception
+            .as_deref()
+            .filter(|_| self.security.tls.is_on())?;
+        let (store, why) = exception::store_failure(thrown)?;
+        Some(Trouble {
+            fix: Some(format!("kubectl zk tls status {}", seen.name)),
+            ..Trouble::transient(format!(
+                "it cannot load the {store} from its TLS Secret: {why}"
+            ))
+        })
+    }
+}
 
 impl Member {
     /// A server is hung if its node reports no problem, but it neither responds nor follows the

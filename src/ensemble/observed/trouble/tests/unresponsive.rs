@@ -1,9 +1,11 @@
 //! Tests for unresponsive servers, and for servers blocked by another container.
 
 use super::*;
+use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::FailingContainer;
+use crate::ensemble::observed::trouble::exception::without_password;
 
 #[test]
 fn a_silent_server_on_a_node_that_is_not_ready() {
@@ -177,4 +179,31 @@ fn an_observer_or_the_only_server_hangs_if_its_probe_fails_too() {
         list.get_mut(&ServerId::any(3)).unwrap().role = Role::Observer;
     }
     assert_eq!(fix(three, 3, true), "kubectl zk restart zk --id 3");
+}
+
+#[test]
+fn a_server_with_an_unusable_key_store_is_not_said_to_be_loading() {
+    let cause = "java.security.cert.CertificateParsingException: Empty issuer DN not allowed in X509Certificates";
+    let (what, fix) = diagnose_last_server(1, |member| {
+        let pod = member.pod.as_mut().unwrap();
+        (pod.ready, pod.fails_probe, pod.running_since) = (false, true, Some(900));
+        pod.security.tls = TlsStage::Both;
+        pod.exception = Some(format!(
+            "org.apache.zookeeper.common.X509Exception$KeyManagerException: {cause}"
+        ));
+    });
+    assert_eq!(
+        what,
+        format!("it cannot load the key store from its TLS Secret: {cause}")
+    );
+    assert_eq!(fix.unwrap(), "kubectl zk tls status zk");
+}
+
+#[test]
+fn no_part_of_a_password_is_quoted_from_a_log() {
+    let log = "Caused by: java.io.IOException: unable to expand property Qx\ny\n\tat sun.security";
+    assert_eq!(
+        without_password(log.to_owned()),
+        "Caused by: java.io.IOException: a value in the JAAS file, such as a SASL password, contains ${…}"
+    );
 }

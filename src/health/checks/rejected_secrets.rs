@@ -1,0 +1,110 @@
+//! The rule for a TLS Secret that the plugin finds usable, but that a pod has rejected.
+
+use std::collections::BTreeMap;
+
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::observed::Fact;
+use crate::health::finding::Severity;
+use crate::health::finding::in_namespace;
+use crate::health::rule::Case;
+use crate::health::rule::Preconditions;
+use crate::health::rule::Rule;
+use crate::health::rule::Source;
+
+pub(super) const REJECTED_SECRET: Rule = Rule {
+    id: "rejected-secret",
+    severity: Severity::Warning,
+    fine: "the pods' logs show no further problem with a TLS Secret",
+    sees: &[Source::Intent],
+    check: rejected_secret,
+};
+
+pub(super) const PRECONDITIONS: Preconditions = Preconditions {
+    rules: &[REJECTED_SECRET],
+    applies: |_, seen| testing_servers(seen).next().is_some(),
+    unknown_reason,
+};
+
+/// The reasons that each server's log gives, by the name of the Secret.
+fn reports(seen: &Observed) -> impl Iterator<Item = (&ServerId, &BTreeMap<String, String>)> {
+    seen.security.iter().flat_map(|it| &it.rejected_secrets)
+}
+
+fn testing_servers(seen: &Observed) -> impl Iterator<Item = ServerId> {
+    seen.members.values().filter_map(|member| {
+        let security = &member.pod.as_ref()?.security;
+        (security.tests_secrets && security.tls.is_on()).then_some(member.id)
+    })
+}
+
+fn unknown_reason(_: &Rule, seen: &Observed) -> Option<String> {
+    let id = testing_servers(seen).find(|id| reports(seen).all(|(read, _)| read != id))?;
+    Some(format!(
+        "the log of server {id} could not be read (get pods/log)"
+    ))
+}
+
+fn rejected_secret(seen: &Observed) -> Vec<Case> {
+    let mut same: BTreeMap<(&String, &String), Vec<ServerId>> = BTreeMap::new();
+    for (id, reasons) in reports(seen) {
+        for rejection in reasons {
+            same.entry(rejection).or_default().push(*id);
+        }
+    }
+    let case = |((secret, reason), ids): ((&String, &String), Vec<ServerId>)| {
+        let domain = TrustDomain::ALL
+            .into_iter()
+            .find(|it| it.server_secret(&seen.name) == *secret);
+        let fix = match domain {
+            Some(_) => format!("kubectl zk tls rotate {}", seen.name),
+            None => format!("kubectl describe secret {secret}"),
+        };
+        let who = servers(ids.iter().copied());
+        let case = Case::new(format!("{who} did not load Secret {secret}: {reason}"));
+        (!has_visible_problem(seen, domain))
+            .then(|| case.about(ids).with_fix(in_namespace(seen, &fix)))
+    };
+    same.into_iter().filter_map(case).collect()
+}
+
+/// Whether `bad-certificate` already reports the Secret of a domain, or else that of `--tls-secret`.
+fn has_visible_problem(seen: &Observed, domain: Option<TrustDomain>) -> bool {
+    let Some(Fact::Known(stored)) = seen.security_state().map(|it| &it.certificates) else {
+        return false;
+    };
+    let secret = domain.map_or(&stored.external, |it| &stored.of(it).server);
+    secret.as_ref().is_none_or(|it| it.certificate().is_none())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ensemble::intent::security_settings::TlsStage;
+    use crate::ensemble::observed::fixture;
+    use crate::health::checks::tests::finding_lines;
+
+    #[test]
+    fn quotes_the_pods_and_is_unknown_without_a_log() {
+        let mut seen = fixture::ensemble(3, 3);
+        for pod in seen.members.values_mut().filter_map(|it| it.pod.as_mut()) {
+            (pod.security.tests_secrets, pod.security.tls) = (true, TlsStage::Both);
+        }
+        assert!(finding_lines(&REJECTED_SECRET, &seen).is_empty());
+        let reasons = BTreeMap::from([("pub".to_owned(), "Java cannot use it".to_owned())]);
+        seen.extension_mut().rejected_secrets =
+            [1, 2].map(|id| (ServerId::any(id), reasons.clone())).into();
+        assert_eq!(
+            finding_lines(&REJECTED_SECRET, &seen),
+            [
+                "rejected-secret: servers 1 and 2 did not load Secret pub: Java cannot use it [kubectl describe secret pub -n default]"
+            ]
+        );
+        assert_eq!(
+            unknown_reason(&REJECTED_SECRET, &seen).unwrap(),
+            "the log of server 3 could not be read (get pods/log)"
+        );
+    }
+}
