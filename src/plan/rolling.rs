@@ -27,6 +27,7 @@ use crate::plan::members::addresses;
 use crate::plan::observation_queries::voters;
 use crate::plan::observation_queries::wait_for_server;
 use crate::plan::refusal::Refusal;
+use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
@@ -36,8 +37,9 @@ pub(crate) struct Rollout<'a> {
     pub(crate) seen: &'a Observed,
     /// The servers that must run the newest template.
     pub(crate) targets: BTreeSet<ServerId>,
-    /// The time without an observed leader, in seconds.
-    pub(crate) leaderless: i64,
+    pub(crate) run: &'a Run,
+    /// Whether an outdated pod has unwanted settings, so that it need not finish loading its data.
+    pub(crate) changes_settings: bool,
 }
 
 /// The time after which an unready pod counts as stuck, in seconds. Allows for loading a large data
@@ -66,9 +68,10 @@ impl Rollout<'_> {
             return None;
         }
         let Some((_, leader)) = self.seen.leader() else {
-            return Some(Next::Refuse(Refusal::NoQuorum(
-                self.seen.no_quorum_reason(),
-            )));
+            // The leader may be the server that the rollout is to cure.
+            let may_cure = self.targets.iter().any(|id| self.answers_nobody(*id));
+            let refusal = Refusal::NoQuorum(self.seen.no_quorum_reason());
+            return (!may_cure).then_some(Next::Refuse(refusal));
         };
         // A single server picks up its address at startup, and has no peers to reach.
         let list = leader
@@ -116,7 +119,7 @@ impl Rollout<'_> {
         if let Some(member) = members.find(|member| has_no_revision(member)) {
             return Some(Next::Wait(Reason::Template(member.id)));
         }
-        let old: BTreeSet<ServerId> = self.outdated().collect();
+        let old: BTreeSet<ServerId> = self.outdated().chain(self.left_hung()).collect();
         if old.is_empty() {
             return None;
         }
@@ -188,8 +191,10 @@ impl Rollout<'_> {
         let renewed = self
             .target_members()
             .filter(|member| !old.contains(&member.id));
-        let mut waits =
-            renewed.map(|member| wait_for_server(self.seen, member.id, Reason::Unsynced));
+        let mut waits = renewed.map(|member| {
+            self.check_hung(member)
+                .unwrap_or_else(|| wait_for_server(self.seen, member.id, Reason::Unsynced))
+        });
         waits.find(|next| matches!(next, Next::Refuse(_)))
     }
 

@@ -40,7 +40,8 @@ pub(crate) fn next(changes: &Changes, old: &OldDisks, seen: &Observed, run: &Run
     let roll = Rollout {
         seen,
         targets: Targets::All.ids(seen),
-        leaderless: run.leaderless(),
+        run,
+        changes_settings: true,
     };
     let is_announced = seen
         .change

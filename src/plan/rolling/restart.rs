@@ -37,7 +37,8 @@ pub fn next(targets: &Targets, seen: &Observed, run: &Run) -> Next {
     let roll = Rollout {
         seen,
         targets: targets.ids(seen),
-        leaderless: run.leaderless(),
+        run,
+        changes_settings: false,
     };
     let refused = observation_refusal(seen).map(Next::Refuse);
     refused

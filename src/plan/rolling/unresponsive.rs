@@ -1,12 +1,14 @@
 //! Decides when a down or unreachable server may be restarted: only once the quorum is known not to
-//! depend on it.
+//! depend on it, or if nothing else can end an outage.
 
 use std::collections::BTreeSet;
 
+use crate::ensemble::Member;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::plan::observation_queries::voters;
+use crate::plan::refusal::Refusal;
 use crate::plan::rolling::Rollout;
 use crate::plan::rolling::has_quorum_without;
 use crate::plan::step::Next;
@@ -34,8 +36,43 @@ impl Rollout<'_> {
         }
     }
 
+    /// Returns whether a running server responds neither to the plugin nor to its kubelet, which
+    /// rules out a fault of the plugin's connection. It may still vote.
+    pub(super) fn answers_nobody(&self, id: ServerId) -> bool {
+        let Some((member, pod)) = self.member_and_pod(id) else {
+            return false;
+        };
+        let is_silent = match member.probe {
+            Probe::Unreachable(_) => pod.fails_probe,
+            Probe::Refused => pod.fails_probe || !pod.has_started(),
+            _ => false,
+        };
+        is_silent && pod.running && !pod.deleting && pod.node_trouble.is_none()
+    }
+
+    /// Returns a server that an earlier run of this change has left hung. Its cause may have been
+    /// fixed since, so each run begins by giving it one new pod.
+    pub(super) fn left_hung(&self) -> Option<ServerId> {
+        let has_begun = self.seen.updating || !self.changes_settings;
+        let hung = self.target_members().find(|it| self.is_hung(it))?;
+        (has_begun && !self.run.marked).then_some(hung.id)
+    }
+
+    /// Refuses to wait any longer for a server that is hung with the latest template.
+    pub(super) fn check_hung(&self, member: &Member) -> Option<Next> {
+        let why = member.probe.failure_reason()?;
+        let what = format!("it has loaded its data, but answers nobody: {why}");
+        self.is_hung(member)
+            .then(|| Next::Refuse(Refusal::Stuck(vec![(member.id, what)])))
+    }
+
+    fn is_hung(&self, member: &Member) -> bool {
+        let is_lasting = self.is_stuck_unready(member.id);
+        is_lasting && self.answers_nobody(member.id) && has_loaded(member)
+    }
+
     /// Returns whether an unreachable voter can be restarted like a serving one: the leader counts
-    /// every voter as in sync, and all others confirm that or are at their connection limit.
+    /// every voter as in sync, and all others confirm that or admit no client either.
     fn is_counted(&self, id: ServerId) -> bool {
         let all = voters(self.seen);
         let leader = self.seen.leader();
@@ -43,9 +80,9 @@ impl Rollout<'_> {
         let are_all = followers.is_some_and(|count| count + 1 == all.len() as u64);
         let silent = self.seen.unconverged_members();
         let is_alone = silent == BTreeSet::from([id]) && self.is_ready_but_unreachable(id);
-        are_all
-            && all.contains(&id)
-            && (is_alone || silent.iter().all(|id| self.is_at_connection_limit(*id)))
+        let is_closed =
+            |id: &ServerId| self.is_at_connection_limit(*id) || self.answers_nobody(*id);
+        are_all && all.contains(&id) && (is_alone || silent.iter().all(is_closed))
     }
 
     /// Returns whether the AdminServer reports the server as serving but at the connection limit
@@ -72,19 +109,50 @@ impl Rollout<'_> {
         Next::Wait(Reason::Unsynced(id, trouble.map(|trouble| trouble.what)))
     }
 
-    /// Returns whether a restart cannot harm the quorum. Either the others have one without this
-    /// server, or there is neither a quorum nor an election and the server is known to be stopped
-    /// or not serving.
+    /// Returns whether a restart cannot harm clients. Either the others have a quorum without this
+    /// server, or no leader has responded for longer than an election takes, and the server is known
+    /// to serve no client.
     fn is_safe_to_restart(&self, id: ServerId) -> bool {
-        let member = self.seen.members.get(&id);
-        let Some((member, pod)) = member.and_then(|member| Some((member, member.pod.as_ref()?)))
-        else {
+        let Some((member, pod)) = self.member_and_pod(id) else {
             return false;
         };
-        let idle = matches!(member.probe, Probe::NotServing) || !pod.running;
+        let is_awaited =
+            !self.changes_settings && !has_loaded(member) && pod.may_be_loading(self.seen.now);
+        let is_broken = self.answers_nobody(id) && !is_awaited && self.can_spare_vote(id);
+        let idle = matches!(member.probe, Probe::NotServing) || !pod.running || is_broken;
         let empty = !pod.running && pod.last_end.is_none();
         let kept = empty || !self.is_ephemeral();
         has_quorum_without(self.seen, id)
-            || idle && kept && ELECTION_TIMEOUT_SECONDS <= self.leaderless
+            || idle && kept && ELECTION_TIMEOUT_SECONDS <= self.run.leaderless()
     }
+
+    /// Servers that answer nobody may have a quorum that cannot be observed. Each other server must
+    /// therefore be able to vote, unless none is serving and it has had the time to join.
+    fn can_spare_vote(&self, id: ServerId) -> bool {
+        let is_outage = self.seen.serving().next().is_none();
+        let is_overdue = |pod: &Pod| pod.is_overdue(self.seen.now);
+        let mut others = self.seen.members.values().filter(|it| it.id != id);
+        others.all(|it| {
+            self.serves(it.id)
+                || self.answers_nobody(it.id) && has_loaded(it)
+                || is_outage
+                    && it
+                        .pod
+                        .as_ref()
+                        .is_none_or(|pod| !pod.ready && is_overdue(pod))
+        })
+    }
+
+    fn member_and_pod(&self, id: ServerId) -> Option<(&Member, &Pod)> {
+        let member = self.seen.members.get(&id)?;
+        Some((member, member.pod.as_ref()?))
+    }
+}
+
+/// Returns whether a silent server is known to have loaded its data. With TLS it uses Netty, which
+/// opens the client port only afterwards (`QuorumPeer.start`).
+fn has_loaded(member: &Member) -> bool {
+    let is_open = !matches!(member.probe, Probe::Refused);
+    let pod = member.pod.as_ref();
+    pod.is_some_and(|pod| pod.was_ready() || is_open && pod.security.tls.is_on())
 }

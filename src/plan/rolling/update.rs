@@ -45,7 +45,8 @@ pub fn next(changes: &Changes, seen: &Observed, run: &Run) -> Next {
     let roll = Rollout {
         seen,
         targets: targets(changes, seen),
-        leaderless: run.leaderless(),
+        run,
+        changes_settings: true,
     };
     let rolls = !changes.templates.is_empty() || roll.outdated().next().is_some();
     let begins = |run: &Run| !run.acted && (rolls || !changes.intent.is_empty());

@@ -18,6 +18,7 @@ mod restart;
 mod signals;
 mod undo;
 mod unfinished_update;
+mod unresponsive;
 mod update;
 mod update_without_restart;
 

@@ -85,7 +85,7 @@ impl Pod {
 
     /// Whether the server may still be loading its data, during which it accepts connections but
     /// does not respond.
-    pub(super) fn may_be_loading(&self, now: i64) -> bool {
+    pub(crate) fn may_be_loading(&self, now: i64) -> bool {
         !self.was_ready()
             && self
                 .running_since

@@ -69,7 +69,7 @@ impl Member {
     }
 
     /// Returns further evidence that the server is hung, and the command that restarts it. For a
-    /// single server that is not `restart`, which would wait for it.
+    /// single server that is not `restart`, which first waits for a leader.
     fn hang_evidence(&self, pod: &Pod, seen: &Observed) -> Option<(&'static str, String)> {
         let restart = format!("kubectl zk restart {} --id {}", seen.name, self.id);
         if seen.is_uncounted_by_leader(self.id) {
