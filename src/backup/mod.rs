@@ -25,6 +25,7 @@ pub(crate) mod saved_secrets;
 mod snappy;
 mod snapshot_name_check;
 pub(crate) mod temp_file;
+pub(crate) mod tree_diff;
 mod txn_logs;
 
 #[doc(hidden)]

@@ -230,6 +230,8 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
         }
     };
     cluster.add_stalled(all).await;
+    // In a list, the digests would cost another connection to every follower.
+    let is_single = all.len() == 1;
     let each =
         futures::stream::iter(all.iter_mut()).for_each_concurrent(CONCURRENCY, |seen| async move {
             let logins = if depth < Depth::Diagnostics {
@@ -240,6 +242,8 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
             Box::pin(cluster.add_users(seen, logins)).await;
             Box::pin(cluster.add_old_members(seen)).await;
             Box::pin(cluster.add_inherited_routes(seen)).await;
+            let data = Box::pin(cluster.compare_data(seen, is_single && seen.is_managed())).await;
+            seen.extension_mut().data = data;
             let state =
                 Box::pin(cluster.security_state(seen, depth >= Depth::Diagnostics, tls)).await;
             if state.is_some() {

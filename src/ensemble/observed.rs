@@ -3,6 +3,7 @@
 
 pub mod backup_schedule;
 pub mod change_state;
+pub(crate) mod data_comparison;
 pub(crate) mod disks_and_rescue_hints;
 pub mod drift;
 pub(crate) mod extension;

@@ -1,4 +1,7 @@
-//! `repair`: fixes a lost quorum, or member list addresses that no longer match the Services.
+//! `repair`: fixes a lost quorum, diverged data, or member list addresses that no longer match the
+//! Services.
+
+mod diverged_data;
 
 use std::time::Duration;
 
@@ -40,6 +43,7 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
+use crate::verbs::repair::diverged_data::DataRepair;
 use crate::workflow::restore::in_place::InPlaceRestore;
 use crate::workflow::restore::step_report::StepReport;
 
@@ -56,6 +60,10 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
         (
             "Recover after two of three disks are permanently lost",
             "repair zk --quorum --lost 2,3",
+        ),
+        (
+            "Save and compare the trees of servers that disagree",
+            "repair zk --data",
         ),
     ],
     needs: &[
@@ -79,7 +87,7 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
     formats: STEP_FORMATS,
 };
 
-/// Fix a lost quorum or the addresses in the member list
+/// Fix a lost quorum, diverged data or the addresses in the member list
 ///
 /// With --addresses: a Service that was deleted and recreated has a new address. Servers learn it only when they restart, and then their member
 /// lists differ. Each such address is updated by a reconfiguration, one at a time.
@@ -87,8 +95,11 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
 /// With --quorum: stops all servers, copies their data to this machine, and restarts the ensemble
 /// from the newest copy. Writes that reached only the lost servers are lost, so you must type the
 /// ensemble's name to confirm. Requires the permissions of create, restore, update and delete.
+///
+/// With --data: saves each server's own tree as a backup, lists the znodes that differ, and prints
+/// the commands that keep one of the trees. It changes no znode, and exits with 1 if they differ.
 #[derive(Args, Debug)]
-#[command(group(clap::ArgGroup::new("what").required(true).args(["addresses", "quorum"])))]
+#[command(group(clap::ArgGroup::new("what").required(true).args(["addresses", "quorum", "data"])))]
 pub struct RepairArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]
@@ -99,6 +110,9 @@ pub struct RepairArgs {
     /// Recover a lost quorum from the remaining disks
     #[arg(long)]
     quorum: bool,
+    /// Save and compare the servers' trees, to choose the one to keep
+    #[arg(long, conflicts_with_all = ["confirm", "lost", "dry_run", "output"])]
+    data: bool,
     /// With --quorum, the servers whose disks are discarded without being read
     #[arg(
         long,
@@ -116,10 +130,19 @@ pub struct RepairArgs {
     timeout: Duration,
 }
 
-/// Repairs the quorum or the addresses.
+/// Repairs the quorum, the data or the addresses.
 pub async fn run(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error> {
     if args.quorum {
         Box::pin(repair_quorum(context, args)).await
+    } else if args.data {
+        let repair = DataRepair {
+            context,
+            name: &args.name,
+            needs: VERB.needs,
+            folder: &args.replacing.save_to,
+            timeout: args.timeout,
+        };
+        Box::pin(repair.run()).await
     } else {
         Box::pin(repair_addresses(context, args)).await
     }

@@ -35,6 +35,7 @@ mod create_rerun_after_fix;
 mod ctrl_c;
 mod delete;
 mod disk_ownership;
+mod diverged_data;
 mod endpoints;
 mod failover;
 mod four_letter_words;

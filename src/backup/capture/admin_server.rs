@@ -65,8 +65,6 @@ pub(super) async fn snapshot(
     server: Access<'_>,
     folder: &Path,
 ) -> Result<ReceivedData, AdminSnapshotError> {
-    let says = "the server takes no observer: asking its AdminServer for a snapshot";
-    context.ui.status(says);
     sync(server).await;
     let login = context
         .cluster

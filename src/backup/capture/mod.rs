@@ -5,6 +5,7 @@ mod admin_server;
 mod find_leader;
 mod joined_server;
 mod observer;
+mod own_tree;
 
 use std::path::Path;
 use std::time::Duration;
@@ -19,6 +20,7 @@ use crate::backup::capture::observer::ReceiveError;
 use crate::backup::capture::observer::ReceivedData;
 use crate::backup::capture::observer::receive;
 use crate::backup::input_source::BackupSource;
+use crate::backup::manifest::Manifest;
 use crate::backup::read_error::ReadError;
 use crate::backup::reader::Dataset;
 use crate::backup::reader::Form;
@@ -194,6 +196,8 @@ impl BackupCapture<'_> {
             if leader.is_standalone || refused.is_some() && refused == before {
                 let port = Box::pin(cluster.admin_port_of(&cluster.namespace, &leader.pod)).await;
                 let server = server.with_admin_port(port);
+                let says = "the server takes no observer: asking its AdminServer for a snapshot";
+                context.ui.status(says);
                 let snapshot =
                     admin_server::snapshot(context, self.name, server, self.folder).await;
                 let neither =
@@ -289,7 +293,20 @@ impl BackupCapture<'_> {
 pub(crate) fn require_leaders_digest(backup: &Backup) -> Result<(), Error> {
     if backup.manifest.verified == Some(false) {
         let text = "the copy differs from the leader's data: their digests are not the same";
-        return Err(Error::new(Kind::Cluster, text).hint("run the same command again"));
+        let Manifest {
+            name, namespace, ..
+        } = &backup.manifest;
+        let next = match backup.manifest.ensemble {
+            Some(_) => {
+                format!("save and compare the tree of each server: kubectl zk repair {name} --data")
+            }
+            None => {
+                format!("see whether the other servers differ from it: kubectl zk check {name}")
+            }
+        };
+        return Err(Error::new(Kind::Cluster, text)
+            .hint("the leader's tree may be damaged; do not restart a server, which may have the only intact one")
+            .hint(format!("{next} -n {namespace}")));
     }
     Ok(())
 }

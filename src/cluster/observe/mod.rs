@@ -8,6 +8,7 @@ pub(crate) mod backup_schedule;
 pub mod client_services;
 pub(crate) mod cluster_inventory;
 pub(crate) mod connected_clients;
+pub(crate) mod data_comparison;
 pub(crate) mod drift;
 pub(crate) mod evictions;
 pub(crate) mod failure_causes;

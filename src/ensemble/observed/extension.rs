@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
+use crate::ensemble::observed::data_comparison::Comparison;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
 use crate::ensemble::observed::launch::Launches;
 use crate::ensemble::observed::room::Room;
@@ -34,6 +35,8 @@ pub struct ObservedExtension {
     /// The room for moving servers, or the reason why it is unknown. Observed only if the servers of
     /// a healthy ensemble share a node, or a zone that the quorum needs.
     pub(crate) room: Option<Result<Room, String>>,
+    /// How the tree of each serving follower and observer compares with the leader's.
+    pub(crate) data: BTreeMap<ServerId, Comparison>,
     /// All metrics of the servers that reported them. Observed only by `check`.
     pub(crate) metrics: BTreeMap<ServerId, ServerMetrics>,
     /// Observed only by `check`, and only if the jobs of a backup schedule need Secrets.

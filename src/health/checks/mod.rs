@@ -7,6 +7,7 @@ pub(super) mod backups;
 mod defaults;
 pub(crate) mod disk_forecast;
 mod disruption_budget;
+mod diverged_data;
 pub(crate) mod drift;
 pub(super) mod heap;
 mod identity;
@@ -71,6 +72,7 @@ pub const GROUPS: &[Group] = &[
             servers::READ_ONLY,
             servers::BEHIND,
             servers::UNSYNCED,
+            diverged_data::DIVERGED_DATA,
             servers::DIGEST_MISMATCH,
             servers::STANDALONE,
             servers::RESTARTED,
@@ -217,6 +219,7 @@ const PRECONDITIONS: &[Preconditions] = &[
     quotas::PRECONDITIONS,
     rejected_secrets::PRECONDITIONS,
     disk_forecast::PRECONDITIONS,
+    diverged_data::PRECONDITIONS,
     heap::PRECONDITIONS,
 ];
 

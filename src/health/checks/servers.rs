@@ -10,8 +10,10 @@ use crate::ensemble::Version;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::observed::data_comparison::Comparison;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::ensemble::observed::server_stage::Stage;
+use crate::health::checks::diverged_data::comparison;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::resource_limits;
@@ -202,7 +204,7 @@ pub(crate) const DIGEST_MISMATCH: Rule = Rule {
     check: digests,
 };
 
-/// Reports servers that counted digest mismatches with the leader.
+/// Reports servers that counted digest mismatches with the leader, unless they are known to differ.
 fn digests(seen: &Observed) -> Vec<Case> {
     let mismatches = seen.serving().filter_map(|(member, answer)| {
         Some((
@@ -215,6 +217,7 @@ fn digests(seen: &Observed) -> Vec<Case> {
         ))
     });
     mismatches
+        .filter(|(id, _)| !matches!(comparison(seen, *id), Comparison::Differs(_)))
         .map(|(id, number)| {
             // Mismatches are also counted if the leader kept writing while it sent its snapshot:
             // `Learner.syncWithLeader` is not told how far ahead the snapshot is. `hash` matches

@@ -1,19 +1,12 @@
-//! `backup diff`: lists the znodes that differ between two backups. Stores two hashes per znode,
-//! regardless of its size.
+//! `backup diff`: lists the znodes that differ between two backups.
 
-use std::collections::BTreeMap;
-use std::collections::HashMap;
-use std::hash::DefaultHasher;
-use std::hash::Hash;
-use std::hash::Hasher as _;
 use std::time::Duration;
 
 use jiff::Timestamp;
 
 use crate::backup::capture::BackupCapture;
 use crate::backup::input_source::BackupSource;
-use crate::backup::reader::Dataset;
-use crate::backup::reader::Summary;
+use crate::backup::tree_diff::TreeDiff;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
@@ -24,10 +17,7 @@ use crate::rights::requirement::WHY_PROBE;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Ui;
-use crate::ui::terminal::escape;
 use crate::verbs::backup::args::SourceArgs;
-use crate::zookeeper::message::stat_and_acl::Acl;
-use crate::zookeeper::snapshot::tree_records::Part;
 
 /// The permissions for comparing a backup with an ensemble.
 pub(crate) const SUBCOMMAND: VerbSpec = VerbSpec::subcommand(
@@ -39,9 +29,6 @@ pub(crate) const SUBCOMMAND: VerbSpec = VerbSpec::subcommand(
         DISCOVER_UNMANAGED,
     ],
 );
-
-/// The member list, which is ignored because a restored ensemble has its own.
-const CONFIG_ZNODE: &str = "/zookeeper/config";
 
 /// Like [`diff`], but compares with a fresh capture of the ensemble.
 pub(super) async fn with_ensemble(
@@ -80,61 +67,14 @@ pub(super) async fn with_ensemble(
 /// Prints a line for each znode that was added or removed, or whose data or ACL changed. Like
 /// `kubectl diff`, exits with a failure if there is a difference.
 pub(super) fn diff(ui: &Ui, before: &BackupSource, after: &BackupSource) -> Result<Exit, Error> {
-    let old = Dataset::open(ui, before).map_err(|why| before.unreadable(why))?;
-    let new = Dataset::open(ui, after).map_err(|why| after.unreadable(why))?;
-    let mut now = HashMap::new();
-    hash_znodes(after, &new, |path, has| {
-        now.insert(hash_of(&path), has);
-    })?
-    .warn(ui);
-    let mut differs = BTreeMap::new();
-    hash_znodes(before, &old, |path, had| {
-        match now.remove(&hash_of(&path)) {
-            Some(has) if has == had => {}
-            Some(_) => drop(differs.insert(path, '~')),
-            None => drop(differs.insert(path, '-')),
-        }
-    })?
-    .warn(ui);
-    if !now.is_empty() {
-        hash_znodes(after, &new, |path, _| {
-            if now.contains_key(&hash_of(&path)) {
-                differs.insert(path, '+');
-            }
-        })?;
+    let (diff, summaries) = TreeDiff::new(ui, before, after)?;
+    for summary in summaries.iter().rev() {
+        summary.warn(ui);
     }
-    for (path, sign) in &differs {
-        let path = if path.is_empty() { "/" } else { path };
-        ui.data(&format!("{sign} {}\n", escape::name(path)))?;
-    }
-    if differs.is_empty() {
+    diff.print(ui)?;
+    if diff.is_empty() {
         Ok(Exit::Success)
     } else {
         Ok(Exit::Failure)
     }
-}
-
-/// Calls `node` with each znode's path and a hash of its data and ACL. Skips ephemeral znodes and
-/// the member list.
-fn hash_znodes(
-    source: &BackupSource,
-    dataset: &Dataset<'_>,
-    mut node: impl FnMut(String, u64),
-) -> Result<Summary, Error> {
-    let mut lists = HashMap::from([(-1, vec![Acl::world(Acl::ALL)])]);
-    let summary = dataset.scan(|part| match part {
-        Part::Acl(number, list) => drop(lists.insert(number, list)),
-        Part::Node(it) if it.stat.session().is_none() && it.path != CONFIG_ZNODE => {
-            let has = hash_of(&(it.data, lists.get(&it.acl)));
-            node(it.path, has);
-        }
-        _ => {}
-    });
-    summary.map_err(|why| source.unreadable(why))
-}
-
-fn hash_of(it: &impl Hash) -> u64 {
-    let mut hasher = DefaultHasher::new();
-    it.hash(&mut hasher);
-    hasher.finish()
 }

@@ -278,9 +278,8 @@ impl FakeServers {
             tokio::time::sleep(delay).await;
         }
         if port == 2888 {
-            self.question(&pod, "copy");
             let copied = self.tree(|it| it.copied.clone());
-            return leader_sync::serve(&mut stream, &copied).await;
+            return leader_sync::serve(&mut stream, &self.question(&pod, "copy"), &copied).await;
         }
         if port == 9000 {
             helper_pod::serve(&mut stream, &self).await;
@@ -319,6 +318,9 @@ impl FakeServers {
 impl FakeServers {
     async fn session(self, pod: &str, first: [u8; 4], stream: &mut DuplexStream) {
         let server = self.question(pod, "session");
+        if let (count, more @ 1..) = server.mismatches {
+            self.change(pod, |it| it.mismatches.0 = count + more);
+        }
         if let Writes::Stuck(waiting) = server.writes {
             self.change(pod, |it| it.writes = Writes::Stuck(waiting + 1));
         }

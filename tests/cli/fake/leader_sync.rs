@@ -10,6 +10,8 @@ use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWriteExt as _;
 use tokio::io::DuplexStream;
 
+use crate::fake::server::Server;
+
 /// The last transaction in the tree.
 const ZXID: i64 = 0x1_0000_0004;
 
@@ -33,13 +35,23 @@ pub(crate) enum SnapshotSupport {
 }
 
 /// The AdminServer's response to `snapshot`, if it supports the command.
-pub(crate) fn snapshot(sends: SnapshotSupport) -> Option<Vec<u8>> {
-    let (mut file, _) = written(&[]).end_at(ZXID).unwrap();
+pub(crate) fn snapshot(server: &Server) -> Option<Vec<u8>> {
+    let mut tree = written(&[]);
+    if let Some((path, zxid)) = server.own_znode {
+        let node = StoredZnode {
+            path: path.to_owned(),
+            data: None,
+            acl: -1,
+            stat: StatPersisted::new(zxid, 1000, 0),
+        };
+        tree.node(&node).unwrap();
+    }
+    let (mut file, _) = tree.end_at(ZXID).unwrap();
     let head = format!(
         "HTTP/1.1 200 OK\r\nlast_zxid: {ZXID:#x}\r\nsnapshot_size: {}\r\n\r\n",
         file.len()
     );
-    match sends {
+    match server.sends {
         SnapshotSupport::Stream | SnapshotSupport::Nothing => return None,
         SnapshotSupport::Snapshot => {}
         SnapshotSupport::HalfSnapshot => file.truncate(file.len() / 2),
@@ -54,12 +66,14 @@ pub(crate) fn snapshot(sends: SnapshotSupport) -> Option<Vec<u8>> {
 }
 
 /// Serves an observer whose first bytes have already been read.
-pub(crate) async fn serve(stream: &mut DuplexStream, more: &[StoredZnode]) {
+pub(crate) async fn serve(stream: &mut DuplexStream, server: &Server, more: &[StoredZnode]) {
     let mut words = [0; 256];
     let _ = stream.read(&mut words).await;
     let _ = stream.write_all(&packet(17, 1 << 32, &[0, 1, 0, 0])).await;
     let _ = stream.read(&mut words).await;
     let (tree, digest) = tree(more);
+    // A leader's own znode is an orphan: the digest covers it, but no snapshot has it.
+    let digest = digest + u64::from(server.own_znode.is_some());
     let mut signature = Encoder::default();
     signature.ustring(Some("BenWasHere"));
     let mut begins = Encoder::default();

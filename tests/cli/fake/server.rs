@@ -39,6 +39,10 @@ pub(crate) struct Server {
     /// How many of them do not follow, if it leads.
     pub(crate) late: usize,
     pub(crate) zxid: &'static str,
+    /// A znode that only this server has, and the zxid that created it.
+    pub(crate) own_znode: Option<(&'static str, i64)>,
+    /// Its count of digest mismatches, and how many each session adds.
+    pub(crate) mismatches: (u64, u64),
     /// Words that its whitelist lacks.
     pub(crate) unlisted: &'static [&'static str],
     /// Whether the AdminServer answers.
@@ -76,6 +80,8 @@ impl Server {
             voters,
             late: 0,
             zxid: "0x100000004",
+            own_znode: None,
+            mismatches: (0, 0),
             unlisted: &[],
             admin: true,
             properties: None,

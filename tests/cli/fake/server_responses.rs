@@ -41,6 +41,9 @@ pub(crate) fn answer(server: &Server, word: &str) -> Vec<u8> {
     let waiting = format!("Outstanding: {}", server.writes.outstanding());
     let recorded = recorded.replace("Outstanding: 0", &waiting);
     let text = match word {
+        "srvr" if server.own_znode.is_some() => recorded
+            .replace("0x100000004", server.zxid)
+            .replace("Node count: 7", "Node count: 8"),
         "srvr" | "stat" if server.observes => recorded
             .replace("0x100000004", server.zxid)
             .replace("Mode: follower", "Mode: observer"),
@@ -68,7 +71,7 @@ pub(crate) fn admin(server: &Server, request: &str) -> Vec<u8> {
         .next()
         .unwrap();
     if let Some(snapshot) =
-        leader_sync::snapshot(server.sends).filter(|_| command.starts_with("snapshot"))
+        leader_sync::snapshot(server).filter(|_| command.starts_with("snapshot"))
     {
         return snapshot;
     }
@@ -136,6 +139,10 @@ fn mntr(server: &Server, recorded: &str) -> String {
         .replace(
             "zk_synced_non_voting_followers\t0",
             &format!("zk_synced_non_voting_followers\t{}", server.outside),
+        )
+        .replace(
+            "zk_digest_mismatches_count\t0",
+            &format!("zk_digest_mismatches_count\t{}", server.mismatches.0),
         )
         .replace(
             "zk_quorum_size\t3",

@@ -1,5 +1,6 @@
 //! `status` of healthy ensembles, in every format.
 
+mod diverged_data;
 mod evicted;
 mod join_failures;
 mod list;

@@ -1,0 +1,185 @@
+//! `repair --data`: saves each server's tree, shows how they differ, and prints the commands that
+//! keep one of them. The leader's tree may be the damaged one, so only the user can choose.
+
+use std::path::Path;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use jiff::Timestamp;
+
+use crate::backup::capture::BackupCapture;
+use crate::backup::destination::BackupDestination;
+use crate::backup::destination::DestinationOptions;
+use crate::backup::file_name;
+use crate::backup::input_source::BackupSource;
+use crate::backup::manifest::Manifest;
+use crate::backup::tree_diff::TreeDiff;
+use crate::engine::Context;
+use crate::engine::ensemble_lookup::require_managed;
+use crate::engine::four_letter::require_probe_permission;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::observed::Pod;
+use crate::ensemble::observed::data_comparison::Evidence;
+use crate::ensemble::shell::quote;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::error::Kind;
+use crate::rights::requirement::Need;
+
+/// The parameters of the command.
+pub(super) struct DataRepair<'a> {
+    pub(super) context: &'a Context<'a>,
+    pub(super) name: &'a EnsembleName,
+    pub(super) needs: &'a [Need],
+    pub(super) folder: &'a Path,
+    pub(super) timeout: Duration,
+}
+
+/// The backup of one server's tree.
+struct SavedTree {
+    id: ServerId,
+    path: PathBuf,
+    manifest: Manifest,
+}
+
+impl DataRepair<'_> {
+    /// Fails with the choices as hints if the trees differ.
+    pub(super) async fn run(&self) -> Result<Exit, Error> {
+        let (context, name) = (self.context, self.name);
+        let seen = require_managed(context, name, "repair").await?;
+        require_probe_permission(context, &seen).await?;
+        let leader = self.leader_of(&seen)?;
+        let compared = Box::pin(context.cluster.compare_data(&seen, true)).await;
+        let leader = Box::pin(self.save(leader, None)).await?;
+        let mut differing = Vec::new();
+        for member in seen.members.values().filter(|it| it.id != leader.id) {
+            let id = member.id;
+            let Some(pod) = member.answer().and(member.pod.as_ref()) else {
+                let text = format!(
+                    "server {id} is not serving, so its tree is neither saved nor compared"
+                );
+                context.ui.warning(&text);
+                continue;
+            };
+            let tree = Box::pin(self.save(id, Some(pod))).await?;
+            let evidence = compared.get(&id).and_then(|it| it.evidence());
+            if self.print_differences(&leader, &tree, evidence)? {
+                differing.push(tree);
+            }
+        }
+        if differing.is_empty() && leader.manifest.verified != Some(false) {
+            let text = format!("ensemble/{name} unchanged: the saved trees do not differ");
+            context.ui.status(&text);
+            return Ok(Exit::Success);
+        }
+        Err(self.choices(&seen, &leader, &differing))
+    }
+
+    fn leader_of(&self, seen: &Observed) -> Result<ServerId, Error> {
+        let name = self.name;
+        seen.leader().map(|(it, _)| it.id).ok_or_else(|| {
+            let why = seen.no_quorum_reason();
+            let text = format!("cannot compare the data of ensemble {name}: {why}");
+            let status = self
+                .context
+                .in_namespace(&format!("kubectl zk status {name}"));
+            Error::new(Kind::Refused, text).hint(status)
+        })
+    }
+
+    /// Saves the tree of a pod, or else the leader's, under a name that `backup --keep` never deletes.
+    async fn save(&self, id: ServerId, pod: Option<&Pod>) -> Result<SavedTree, Error> {
+        let (name, now) = (self.name.as_str(), Timestamp::now());
+        let file = format!("{}-server-{id}.tgz", file_name::shared_stem(name, now));
+        let options = DestinationOptions {
+            path: self.folder.join(file),
+            ..DestinationOptions::default()
+        };
+        let mut destination = BackupDestination::new(self.context.ui, &options, name, now).await?;
+        let capture = BackupCapture {
+            context: self.context,
+            name: self.name,
+            needs: self.needs,
+            with_settings: true,
+            folder: &destination.temp_dir,
+            now,
+        };
+        let mut backup = match pod {
+            Some(pod) => capture.copy_server(pod, self.timeout).await?,
+            None => capture.copy_leader(self.timeout).await?,
+        };
+        if destination.write(&mut backup, now).await?.is_none() {
+            let text = format!("{} exists already", destination.path.display());
+            return Err(Error::new(Kind::Refused, text).hint("run the same command again"));
+        }
+        destination.print_summary(&backup.manifest);
+        Ok(SavedTree {
+            id,
+            path: destination.path,
+            manifest: backup.manifest,
+        })
+    }
+
+    /// Returns whether there are any.
+    fn print_differences(
+        &self,
+        leader: &SavedTree,
+        other: &SavedTree,
+        evidence: Option<Evidence>,
+    ) -> Result<bool, Error> {
+        let (ui, id) = (self.context.ui, other.id);
+        let [before, after] = [leader, other].map(|it| BackupSource::from_path(&it.path));
+        let diff = TreeDiff::without_later_writes(ui, &before, &after)?;
+        if !diff.is_empty() {
+            ui.data(&format!(
+                "--- server {} (leader)\n+++ server {id}\n",
+                leader.id
+            ))?;
+            diff.print(ui)?;
+        } else if let Some(evidence) = evidence {
+            ui.data(&format!(
+                "server {id} {evidence}; the difference is in ephemeral or unreachable znodes, in metadata, or where clients are writing\n"
+            ))?;
+        }
+        Ok(!diff.is_empty() || evidence.is_some())
+    }
+
+    fn choices(&self, seen: &Observed, leader: &SavedTree, differing: &[SavedTree]) -> Error {
+        let name = self.name;
+        let command = |line: String| self.context.in_namespace(&format!("kubectl zk {line}"));
+        let is_intact = leader.manifest.is_good();
+        let restore = |tree: &SavedTree| {
+            let file = quote(&tree.path.to_string_lossy());
+            let inexact = if tree.manifest.is_good() {
+                ""
+            } else {
+                " --allow-inexact"
+            };
+            // The restore's own backup of a damaged leader would fail.
+            let backup = if is_intact { "" } else { " --no-backup" };
+            let line = command(format!("restore {name} --from {file}{inexact}{backup}"));
+            format!("to keep the tree of server {}: {line}", tree.id)
+        };
+        // A server can give up its disk only if the other voters are a majority.
+        let keep_leaders = if is_intact && 2 < seen.voters_in_sync().len() {
+            let replace = |it: &SavedTree| command(format!("replace {name} --id {}", it.id));
+            let lines: Vec<String> = differing.iter().map(replace).collect();
+            let (id, lines) = (leader.id, lines.join(" && "));
+            format!("to keep the tree of server {id} while it leads, without downtime: {lines}")
+        } else {
+            restore(leader)
+        };
+        let text = if differing.is_empty() {
+            format!(
+                "the tree of ensemble {name} does not match its own digest: znodes may have lost their parent"
+            )
+        } else {
+            format!("the servers of ensemble {name} have different trees: choose the one to keep")
+        };
+        let error = Error::new(Kind::Refused, text).hint(keep_leaders);
+        (differing.iter().map(restore).fold(error, Error::hint))
+            .hint("a restore discards the writes after its backup: if clients are writing, stop them and run this command again")
+    }
+}

@@ -1,0 +1,94 @@
+//! Servers with different trees: the finding, `backup`, and the choices of `repair --data`.
+
+use tempfile::TempDir;
+
+use crate::fake::Outcome;
+use crate::fake::World;
+use crate::fake::leader_sync::SnapshotSupport;
+use crate::fake::server::Server;
+
+/// Returns an ensemble that server 2 leads, and in which one server is changed.
+async fn with(id: u8, change: impl FnOnce(&mut Server)) -> World {
+    let world = World::with_zk().await;
+    for pod in ["zk-server-1-0", "zk-server-3-0"] {
+        world
+            .servers
+            .change(pod, |it| it.sends = SnapshotSupport::Snapshot);
+    }
+    world.servers.change(&format!("zk-server-{id}-0"), change);
+    world
+}
+
+/// Runs the command in the line of `text` that has `label`, with a folder for its backups.
+async fn run_hint(world: &World, text: &str, label: &str, flags: &str) -> (Outcome, TempDir) {
+    let line = text.lines().find(|it| it.contains(label)).expect(text);
+    let (_, command) = line.split_once("kubectl zk ").unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let line = format!("{command} --save-to {} {flags}", folder.path().display());
+    (world.zk(&line).await, folder)
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_znode_that_the_leader_lacks_is_critical_and_can_be_kept() {
+    let world = with(3, |it| it.own_znode = Some(("/t", 3))).await;
+    let status = world.zk("status zk --exit-code").await;
+    assert_ne!(status.exit as u8, 0, "{status}");
+    let found = "critical: clients read other data from server 3 than from leader 2";
+    assert!(status.stdout.contains(found), "{status}");
+    world.api.reset();
+    let (repair, saved) = run_hint(&world, &status.stdout, "--data", "").await;
+    assert_eq!(
+        repair.failed().stdout,
+        "--- server 2 (leader)\n+++ server 3\n+ /t\n"
+    );
+    assert_eq!(saved.path().read_dir().unwrap().count(), 3);
+    assert_eq!(world.api.applied_changes(), "");
+    let replace = "without downtime: kubectl zk replace zk --id 3 -n default\n";
+    assert!(repair.stderr.contains(replace), "{repair}");
+    let (restore, _) = run_hint(&world, &repair.stderr, "tree of server 3", "--dry-run").await;
+    assert!(
+        restore.succeeded().stderr.contains("has 5 znodes"),
+        "{restore}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_a_rising_mismatch_count_is_critical() {
+    for (mismatches, verdict, sessions) in [
+        ((0, 0), "healthy", 0),
+        ((7, 0), "healthy", 1),
+        ((7, 2), "degraded", 3),
+    ] {
+        let world = with(1, |it| it.mismatches = mismatches).await;
+        let status = world.zk("status zk").await;
+        assert!(status.stdout.starts_with(verdict), "{status}");
+        assert_eq!(world.servers.query_count("zk-server-1-0 session"), sessions);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_later_write_is_no_difference() {
+    let world = with(3, |it| {
+        (it.own_znode, it.zxid) = (Some(("/new", 0x1_0000_0006)), "0x100000006");
+    })
+    .await;
+    world.zk("status zk --exit-code").await.succeeded();
+    let (repair, _) = run_hint(&world, "kubectl zk repair zk --data", "", "").await;
+    assert_eq!(repair.succeeded().stdout, "");
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_backup_of_a_damaged_leader_leads_to_a_restore_that_is_accepted() {
+    let world = with(2, |it| it.own_znode = Some(("/t/orphan", 3))).await;
+    let folder = tempfile::tempdir().unwrap();
+    let backup = world
+        .zk(&format!("backup zk -o {}/b.tgz", folder.path().display()))
+        .await;
+    assert!(!backup.failed().stderr.contains("again"), "{backup}");
+    let (repair, _saved) = run_hint(&world, &backup.stderr, "--data", "").await;
+    assert!(!repair.failed().stderr.contains("zk replace"), "{repair}");
+    for label in ["tree of server 1", "tree of server 2"] {
+        let (restore, _) = run_hint(&world, &repair.stderr, label, "--dry-run -o json").await;
+        assert!(!restore.succeeded().stdout.contains("backUp"), "{restore}");
+    }
+}
