@@ -185,12 +185,7 @@ async fn a_sasl_user_keeps_its_secret_if_the_servers_cannot_restart() {
     for line in ["user passwd zk app --yes", "user delete zk app --yes"] {
         refuses(&world, line, TOO_LARGE).await;
     }
-    let created = world.zk("user create zk other").await;
-    let said = &created.failed().stderr;
-    assert!(
-        said.contains("error: the servers cannot be restarted"),
-        "{said}"
-    );
+    refuses(&world, "user create zk other", TOO_LARGE).await;
     world.api.deny("create pods");
     let unchecked = world.zk("user passwd zk app --yes").await;
     assert!(

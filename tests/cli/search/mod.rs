@@ -23,6 +23,7 @@ mod safeguards;
 mod scenarios;
 mod schedule;
 mod server_connection;
+mod users;
 mod world;
 
 use std::env;
@@ -36,6 +37,7 @@ use crate::search::runner::pairs;
 use crate::search::runner::print_report;
 use crate::search::runner::recovery_pairs;
 use crate::search::runner::search;
+use crate::search::runner::user_pairs;
 use crate::search::scenarios::Starts;
 use crate::search::schedule::Run;
 use crate::search::schedule::Schedule;
@@ -130,7 +132,12 @@ fn consecutive_seeds_sample_every_pair() {
     let seeds = |count| (0..=u64::from(u32::MAX)).rev().take(count);
     let sampled: Vec<Schedule> = seeds(83).flat_map(|seed| some(83, seed)).collect();
     assert!(pairs().iter().all(|it| sampled.contains(it)));
-    for all in [recovery_pairs(), adoption_pairs(), handover_pairs()] {
+    for all in [
+        recovery_pairs(),
+        adoption_pairs(),
+        handover_pairs(),
+        user_pairs(),
+    ] {
         let sample = |seed| with_one_more(&[], all.clone(), seed);
         let sampled: Vec<Schedule> = seeds(all.len()).flat_map(sample).collect();
         assert!(all.iter().all(|it| sampled.contains(it)));
@@ -176,6 +183,60 @@ fn all_recoveries() {
         _ => (with_one_more(&few, recovery_pairs(), seed()), FEW),
     };
     search("recoveries", &pairs, seed(), |_| strides);
+}
+
+/// The pairs with `user`: all of them with `SEARCH=all` or `SEARCH=more`, otherwise a few.
+#[test]
+fn all_users() {
+    let few = [
+        "1; user-passwd; user-passwd;",
+        "1; user-delete; user-create;",
+        "1; user-drop-old; user-passwd;",
+    ];
+    let (pairs, strides) = match env::var("SEARCH").as_deref() {
+        Ok("all") => (user_pairs(), FEW),
+        Ok("more") => (user_pairs(), MANY),
+        _ => (with_one_more(&few, user_pairs(), seed()), SPARSE),
+    };
+    search("users", &pairs, seed(), |_| strides);
+}
+
+/// Stalls the first command for an hour before its last request with these words.
+fn stalled_before(pair: &str, words: &str) -> (Schedule, Run) {
+    let (starts, mut schedule) = (Starts::new(), pair.parse::<Schedule>().unwrap());
+    let alone = schedule.run(&starts);
+    let requests = alone
+        .of(0)
+        .enumerate()
+        .filter(|(_, it)| it.text.contains(words));
+    schedule.switches = vec![requests.last().unwrap().0];
+    let run = schedule.run(&starts);
+    (schedule, run)
+}
+
+#[test]
+fn a_user_gets_no_password_whose_acls_a_restore_has_replaced() {
+    let write = "patch secrets/zk-user-app";
+    let (schedule, run) = stalled_before("1; user-passwd; restore;; hour", write);
+    let report = format_run(&schedule, &run);
+    let promotion = run.of(0).filter(|it| it.text.contains(write)).last();
+    assert!(promotion.unwrap().text.ends_with("409"), "{report}");
+    assert_eq!(
+        run.ended.map(|it| it.unwrap().code),
+        [Some(1), Some(0)],
+        "{report}"
+    );
+}
+
+#[test]
+fn only_the_fence_keeps_a_stalled_deletion_from_a_user_who_was_created_again() {
+    let pair = "1; user-delete; user-create;; hour";
+    for request in ["delete secrets/zk-user-app", "patch secrets/zk-identity"] {
+        let (schedule, run) = stalled_before(pair, request);
+        assert!(run.faults.is_empty(), "{}", format_run(&schedule, &run));
+        let (_, run) = stalled_before(&format!("{pair}; no-fence"), request);
+        assert!(!run.faults.is_empty(), "{request}");
+    }
 }
 
 /// A move to new disks beside itself, its undo, and the verbs that give up disks. `all` has the other pairs.

@@ -23,6 +23,7 @@ use crate::search::scenarios::Starts;
 use crate::search::scenarios::VERBS;
 use crate::search::schedule::Run;
 use crate::search::schedule::Schedule;
+use crate::search::users::USERS;
 
 /// The number of failing schedules to print in full.
 const TOLD: usize = 3;
@@ -63,6 +64,25 @@ pub(crate) fn recovery_pairs() -> Vec<Schedule> {
     });
     pairs.retain(Schedule::is_possible);
     pairs
+}
+
+/// The pairs with `user`, on one server: with itself, and with a verb of each other kind.
+pub(crate) fn user_pairs() -> Vec<Schedule> {
+    let (users, mut pairs) = (USERS.map(|(verb, _)| verb), Vec::new());
+    for user in users {
+        pairs.extend(users.map(|it| [user, it]));
+        for other in [
+            "restart",
+            "memory",
+            "up",
+            "restore",
+            "delete",
+            "delete-data",
+        ] {
+            pairs.extend([[user, other], [other, user]]);
+        }
+    }
+    pairs.into_iter().map(|it| Schedule::new(1, it)).collect()
 }
 
 /// The pairs with `adopt`: with itself and its undo on every size, and with the other verbs on three servers.

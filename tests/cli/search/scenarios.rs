@@ -20,6 +20,7 @@ use crate::search::model_sync::uid;
 use crate::search::old_servers;
 use crate::search::old_servers::Method;
 use crate::search::safeguards::Safeguards;
+use crate::search::users;
 use crate::search::world::Shared;
 use crate::search::world::World;
 
@@ -73,6 +74,10 @@ pub(crate) enum Start {
     Kept,
     /// It serves.
     Serves,
+    /// It serves, and has a user.
+    WithUser,
+    /// That user has an old and a new password.
+    Rotating,
     /// It serves after an update.
     Updated,
     /// It serves, but the member list has a stale address for the last server.
@@ -137,7 +142,7 @@ pub(crate) fn line(verb: &str, size: u8) -> Option<String> {
         "quorum-lost" if 1 < size => {
             (1..=size.div_ceil(2)).fold(REPAIR.to_owned(), |line, id| format!("{line} --lost {id}"))
         }
-        _ => return None,
+        _ => users::line(verb)?.to_owned(),
     };
     Some(line + " --yes -q")
 }
@@ -156,6 +161,8 @@ pub(crate) fn start(verbs: [&str; 2]) -> Option<Start> {
         () if ADOPTIONS.into_iter().any(has) => Some(Start::Adopting),
         () if has("create-new") && has("create-kept") => None,
         () if RECOVERIES.into_iter().any(has) && (has("create-new") || has("create-kept")) => None,
+        () if has("user-drop-old") => Some(Start::Rotating),
+        () if verbs.into_iter().any(|it| users::line(it).is_some()) => Some(Start::WithUser),
         () if has("restore-undo") => Some(Start::Restoring),
         () if has("quorum-lost") => Some(Start::Stopped),
         () if has("quorum") => Some(Start::Emptied),
@@ -198,6 +205,8 @@ impl Starts {
                 &of(Start::Nothing),
                 &format!("create zk --replicas {size} -q"),
             ),
+            Start::WithUser => after(&of(Start::Serves), "user create zk app --path /app"),
+            Start::Rotating => after(&of(Start::WithUser), "user passwd zk app"),
             Start::Kept => after(&of(Start::Serves), "delete zk --yes -q"),
             Start::Updated => after(&of(Start::Serves), "update zk --memory 3Gi -q"),
             Start::Drifted => {

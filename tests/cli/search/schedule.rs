@@ -17,6 +17,7 @@ use crate::search::scenarios::Start;
 use crate::search::scenarios::Starts;
 use crate::search::scenarios::line;
 use crate::search::scenarios::start;
+use crate::search::users;
 use crate::search::world::Shared;
 
 /// A request of the first command that is delivered late.
@@ -90,6 +91,8 @@ impl Schedule {
             None => self.switched(&world, &mut actors, &mut turns),
         }
         let mut ended = actors.map(|mut actor| actor.ended.take());
+        let user_faults = matches!(begins, Start::WithUser | Start::Rotating)
+            .then(|| self.finish_user_change(&world, &ended));
         let adopts = matches!(
             begins,
             Start::Adopting | Start::Source(_) | Start::Joined(_)
@@ -102,6 +105,7 @@ impl Schedule {
         } else {
             self.finish(&world, &lines[0], &mut ended)
         };
+        faults.extend(user_faults.into_iter().flatten());
         let mut world = world.lock();
         if let Some(handover) = &world.handover {
             faults.extend(handover.violations.iter().map(ToString::to_string));
@@ -113,6 +117,21 @@ impl Schedule {
             announced: world.announced,
             faults,
         }
+    }
+
+    /// Returns the faults before and after an unfinished change of the user is continued.
+    fn finish_user_change(&self, world: &Shared, ended: &[Option<Ended>; 2]) -> Vec<String> {
+        let mut faults = users::faults(&world.lock(), self.names(), ended);
+        let unfinished = users::unfinished(&world.lock());
+        if let Some(verb) = unfinished {
+            self.left_alone(world, ended);
+            let last = again(world, &line(&verb, self.size).unwrap()).unwrap_or_default();
+            if !world.lock().change().is_null() {
+                faults.push(format!("stuck: {verb}: {}", last.said));
+            }
+            faults.extend(users::faults(&world.lock(), self.names(), ended));
+        }
+        faults
     }
 
     /// Continues an unfinished adoption, undo or deletion. Returns the faults, or `None` if the result

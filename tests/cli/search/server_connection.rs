@@ -38,6 +38,8 @@ struct Wire {
     pod: String,
     asked: Vec<u8>,
     told: Vec<u8>,
+    /// The hour in which the connection was opened.
+    hour: u32,
     in_session: bool,
     closed: bool,
 }
@@ -90,6 +92,7 @@ impl ModelDialer {
             pod: pod.to_owned(),
             asked: Vec::new(),
             told: Vec::new(),
+            hour: self.world.lock().hours,
             in_session: false,
             closed: false,
         }
@@ -147,6 +150,11 @@ impl Wire {
             self.told
                 .extend(session::framed(&[head, session::reply(0, &[])].concat()));
             self.closed = request.kind == "close";
+            return Poll::Ready(());
+        }
+        // Only a walk over the ACLs relies on the expiry of a stalled command's session.
+        if request.kind == "setacl" && self.hour != world.hours {
+            self.closed = true;
             return Poll::Ready(());
         }
         let waiting = || Waiting::Session(self.pod.clone(), Box::new(request.clone()));

@@ -61,7 +61,9 @@ pub(crate) struct World {
     helper_creator: Option<usize>,
     answers: ResponseCache,
     slot: LeaseFilter,
-    tree: Tree,
+    pub(crate) tree: Tree,
+    /// The hours that have passed.
+    pub(crate) hours: u32,
     idle: [Idle; 2],
 }
 
@@ -320,7 +322,7 @@ impl World {
         };
         let code = answer.as_ref().map_or(-4, |(code, _)| *code);
         let text = format!("session {pod} {request}");
-        let changes = change.is_some() || request.kind == "create";
+        let changes = change.is_some() || ["create", "setacl"].contains(&request.kind);
         let all = [all_of_kind("servers")].into();
         self.note(
             actor,
@@ -329,6 +331,9 @@ impl World {
             changes,
             all,
         );
+        if request.kind == "setacl" {
+            self.wrote(all_of_kind("servers"));
+        }
         if change.is_some() && code == 0 {
             self.follow_votes();
             self.wrote(all_of_kind("servers"));
@@ -344,6 +349,7 @@ impl World {
 
     /// Ages the announcement by an hour. Returns whether there was one.
     pub(crate) fn age(&mut self) -> bool {
+        self.hours += 1;
         self.answers.changed("configmaps");
         let key = (
             "configmaps".to_owned(),

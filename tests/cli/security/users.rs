@@ -1,5 +1,9 @@
 //! `user`: the Secrets, the restarts and the messages. `tests/live` shows that logins and ACLs work.
 
+mod acls;
+mod lease;
+mod logins;
+
 use std::collections::BTreeSet;
 
 use base64::prelude::*;
@@ -170,7 +174,7 @@ async fn each_command_ends_with_its_result_or_the_next_step() {
     }
     insta::assert_snapshot!(last_lines.join("\n"), @r"
     hint: to see a client's settings: kubectl zk connection-string zk --for java --login app --chroot /app -n default
-    hint: the old password still matches ACLs of the digest scheme, and znodes that are created with it match no other; restart the user's clients, and then run: kubectl zk user passwd zk app --drop-old -n default
+    hint: both passwords match the existing ACLs, but a new znode matches only its creator's until you repeat this command; restart the user's clients, and then run: kubectl zk user passwd zk app --drop-old -n default
     the old password of user app was dropped
     user app has no old password, so nothing was changed
     Warning: a client certificate of user app stays valid: it matches no existing ACL, but can open a session until the client CA is replaced and the old one is dropped

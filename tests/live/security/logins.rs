@@ -1,5 +1,7 @@
 //! `user`, `--sasl` and `--require-auth sasl` on one server without TLS, as a real client sees them.
 
+use serde_json::json;
+
 use crate::create_failures::run_hint;
 use crate::harness::ensemble::Ensemble;
 use crate::harness::holding_proxy::HoldingProxy;
@@ -23,6 +25,62 @@ fn digest_sasl_and_the_superuser() {
     sasl_users(zk);
     require_sasl(zk);
     interrupted_superuser_rotation(zk);
+}
+
+#[live_test(tier = full, area = users, minutes = 3)]
+fn users_whose_secrets_and_templates_others_write() {
+    let namespace = Namespace::new("own-logins");
+    let zk = &namespace.create("zk", &["--replicas=1", "--sasl"]);
+    let template = namespace.get("statefulset", "zk-server-1")["spec"]["template"].take();
+    let sync = || {
+        let set = json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "zk-server-1"}, "spec": {"template": template}});
+        let apply = [
+            "apply",
+            "--server-side",
+            "--force-conflicts",
+            "--field-manager=argocd-controller",
+            "-f-",
+        ];
+        namespace.kubectl_with(&apply, Some(&set.to_string())).ok();
+    };
+    sync();
+    let (own, create) = (
+        Client::new(zk).digest("app", "pä${ss}wört"),
+        "user create zk app --path /app",
+    );
+    own.create("/app", "value");
+    plugin(zk, &format!("{create} --dry-run"))
+        .exits_with(0)
+        .stderr_contains("would be locked out");
+    namespace.apply(
+        &json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "zk-user-app"},
+        "stringData": {"username": "app", "password": "pä${ss}wört", "note": "kept"}}),
+    );
+    plugin(zk, create)
+        .exits_with(1)
+        .stderr_contains("--force-conflicts");
+    assert_eq!(users(zk), [""; 0]);
+    plugin(zk, &format!("{create} --force-conflicts")).ok();
+    assert_eq!(own.get("/app"), "value");
+    assert_eq!(plugin(zk, "znode get zk /app --login app").ok(), "value");
+
+    sync();
+    run_hint(&fixture::await_fix(
+        zk,
+        "no-login",
+        "the pod template of server 1",
+    ));
+    fixture::patch_secret(zk, "zk-user-app", &json!({"password": "second"}));
+    assert_eq!(sasl_login(zk, "app").get("/app"), AUTH_FAILED);
+    assert_eq!(users(zk), ["app zk-user-app digest set"]);
+    run_hint(&fixture::await_fix(
+        zk,
+        "no-login",
+        "is refused by server 1",
+    ));
+    assert_eq!(sasl_login(zk, "app").get("/app"), "value");
+    assert_eq!(fixture::secret(zk, "zk-user-app", "note"), "kept");
+    zk.await_no_findings();
 }
 
 /// The rows of `user list`, with single spaces.
@@ -143,6 +201,11 @@ fn interrupted_superuser_rotation(zk: &Ensemble<'_>) {
     // Only the superuser can read the znodes of a deleted user.
     let reads = |client: &Client<'_>| client.get("/solr/data");
     let (old, line) = (superuser(), ["user", "passwd", "zk", "--superuser"]);
+    plugin(
+        zk,
+        "znode create zk /own value --superuser --acl auth::cdrwa",
+    )
+    .ok();
     let proxy = HoldingProxy::holding("POST", "/eviction");
     let running = Running::start(zk.namespace.zk_command(proxy.kubeconfig(), &line));
     proxy.await_caught();
@@ -152,6 +215,7 @@ fn interrupted_superuser_rotation(zk: &Ensemble<'_>) {
 
     zk.namespace.user_for("operator", &["user"]).zk(&line).ok();
     assert_eq!([&old, &new].map(reads), [NO_AUTH, "value"]);
+    assert_eq!(old.get("/own"), NO_AUTH);
     assert!(zk.namespace.get("secret", "zk-identity")["data"]["previousPassword"].is_null());
     zk.await_no_findings();
 }

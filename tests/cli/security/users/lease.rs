@@ -1,0 +1,160 @@
+//! `user` as a change: dry runs, conflicts, and refusals before the first write.
+
+use serde_json::json;
+
+use crate::fake::World;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
+use crate::fake::members::Members;
+use crate::security::created;
+use crate::security::findings;
+use crate::security::refusal;
+use crate::security::restarts;
+use crate::security::secrets;
+
+fn announce(world: &World, verb: &str, wish: &str) {
+    let change = json!({"id": "other", "verb": verb, "wish": wish, "since": 0, "seen": u32::MAX, "by": "jane"});
+    world.api.store(|store| {
+        store.change("configmaps", "zk", |it| {
+            it["metadata"]["annotations"]["kubectl-zk/change"] = change.to_string().into();
+        });
+    });
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_dry_run_changes_nothing_and_prints_the_steps_of_the_real_run() {
+    let world = created("--sasl").await;
+    let tree = || world.servers.tree(|tree| tree.nodes.clone());
+    for (line, count) in [
+        ("create zk app --path /app", 5),
+        ("passwd zk app", 5),
+        ("passwd zk app --drop-old", 2),
+        ("delete zk app", 4),
+        ("passwd zk --superuser", 6),
+    ] {
+        world.api.reset();
+        let before = tree();
+        let dry = world.zk(&format!("user {line} --dry-run")).await;
+        assert_eq!(world.api.changes(), "", "{line}");
+        let server = world.zk(&format!("user {line} --dry-run=server")).await;
+        assert_eq!(dry.succeeded().stdout, server.succeeded().stdout);
+        assert_eq!(
+            (world.api.applied_changes(), tree()),
+            (String::new(), before)
+        );
+        assert_eq!(dry.stdout.lines().count(), count, "{dry}");
+        let real = world.zk(&format!("user {line} --yes")).await;
+        let mut said = real.succeeded().stderr.lines();
+        assert!(
+            dry.stdout
+                .lines()
+                .all(|step| said.any(|it| it.ends_with(step))),
+            "{dry}{real}"
+        );
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_conflicting_change_refuses_before_the_first_write() {
+    for (flags, verb, wish, text) in [
+        ("", "restore", "1234", "a backup is being restored"),
+        (
+            "--sasl",
+            "update",
+            "user create a",
+            "user a is being created",
+        ),
+    ] {
+        let world = created(flags).await;
+        world.zk("user create zk app").await.succeeded();
+        announce(&world, verb, wish);
+        for line in ["create zk b --path /b", "passwd zk app", "delete zk app"] {
+            let said = refusal(&world, &format!("user {line} --yes")).await;
+            assert!(said.contains(text), "{said}");
+        }
+        assert!(world.servers.tree(|tree| !tree.nodes.contains_key("/b")));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn without_sasl_concurrent_commands_take_turns() {
+    let world = created("").await;
+    let lines = ["a", "b", "c"].map(|it| format!("user create zk {it} --path /{it}"));
+    for outcome in futures::future::join_all(lines.iter().map(|it| world.zk(it))).await {
+        outcome.succeeded();
+    }
+    assert_eq!(
+        world
+            .zk("user list zk -o name")
+            .await
+            .stdout
+            .lines()
+            .count(),
+        3
+    );
+    announce(&world, "update", "1234");
+    let said = refusal(&world, "user create zk d --timeout 5s").await;
+    assert!(said.contains("one change at a time"), "{said}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_interrupted_change_is_reported_with_its_command() {
+    let world = created("--sasl").await;
+    for line in [
+        "user create zk app --path /app",
+        "user passwd zk app",
+        "user delete zk app",
+    ] {
+        let before = restarts(&world);
+        world.api.fault(
+            Trigger::Once("create pods/zk-server-1-0/eviction"),
+            ApiFault::Forbidden,
+        );
+        world.zk(&format!("{line} --yes")).await.failed();
+        let status = world.zk("status zk").await.stdout;
+        assert!(
+            status.contains("degraded") && status.contains(line),
+            "{status}"
+        );
+        world.zk(&format!("{line} --yes")).await.succeeded();
+        assert_eq!(findings(&world, "status zk").await, [""; 0]);
+        assert_eq!(restarts(&world), before + 3, "{line}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_field_conflict_refuses_first_and_its_flag_exists() {
+    let world = created("--sasl").await;
+    let before = secrets(&world);
+    let conflict = ApiFault::FieldConflict("argocd-controller", ".spec.template.spec.volumes");
+    world
+        .api
+        .fault(Trigger::Always("patch statefulsets"), conflict);
+    let outcome = world.zk("user create zk app").await;
+    assert!(
+        outcome.failed().stderr.contains("--force-conflicts"),
+        "{outcome}"
+    );
+    assert_eq!(secrets(&world), before);
+    world
+        .zk("user create zk app --force-conflicts")
+        .await
+        .succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_ensemble_that_a_restart_would_empty_must_grow_first() {
+    let world = World::default();
+    world.servers.set_members(Members::new(1, 0, 1));
+    world
+        .zk("create zk --replicas 1 --ephemeral --sasl")
+        .await
+        .succeeded();
+    let (said, scale) = (
+        refusal(&world, "user create zk app").await,
+        "scale zk --replicas 3",
+    );
+    assert!(said.contains("no disks") && said.contains(scale), "{said}");
+    world.zk(scale).await.succeeded();
+    world.zk("user create zk app").await.succeeded();
+}
