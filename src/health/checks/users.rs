@@ -25,7 +25,7 @@ use crate::health::rule::Source;
 pub(super) const NO_LOGIN: Rule = Rule {
     id: "no-login",
     severity: Severity::Critical,
-    fine: "every user can log in with its Secret",
+    fine: "every user has a password that no server refuses",
     sees: &[Source::Intent],
     check: |seen| {
         users(seen)
