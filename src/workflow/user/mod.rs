@@ -12,6 +12,7 @@ use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
 use crate::engine::driver::control_loop::reconcile;
 use crate::engine::lease;
+use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::user_goal::UserAction;
@@ -20,9 +21,11 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::plan::conflict;
+use crate::plan::user::UserRefusal;
 use crate::plan::user::UserStep;
 use crate::plan::user::predict;
 use crate::poll::Pace;
+use crate::workflow::backup_schedule::keep_working;
 use crate::workflow::user::account::Account;
 use crate::workflow::user::account::UserChange;
 use crate::workflow::user::account::attempt;
@@ -34,8 +37,13 @@ const WALK_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);
 
 pub(crate) async fn run(context: &Context<'_>, change: &UserChange) -> Result<(), Error> {
     let account = Box::pin(Account::observe(context, change)).await?;
-    let steps = predict(&change.goal.action, account.state.clone())
-        .map_err(|it| account.refusal_error(it))?;
+    let steps = match predict(&change.goal.action, account.state.clone()) {
+        Ok(steps) => steps,
+        Err(refusal) => {
+            withdraw_if_void(&account, refusal).await?;
+            return Err(account.refusal_error(refusal));
+        }
+    };
     let writes = account.is_resumed() || steps.iter().any(|it| *it != UserStep::LogIn);
     // Whether the servers can be restarted after another change cannot be checked now.
     let restarts = steps.iter().any(|it| it.restarts_servers());
@@ -66,7 +74,34 @@ pub(crate) async fn run(context: &Context<'_>, change: &UserChange) -> Result<()
         Box::pin(servers::log_in(&account, None)).await?;
     }
     report(&account, &steps);
+    if matches!(change.goal.action, UserAction::Create(_)) || steps.contains(&UserStep::Register) {
+        Box::pin(keep_working(
+            context,
+            Some(&account.ensemble),
+            &account.ensemble,
+        ))
+        .await;
+    }
     Ok(())
+}
+
+/// Clears an abandoned change of a password that no longer exists, which no command could finish.
+async fn withdraw_if_void(account: &Account<'_>, refusal: UserRefusal) -> Result<(), Error> {
+    let Account {
+        context,
+        change,
+        seen,
+        ..
+    } = account;
+    let is_void = account.is_resumed() && !matches!(refusal, UserRefusal::Unusable(_));
+    match seen.change.clone().filter(|it| !it.is_lease_held(seen.now)) {
+        Some(left) if is_void && change.dry_run == DryRun::None => {
+            ChangeLease::new(context, &seen.name, left, true)
+                .release()
+                .await
+        }
+        _ => Ok(()),
+    }
 }
 
 async fn run_with_lease(

@@ -158,3 +158,17 @@ async fn an_ensemble_that_a_restart_would_empty_must_grow_first() {
     world.zk(scale).await.succeeded();
     world.zk("user create zk app").await.succeeded();
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_abandoned_change_of_a_user_who_is_gone_is_cleared_by_its_command() {
+    let world = created("").await;
+    let change = json!({"id": "other", "verb": "update", "wish": "user passwd app", "since": 0, "seen": 0, "by": "jane"});
+    world.api.store(|store| {
+        store.change("configmaps", "zk", |it| {
+            it["metadata"]["annotations"]["kubectl-zk/change"] = change.to_string().into();
+        });
+    });
+    assert_eq!(findings(&world, "status zk").await, ["change-left"]);
+    world.zk("user passwd zk app").await.failed();
+    assert_eq!(findings(&world, "status zk").await, [""; 0]);
+}
