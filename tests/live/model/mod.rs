@@ -14,6 +14,7 @@ use std::time::Instant;
 
 use crate::adopt::adoption::Adoption;
 use crate::adopt::helm;
+use crate::harness::ensemble::SMALL;
 use crate::harness::namespace::Namespace;
 use crate::harness::random::Rng;
 use crate::harness::stability::soak_duration;
@@ -25,14 +26,17 @@ use crate::model::trial::Trial;
 const SETTINGS: [&str; 4] = [
     "--tls",
     "--config=extendedTypesEnabled=true",
-    "--config=jute.maxbuffer=4194304",
+    "--jvm-flags=-XX:TieredStopAtLevel=1 -Djute.maxbuffer=4194304",
     "--shutdown-delay=1s",
 ];
 
 #[live_test(tier = soak, area = chaos, minutes = 30)]
 fn on_a_created_ensemble() {
     let namespace = Namespace::new("model");
-    run_steps(Trial::new(namespace.create("zk", &SETTINGS), Rng::new()));
+    namespace
+        .zk(&[&["create", "zk"], &SMALL[..5], &SETTINGS].concat())
+        .ok();
+    run_steps(Trial::new(namespace.ensemble("zk"), Rng::new()));
 }
 
 #[live_test(tier = soak, area = chaos, minutes = 30)]
@@ -44,10 +48,9 @@ fn on_an_adopted_ensemble() {
     adoption.complete();
     adoption.verify("a Helm release", "copy");
     let mut trial = Trial::new(namespace.ensemble("zk"), Rng::new().fork());
-    trial.change(&format!(
-        "update zk --jvm-flags=-XX:TieredStopAtLevel=1 {}",
-        SETTINGS.join(" ")
-    ));
+    namespace
+        .zk(&[&["update", "zk", "--yes"], &SETTINGS[..]].concat())
+        .ok();
     trial.change("scale zk --replicas 3");
     run_steps(trial);
 }

@@ -257,12 +257,15 @@ fn update_and_undo(trial: &mut Trial<'_>) {
 
 fn try_harmful_updates(trial: &mut Trial<'_>) {
     for (setting, change) in [
-        ("extendedTypesEnabled", "-"),
-        ("extendedTypesEnabled", "=false"),
-        ("jute.maxbuffer", "-"),
+        ("extendedTypesEnabled", "--config extendedTypesEnabled-"),
+        (
+            "extendedTypesEnabled",
+            "--config extendedTypesEnabled=false",
+        ),
+        ("jute.maxbuffer", "--unset jvm-flags"),
     ] {
         trial
-            .run(&format!("update zk --config {setting}{change}"))
+            .run(&format!("update zk {change}"))
             .exits_with(1)
             .stderr_contains(setting);
     }
