@@ -26,8 +26,8 @@ fn granted(world: &World) -> Vec<Value> {
 
 async fn fix_of_check(world: &World) -> Option<String> {
     let view: Value = serde_json::from_str(&world.zk("check zk -o json").await.stdout).unwrap();
-    let mut findings = view["findings"].as_array().unwrap().iter();
-    let found = findings.find(|it| it["id"] == "backup-access")?;
+    let mut findings = view["checks"].as_array().unwrap().iter();
+    let found = findings.find(|it| it["id"] == "backup-access" && it["result"] == "warning")?;
     Some(found["fix"].as_str().unwrap_or_default().to_owned())
 }
 

@@ -78,7 +78,10 @@ const MONITORING: [Case; 2] = [
     on("--tls", "monitoring zk -o name"),
 ];
 const REPORT: [Case; 1] = [on("", "report zk -o /dev/null")];
-const BACKUP: [Case; 2] = [on("", "backup zk -o -"), on("", "backup other -o -")];
+const BACKUP: [Case; 2] = [
+    on("", "backup zk -o /dev/null"),
+    on("", "backup other -o -"),
+];
 const SCALE: [Case; 6] = [
     on(ALL_OF_IT, "scale zk --replicas 5 --yes --force-conflicts"),
     on(ALL_OF_IT, "scale zk --replicas 5 --yes"),
