@@ -21,6 +21,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::health::checks::load::HEAP_PER_DATA;
 use crate::health::checks::load::ZNODE_OVERHEAD;
+use crate::health::checks::quotas::raise_command;
 use crate::ui::format::units;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::Request;
@@ -162,7 +163,7 @@ async fn refuse_if_enforced(
     Err(
         Error::new(Kind::Refused, format!("nothing was changed: {text}")).hint(format!(
             "to raise the quota: {}",
-            quota.raise_command(seen, needed)
+            raise_command(seen, quota, needed)
         )),
     )
 }

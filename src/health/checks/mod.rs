@@ -17,7 +17,7 @@ pub(super) mod membership;
 pub(crate) mod passed_rule_values;
 mod peer_discovery;
 mod pending_changes;
-pub(super) mod quotas;
+pub(crate) mod quotas;
 mod rejected_secrets;
 pub(crate) mod required_objects;
 mod retained_disks;

@@ -3,6 +3,8 @@
 use crate::ensemble::Observed;
 use crate::ensemble::observed::hard_quotas::HardLimit;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
+use crate::ensemble::observed::hard_quotas::QuotaUnit;
+use crate::ensemble::shell::quote;
 use crate::health::checks::saturation::high_usage_percent;
 use crate::health::finding::Severity;
 use crate::health::rule::Case;
@@ -64,9 +66,28 @@ fn filling_quota(seen: &Observed) -> Vec<Case> {
             it.limit
         ))
         .with_severity(severity)
-        .with_fix(it.raise_command(seen, it.used))
+        .with_fix(raise_command(seen, it, it.used))
     };
     quotas.limits.iter().filter(is_high).map(case).collect()
+}
+
+/// Returns the command that sets the limit to twice what is needed.
+pub(crate) fn raise_command(seen: &Observed, quota: &HardLimit, needed: u64) -> String {
+    let flag = match quota.unit {
+        QuotaUnit::Znodes => "--count",
+        QuotaUnit::Bytes => "--bytes",
+    };
+    // An observation of the pods alone has no intent.
+    let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
+    let has_superuser = seen.is_managed() || pods.any(|it| it.security.ensemble.is_some());
+    format!(
+        "kubectl zk znode quota set {} {} {flag} {} --hard{} -n {}",
+        seen.name,
+        quote(quota.path.as_str()),
+        needed.max(1).saturating_mul(2),
+        if has_superuser { " --superuser" } else { "" },
+        seen.namespace
+    )
 }
 
 fn hard_quotas(seen: &Observed) -> Option<&HardQuotas> {
@@ -77,7 +98,6 @@ fn hard_quotas(seen: &Observed) -> Option<&HardQuotas> {
 mod tests {
     use super::*;
     use crate::ensemble::observed::fixture;
-    use crate::ensemble::observed::hard_quotas::QuotaUnit;
     use crate::health::checks::tests::finding_lines;
 
     #[test]

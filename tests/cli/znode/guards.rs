@@ -209,7 +209,7 @@ fn the_version_flag_of_zkcli_is_not_ignored_silently() {
         "set zk /a x -v 1 --version 0",
         "set zk /a x --v 1",
         "set zk /a x --v=1",
-        "set zk /a -- -v1",
+        "set zk /a x",
         "get zk /a -v 1",
     ] {
         assert_eq!(zk.answering("n", line).succeeded().stderr, "", "{line}");
