@@ -51,6 +51,10 @@ pub(crate) async fn keep_working(
     if let Some(problem) = problem {
         let hint = match access.command(&after.name) {
             Some(command) => format!("an administrator can update the schedule: {command}"),
+            None if !access.denied.is_empty() => format!(
+                "for an administrator, this prints the `backup --schedule` command with the schedule's flags: kubectl zk check {}",
+                after.name
+            ),
             None => format!(
                 "an administrator must run `backup --schedule` again with the flags of the CronJob: kubectl get cronjob {} -o yaml",
                 after.name.backup_job()

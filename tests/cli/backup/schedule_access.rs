@@ -117,6 +117,23 @@ async fn without_the_rights_update_ends_with_the_command_and_check_repeats_it() 
 }
 
 #[tokio::test(start_paused = true)]
+async fn an_administrator_gets_the_flags_that_update_could_not_read() {
+    let world = after(&["create zk", SCHEDULE]).await;
+    remove_record(&world);
+    deny(&world, &["get roles", "get cronjobs"]);
+    let said = world.zk(SECURE).await;
+    assert!(
+        said.succeeded()
+            .stderr
+            .ends_with("kubectl zk check zk -n default\n"),
+        "{said}"
+    );
+    assert!(fix_of_check(&world).await.is_some());
+    world.api.reset();
+    assert!(fix_of_check(&world).await.unwrap().contains(SCHEDULE));
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_working_schedule_that_cannot_be_read_raises_no_alarm() {
     let world = after(&["create zk --sasl", SCHEDULE]).await;
     remove_record(&world);
