@@ -145,6 +145,11 @@ impl Cluster {
         crate::cluster::observe::assemble::now()
     }
 
+    /// Like `now`, by the API server's clock. Certificates are dated and judged by it.
+    pub(crate) fn api_time(&self) -> i64 {
+        self.now() + self.warnings.clock_offset()
+    }
+
     /// Returns the API for a resource in the current namespace.
     pub(crate) fn api<K: Object>(&self) -> Api<K> {
         Api::namespaced(self.client.clone(), &self.namespace)

@@ -275,6 +275,13 @@ impl Observed {
         self.security.as_ref()?.security.as_ref()
     }
 
+    /// Whether a TLS server has the script of an earlier release, which neither tests nor normalises
+    /// a Secret.
+    pub(crate) fn has_earlier_tls_script(&self) -> bool {
+        let mut pods = self.members.values().filter_map(|it| it.pod.as_ref());
+        pods.any(|it| it.security.tls.is_on() && !it.security.tests_secrets)
+    }
+
     pub(crate) fn metrics_of(&self, id: ServerId) -> Option<&ServerMetrics> {
         self.extension()?.metrics.get(&id)
     }

@@ -57,6 +57,25 @@ impl fmt::Display for CertificateStep {
     }
 }
 
+/// A write to a Secret of `tls client`.
+#[derive(Clone, Debug, PartialEq, Eq, JsonSchema, Serialize)]
+#[serde(tag = "action", rename_all = "camelCase")]
+#[schemars(inline)]
+pub(crate) enum ClientStep {
+    /// Issue a new key and certificate for a client.
+    RenewClientSecret {
+        /// The Secret's name.
+        secret: String,
+    },
+}
+
+impl fmt::Display for ClientStep {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self::RenewClientSecret { secret } = self;
+        write!(f, "renew the client certificate in Secret {secret}")
+    }
+}
+
 /// What to replace although it is still valid.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Rotation {

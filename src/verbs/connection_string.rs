@@ -10,6 +10,7 @@ mod login;
 mod secure_session;
 mod security;
 mod security_advice;
+mod stored_tls;
 mod third_party;
 mod verify;
 

@@ -106,7 +106,7 @@ pub struct ReplaceArgs {
 /// Replaces the server's disk after confirmation, and waits for the server to rejoin.
 pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "replace a server of").await?;
-    required_secrets::require_mountable(context, first.ensemble()).await?;
+    required_secrets::require_restartable(context, &first).await?;
     let id = args.id;
     let what = format!("replace server {id} of");
     let may_empty = Cell::new(true);

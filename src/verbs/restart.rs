@@ -115,7 +115,7 @@ pub struct RestartArgs {
 /// Performs the rolling restart. Stops at the first server that does not come back.
 pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "restart").await?;
-    required_secrets::require_mountable(context, first.ensemble()).await?;
+    required_secrets::require_restartable(context, &first).await?;
     let ids: BTreeSet<ServerId> = args.id.iter().copied().collect();
     let goal = ChangeGoal {
         servers: ids.clone(),

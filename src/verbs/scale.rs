@@ -53,6 +53,7 @@ use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::workflow::guard;
+use crate::workflow::security::certificate_checks;
 use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `scale`. Permissions are listed in request order.
@@ -209,6 +210,9 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
     let (seen, plan) = drive.preview(&aim, &first).await?;
     check_current(&args, &seen)?;
     guard::check_steps(context, &seen, &plan.steps, "scale").await?;
+    if let Some(current) = seen.ensemble() {
+        Box::pin(certificate_checks::advise(context, &desired(current))).await;
+    }
     if args.dry_run != DryRun::None {
         return dry_run(context, &args, &seen, &desired, plan).await;
     }
@@ -218,7 +222,16 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
     // New servers need valid certificates that have their names.
     if let Some(current) = seen.ensemble() {
         required_secrets::ensure_certificates(context, &desired(current)).await?;
-        required_secrets::require_mountable(context, Some(current)).await?;
+        // Only a new pod depends on the Secret of `--tls-secret`.
+        let mut mounted = current.clone();
+        if goal
+            .roles()
+            .keys()
+            .all(|id| seen.members.get(id).is_some_and(|it| it.pod.is_some()))
+        {
+            mounted.security.tls_secret = None;
+        }
+        required_secrets::require_mountable(context, Some(&mounted)).await?;
     }
     if is_idle(&seen, &plan) {
         print_result(

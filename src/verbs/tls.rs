@@ -1,6 +1,8 @@
 //! `tls`: shows and rotates an ensemble's certificates, and issues certificates for its clients.
 
 mod client;
+mod client_files;
+mod client_renewal;
 mod rotate;
 
 use clap::Args;
@@ -139,6 +141,8 @@ pub(crate) async fn run(context: &Context<'_>, args: TlsArgs) -> Result<Exit, Er
     );
     match &args.command {
         TlsCommand::Status(args) => {
+            seen.extension_mut().registered_secrets =
+                context.cluster.registered_secrets(name).await.ok();
             seen.extension_mut().security = context.cluster.security_state(&seen, true, None).await;
             let findings: Vec<Finding> = security::GROUP
                 .rules
@@ -157,6 +161,13 @@ pub(crate) async fn run(context: &Context<'_>, args: TlsArgs) -> Result<Exit, Er
                 .is_some_and(|it| matches!(it.certificates, Fact::Unknown))
             {
                 context.ui.warning("the Secrets could not be read, so it is unknown what a server will present after a restart");
+            } else if let Some(why) = seen
+                .security_state()
+                .and_then(|it| it.clients.unknown_reason())
+            {
+                context
+                    .ui
+                    .warning(&format!("not every client Secret is examined: {why}"));
             }
         }
         _ if !ensemble.security.tls.is_on() => {

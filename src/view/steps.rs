@@ -7,6 +7,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::plan::adopt::step::AdoptStep;
 use crate::plan::certificates::CertificateStep;
+use crate::plan::certificates::ClientStep;
 use crate::plan::restore::step::RestoreStep;
 use crate::plan::step::Step;
 use crate::ui::Cell;
@@ -57,6 +58,7 @@ enum Action {
     Change(Step),
     Restore(RestoreStep),
     Certificate(CertificateStep),
+    Client(ClientStep),
     Adopt(AdoptStep),
 }
 
@@ -65,6 +67,15 @@ impl From<CertificateStep> for StepView {
         Self {
             what: step.to_string(),
             action: Action::Certificate(step),
+        }
+    }
+}
+
+impl From<ClientStep> for StepView {
+    fn from(step: ClientStep) -> Self {
+        Self {
+            what: step.to_string(),
+            action: Action::Client(step),
         }
     }
 }

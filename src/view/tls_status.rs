@@ -10,6 +10,7 @@ use serde::Serialize;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::certificate::client_secret::ClientSecret;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::SecuritySettings;
@@ -44,6 +45,8 @@ pub(crate) struct TlsStatus {
     require_auth: Option<&'static str>,
     /// One entry for each server and kind of port.
     items: Vec<ServedPort>,
+    /// The readable Secrets that `tls client` wrote.
+    client_secrets: Vec<ClientSecretView>,
     /// The findings about certificates and logins.
     findings: Vec<FindingView>,
 }
@@ -83,18 +86,50 @@ struct ServedCertificate {
     trusts: BTreeSet<String>,
 }
 
+/// A Secret with a client certificate.
+#[derive(Clone, Debug, JsonSchema, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[schemars(rename = "ClientSecret", deny_unknown_fields)]
+struct ClientSecretView {
+    /// The Secret's name.
+    name: String,
+    /// The issuer's distinguished name, or null if the Secret has no certificate.
+    issuer: Option<String>,
+    /// The end of the validity period (RFC 3339), or null if the Secret has no certificate.
+    not_after: Option<String>,
+}
+
+impl ClientSecretView {
+    fn new(secret: &ClientSecret) -> Self {
+        let certificate = secret.contents.certificate();
+        Self {
+            name: secret.name.clone(),
+            issuer: certificate.map(|it| it.issuer.clone()),
+            not_after: certificate.map(|it| time(it.not_after)),
+        }
+    }
+
+    fn cells(&self) -> [Cell; 3] {
+        let expiry = self.not_after.as_ref().map(|it| &it[..10]);
+        [Some(&*self.name), self.issuer.as_deref(), expiry]
+            .map(|it| it.map_or_else(Cell::unknown, Cell::new))
+    }
+}
+
+fn time(seconds: i64) -> String {
+    Timestamp::from_second(seconds)
+        .unwrap_or(Timestamp::MAX)
+        .to_string()
+}
+
 impl From<&Handshake> for ServedCertificate {
     fn from(
         Handshake {
             certificate,
             trusted,
+            ..
         }: &Handshake,
     ) -> Self {
-        let time = |seconds: i64| {
-            Timestamp::from_second(seconds)
-                .unwrap_or(Timestamp::MAX)
-                .to_string()
-        };
         Self {
             subject: certificate.subject.clone(),
             issuer: certificate.issuer.clone(),
@@ -133,6 +168,12 @@ impl TlsStatus {
             require_auth: settings.require_auth.map(AuthScheme::as_str),
             items: ports
                 .flat_map(|port| seen.members.keys().map(move |id| item(port, *id)))
+                .collect(),
+            client_secrets: seen
+                .security_state()
+                .iter()
+                .flat_map(|it| &it.clients.found)
+                .map(ClientSecretView::new)
                 .collect(),
             findings: findings.iter().map(FindingView::new).collect(),
         }
@@ -198,6 +239,13 @@ impl View for TlsStatus {
             self.table(look.wide)
                 .render(look.headers, look.table_style())
         }));
+        if !self.client_secrets.is_empty() {
+            let mut table = Table::new(vec!["client secret", "issuer", "expires"]);
+            for secret in &self.client_secrets {
+                table.row(secret.cells());
+            }
+            parts.push(table.render(look.headers, look.table_style()));
+        }
         let mut servers_by_names: BTreeMap<&BTreeSet<String>, Vec<ServerId>> = BTreeMap::new();
         let mut errors = String::new();
         for item in &self.items {

@@ -1,4 +1,5 @@
-//! Parses and deduplicates the API server's `Warning:` headers (RFC 7234 §5.5).
+//! Parses and deduplicates the API server's `Warning:` headers (RFC 7234 §5.5), and keeps the time
+//! of its `Date:` header.
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -6,7 +7,13 @@ use std::sync::Mutex;
 use std::sync::PoisonError;
 
 use http::HeaderMap;
+use http::header::DATE;
 use http::header::WARNING;
+use jiff::Timestamp;
+use jiff::fmt::rfc2822::DateTimeParser;
+
+/// Latency and rounding explain a difference between two clocks of up to this many seconds.
+const CLOCK_TOLERANCE: i64 = 5;
 
 /// The warnings from all requests of a client. Clones share the list.
 #[derive(Clone, Debug, Default)]
@@ -16,6 +23,7 @@ pub struct Warnings(Arc<Mutex<WarningLog>>);
 struct WarningLog {
     seen: HashSet<String>,
     pending: Vec<String>,
+    clock_offset: i64,
 }
 
 impl Warnings {
@@ -24,8 +32,24 @@ impl Warnings {
         std::mem::take(&mut self.lock().pending)
     }
 
-    /// Records the warnings in response headers.
+    /// The seconds by which the API server's clock was ahead of this machine's in its last response.
+    pub(crate) fn clock_offset(&self) -> i64 {
+        self.lock().clock_offset
+    }
+
+    /// Records the warnings and the date in response headers.
     pub(crate) fn record(&self, headers: &HeaderMap) {
+        if let Some(Ok(date)) = headers
+            .get(DATE)
+            .map(|it| DateTimeParser::new().parse_timestamp(it))
+        {
+            let offset = date.as_second() - Timestamp::now().as_second();
+            self.lock().clock_offset = if offset.abs() <= CLOCK_TOLERANCE {
+                0
+            } else {
+                offset
+            };
+        }
         for value in headers.get_all(WARNING) {
             let mut rest = value.to_str().unwrap_or_default();
             while let Some((text, after)) = parse_warning(rest) {

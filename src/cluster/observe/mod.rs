@@ -5,6 +5,7 @@ pub(crate) mod access_review;
 pub(crate) mod adoption;
 pub(crate) mod assemble;
 pub(crate) mod backup_schedule;
+pub(crate) mod client_secrets;
 pub mod client_services;
 pub(crate) mod cluster_inventory;
 pub(crate) mod connected_clients;
@@ -13,6 +14,7 @@ pub(crate) mod drift;
 pub(crate) mod evictions;
 pub(crate) mod failure_causes;
 pub(crate) mod group_by_ensemble;
+pub(crate) mod handshakes;
 pub(crate) mod identity_secret;
 pub(crate) mod known_users;
 pub mod lists;
@@ -110,11 +112,13 @@ impl Cluster {
             let seen = self.observe_any_with(name, pods, probe_options).await?;
             return Ok((seen, None));
         }
-        let ((listed, probes), secrets) = futures::try_join!(
+        let servers = pods.iter().map(|it| it.fact.facts.clone()).collect();
+        let ((listed, probes), secrets, handshakes) = futures::try_join!(
             self.list_and_probe_with(&ours, pods, probe_options),
-            Box::pin(async { Ok(self.own_tls_secrets(name).await.ok()) })
+            Box::pin(async { Ok(self.own_tls_secrets(name).await.ok()) }),
+            Box::pin(async { Ok(self.early_handshakes(servers).await) })
         )?;
-        let prefetched = PrefetchedTls::new(secrets, &listed);
+        let prefetched = PrefetchedTls::new(secrets, &listed, handshakes);
         let seen = self.assemble_named(name, listed, &probes, probe_options);
         Ok((seen.await?, Some(prefetched)))
     }

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use futures::future::OptionFuture;
-use futures::future::join_all;
 use futures::future::try_join_all;
 use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::api::core::v1::Service;
@@ -13,11 +12,11 @@ use kube::api::ListParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::handshakes::EarlyHandshakes;
 use crate::cluster::observe::lists;
 use crate::cluster::observe::lists::ObjectLists;
 use crate::cluster::observe::object_summary;
 use crate::cluster::observe::object_summary::Summary;
-use crate::cluster::server::access::Access;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -26,7 +25,6 @@ use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::security_state::DomainSecrets;
-use crate::ensemble::observed::security_state::Handshakes;
 use crate::ensemble::observed::security_state::SecurityState;
 use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::manifest::credential_secrets;
@@ -45,13 +43,22 @@ pub(crate) struct TlsSecrets {
 pub(crate) struct PrefetchedTls {
     secrets: Option<BTreeMap<String, Secret>>,
     services: Option<Vec<Summary<object_summary::Service>>>,
+    handshakes: EarlyHandshakes,
 }
 
 impl PrefetchedTls {
-    pub(super) fn new(secrets: Option<BTreeMap<String, Secret>>, listed: &ObjectLists) -> Self {
+    pub(super) fn new(
+        secrets: Option<BTreeMap<String, Secret>>,
+        listed: &ObjectLists,
+        handshakes: EarlyHandshakes,
+    ) -> Self {
         let right = Permission::new("list", "services");
         let services = (!listed.missing_rights.contains(&right)).then(|| listed.services.clone());
-        Self { secrets, services }
+        Self {
+            secrets,
+            services,
+            handshakes,
+        }
     }
 }
 
@@ -85,6 +92,7 @@ impl TlsSecrets {
         StoredCertificates {
             quorum: domain(TrustDomain::Quorum, BTreeSet::new()),
             client: domain(TrustDomain::Client, self.required_names.clone()),
+            has_external: ensemble.security.tls_secret.is_some(),
             external: ensemble.security.tls_secret.as_ref().and_then(parse),
         }
     }
@@ -178,7 +186,10 @@ impl Cluster {
         ensemble: &Ensemble,
         prefetched: Option<&PrefetchedTls>,
     ) -> Option<TlsSecrets> {
-        let Some(PrefetchedTls { secrets, services }) = prefetched else {
+        let Some(PrefetchedTls {
+            secrets, services, ..
+        }) = prefetched
+        else {
             return self.tls_secrets(namespace, ensemble).await.ok();
         };
         let (mut by_name, services) = (secrets.clone()?, services.as_ref()?);
@@ -187,31 +198,13 @@ impl Cluster {
         Some(TlsSecrets::new(ensemble, namespace, by_name, services))
     }
 
-    /// Performs a handshake in each domain with every running server that has TLS.
-    pub(crate) async fn handshakes(&self, seen: &Observed) -> Handshakes {
-        let dial = self.dial(&seen.namespace);
-        let targets = seen
-            .tls_servers()
-            .flat_map(|server| TrustDomain::ALL.map(|domain| (domain, server)));
-        let handshakes = targets.map(|(domain, (id, pod))| {
-            let server = Access::new(&*dial, pod, self.deadline());
-            async move {
-                (
-                    (domain, id),
-                    server.handshake(domain).await.map_err(|it| it.to_string()),
-                )
-            }
-        });
-        join_all(handshakes).await.into_iter().collect()
-    }
-
     /// Returns `None` for an ensemble without TLS and SASL. A server logs each handshake at its
-    /// election port, so unless `always_handshake` is set, there is none while the Secrets are
+    /// election port, so unless `is_thorough` is set, there is none there while the Secrets are
     /// readable.
     pub(crate) async fn security_state(
         &self,
         seen: &Observed,
-        always_handshake: bool,
+        is_thorough: bool,
         prefetched: Option<&PrefetchedTls>,
     ) -> Option<SecurityState> {
         let ensemble = seen.ensemble().filter(|it| it.security.needs_secrets())?;
@@ -219,12 +212,21 @@ impl Cluster {
         let secrets = || self.readable_tls_secrets(&seen.namespace, ensemble, prefetched);
         let secrets = OptionFuture::from(has_tls.then(secrets)).await;
         let certificates = secrets.flatten().map(|it| it.certificates(ensemble));
+        let early = prefetched.map(|it| &it.handshakes);
+        let registered = seen
+            .extension()
+            .and_then(|it| it.registered_secrets.as_ref());
+        let clients = || Box::pin(self.client_secrets(&seen.namespace, &seen.name, registered));
+        let ((handshakes, resetting), clients) = futures::join!(
+            Box::pin(self.examine_ports(seen, is_thorough || certificates.is_none(), early)),
+            OptionFuture::from(certificates.is_some().then(clients))
+        );
         Some(SecurityState {
-            handshakes: if always_handshake || certificates.is_none() {
-                self.handshakes(seen).await
-            } else {
-                Handshakes::new()
-            },
+            handshakes,
+            resetting,
+            is_thorough,
+            clients: clients.unwrap_or_default().0,
+            clock_offset: self.warnings.clock_offset(),
             certificates: certificates.map_or(Fact::Unknown, Fact::Known),
         })
     }

@@ -178,16 +178,23 @@ impl<'a> Access<'a> {
         })
     }
 
-    /// Performs a handshake without a client certificate. For the quorum it uses the election port,
-    /// because only the leader listens on the peer port.
+    /// Performs a handshake without a client certificate.
     pub(crate) async fn handshake(&self, domain: TrustDomain) -> Result<Handshake, Unreachable> {
-        let port = match domain {
-            TrustDomain::Quorum => ELECTION_PORT,
-            TrustDomain::Client => TLS_CLIENT_PORT,
-        };
-        let [stream] = self.with_tls(None).streams([port]).await?;
+        let [stream] = self.with_tls(None).streams([tls_port(domain)]).await?;
         let inspected = tokio::time::timeout(self.deadline, tls::inspect(stream)).await;
         Ok(inspected.map_err(|_| Unreachable::TimedOut)??)
+    }
+
+    /// Succeeds if the server accepts `identity` as a client certificate.
+    pub(crate) async fn mutual_handshake(
+        &self,
+        domain: TrustDomain,
+        identity: &Tls,
+    ) -> Result<(), Unreachable> {
+        let [stream] = self.with_tls(None).streams([tls_port(domain)]).await?;
+        let accepted =
+            tokio::time::timeout(self.deadline, tls::present(stream, domain, identity)).await;
+        Ok(accepted.map_err(|_| Unreachable::TimedOut)??)
     }
 
     /// Returns AdminServer credentials: the superuser's, or else an arbitrary user's, which suffice
@@ -315,6 +322,14 @@ impl<'a> Access<'a> {
             session.auth_digest(SUPERUSER, password).await?;
         }
         Ok(session)
+    }
+}
+
+/// For the quorum this is the election port, because only the leader listens on the peer port.
+fn tls_port(domain: TrustDomain) -> u16 {
+    match domain {
+        TrustDomain::Quorum => ELECTION_PORT,
+        TrustDomain::Client => TLS_CLIENT_PORT,
     }
 }
 

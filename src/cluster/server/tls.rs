@@ -9,9 +9,11 @@ use std::net::Ipv4Addr;
 use std::sync::Arc;
 use std::sync::OnceLock;
 
+use rustls::CertificateError;
 use rustls::ClientConfig;
 use rustls::DigitallySignedStruct;
 use rustls::Error;
+use rustls::ProtocolVersion;
 use rustls::SignatureScheme;
 use rustls::client::ResolvesClientCert;
 use rustls::client::danger::HandshakeSignatureValid;
@@ -28,17 +30,20 @@ use rustls::sign::CertifiedKey;
 use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWriteExt as _;
 use tokio_rustls::TlsConnector;
+use tokio_rustls::client::TlsStream;
 
 use crate::cluster::api_client::x509_v1_client_tls::identity;
 use crate::cluster::server::stream::Stream;
+use crate::cluster::server::stream::Unreachable;
 use crate::ensemble::certificate::Certificate;
+use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::certificate::distinguished_name;
 use crate::ensemble::observed::security_state::Handshake;
 use crate::ensemble::observed::tls_client_credentials::Tls;
 
 /// Performs the handshake. In TLS 1.3, a rejected client finds out only at the first read.
 pub(super) async fn connect(stream: Box<dyn Stream>, tls: &Tls) -> io::Result<Box<dyn Stream>> {
-    handshake(stream, tls, Arc::default()).await
+    Ok(handshake(stream, tls, Arc::default()).await?)
 }
 
 /// Like `connect`, but also returns the server's certificate, followed by those of its issuers.
@@ -48,11 +53,7 @@ pub(super) async fn connect_with_chain(
 ) -> io::Result<(Box<dyn Stream>, Vec<Certificate>)> {
     let server = Arc::<AnyCertVerifier>::default();
     let stream = handshake(stream, tls, server.clone()).await?;
-    let chain = server.chain.get().into_iter().flatten();
-    Ok((
-        stream,
-        chain.map_while(|der| Certificate::from_der(der)).collect(),
-    ))
+    Ok((stream, server.certificates().collect()))
 }
 
 /// Whether the server presents a certificate, even if it then rejects a client without one.
@@ -76,21 +77,60 @@ pub(super) async fn inspect(stream: Box<dyn Stream>) -> io::Result<Handshake> {
         Err(error) if pod.trusted.get().is_none() => return Err(error),
         Err(error) => error,
     };
+    let mut chain = pod.certificates();
     Ok(Handshake {
-        certificate: pod
-            .chain
-            .get()
-            .and_then(|chain| Certificate::from_der(chain.first()?))
-            .ok_or(failure)?,
+        certificate: chain.next().ok_or(failure)?,
+        issuers: chain.collect(),
         trusted: pod.trusted.get().cloned().unwrap_or_default(),
     })
+}
+
+/// Succeeds if the server accepts a client certificate. In TLS 1.3, the client's handshake ends
+/// before the server has judged it.
+pub(super) async fn present(
+    stream: Box<dyn Stream>,
+    domain: TrustDomain,
+    tls: &Tls,
+) -> io::Result<()> {
+    let mut stream = handshake(stream, tls, Arc::default()).await?;
+    if domain == TrustDomain::Client {
+        stream.write_all(b"srvr").await?;
+        stream.flush().await?;
+        return stream.read_u8().await.map(drop);
+    }
+    // An election port answers only members, so a session ticket or an orderly close is the proof.
+    stream.get_mut().1.send_close_notify();
+    stream.flush().await?;
+    let closed = stream.read(&mut [0]).await;
+    let session = stream.get_ref().1;
+    if 0 < session.tls13_tickets_received()
+        || session.protocol_version() == Some(ProtocolVersion::TLSv1_2)
+    {
+        return Ok(());
+    }
+    closed.map(drop)
+}
+
+/// Whether a failed handshake would fail for other clients too. A server that has no cipher suite or
+/// version in common with the plugin says so.
+pub(crate) fn is_reset(why: &Unreachable) -> bool {
+    let incompatible = [
+        "HandshakeFailure",
+        "ProtocolVersion",
+        "incompatible",
+        "Unsupported",
+    ];
+    match why {
+        Unreachable::Closed(text) => !incompatible.iter().any(|it| text.contains(it)),
+        other => *other == Unreachable::Refused,
+    }
 }
 
 async fn handshake(
     stream: Box<dyn Stream>,
     tls: &Tls,
     pod: Arc<AnyCertVerifier>,
-) -> io::Result<Box<dyn Stream>> {
+) -> io::Result<Box<TlsStream<Box<dyn Stream>>>> {
     let connector = TlsConnector::from(Arc::new(config(tls, pod).map_err(io::Error::other)?));
     let name = ServerName::from(Ipv4Addr::LOCALHOST);
     Ok(Box::new(Box::pin(connector.connect(name, stream)).await?))
@@ -115,6 +155,13 @@ struct AnyCertVerifier {
     chain: OnceLock<Vec<Vec<u8>>>,
     /// The CAs in the server's request for a client certificate.
     trusted: OnceLock<BTreeSet<String>>,
+}
+
+impl AnyCertVerifier {
+    fn certificates(&self) -> impl Iterator<Item = Certificate> {
+        let chain = self.chain.get().into_iter().flatten();
+        chain.map_while(|der| Certificate::from_der(der))
+    }
 }
 
 impl ResolvesClientCert for AnyCertVerifier {
@@ -163,7 +210,14 @@ impl ServerCertVerifier for AnyCertVerifier {
         certificate: &CertificateDer<'_>,
         signed: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        crypto::verify_tls13_signature(message, certificate, signed, &algorithms())
+        // rustls cannot parse every certificate that Java and OpenSSL accept.
+        let parsed = Certificate::from_der(certificate).ok_or(CertificateError::BadEncoding)?;
+        crypto::verify_tls13_signature_with_raw_key(
+            message,
+            &parsed.public_key.into(),
+            signed,
+            &algorithms(),
+        )
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {

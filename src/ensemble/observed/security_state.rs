@@ -8,6 +8,11 @@ use crate::ensemble::ServerId;
 use crate::ensemble::certificate::Certificate;
 use crate::ensemble::certificate::TlsSecret;
 use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::certificate::client_secret::ClientSecret;
+use crate::ensemble::certificate::client_secret::ClientSecrets;
+use crate::ensemble::certificate::verification::Purpose;
+use crate::ensemble::certificate::verification::Rejection;
+use crate::ensemble::certificate::verification::verify;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::observed::known_or_hidden::Fact;
@@ -31,6 +36,8 @@ pub struct ServerSecurity {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Handshake {
     pub(crate) certificate: Certificate,
+    /// The rest of the presented chain.
+    pub(crate) issuers: Vec<Certificate>,
     /// The subjects of the CAs whose client certificates the server accepts.
     pub(crate) trusted: BTreeSet<String>,
 }
@@ -54,6 +61,8 @@ pub(crate) struct DomainSecrets {
 pub(crate) struct StoredCertificates {
     pub(crate) quorum: DomainSecrets,
     pub(crate) client: DomainSecrets,
+    /// Whether `--tls-secret` is set.
+    pub(crate) has_external: bool,
     /// The Secret of `--tls-secret`, if it is set and exists.
     pub(crate) external: Option<TlsSecret>,
 }
@@ -63,6 +72,19 @@ pub(crate) struct StoredCertificates {
 pub(crate) struct SecurityState {
     pub(crate) certificates: Fact<StoredCertificates>,
     pub(crate) handshakes: Handshakes,
+    /// The servers that serve, but reset handshakes at their TLS client port.
+    pub(crate) resetting: BTreeSet<ServerId>,
+    pub(crate) clients: ClientSecrets,
+    /// Whether this is the observation of `check` or `tls status`, which also warn of latent risks.
+    pub(crate) is_thorough: bool,
+    /// The seconds by which the cluster's clock is ahead of the time of the observation.
+    pub(crate) clock_offset: i64,
+}
+
+impl Handshake {
+    pub(crate) fn chain(&self) -> Vec<Certificate> {
+        [std::slice::from_ref(&self.certificate), &self.issuers].concat()
+    }
 }
 
 impl StoredCertificates {
@@ -87,15 +109,54 @@ impl StoredCertificates {
             && external.unwrap_or(own).certificate() == Some(&handshake.certificate)
     }
 
+    /// Returns the Secret that the client ports should present.
+    pub(crate) fn presented(&self) -> Option<&TlsSecret> {
+        if self.has_external {
+            self.external.as_ref()
+        } else {
+            self.client.server.as_ref()
+        }
+    }
+
+    /// Whether a client port presents a certificate of the plugin instead of that of `--tls-secret`.
+    pub(crate) fn is_fallback(&self, served: &Certificate) -> bool {
+        let mut own = self.client.server.iter().chain(&self.quorum.server);
+        self.has_external
+            && self.presented().and_then(TlsSecret::certificate) != Some(served)
+            && own.any(|it| {
+                it.certificate()
+                    .is_some_and(|it| it.subject == served.subject)
+                    && it.trusted.iter().any(|ca| served.is_signed_by(ca))
+            })
+    }
+
+    /// Completes "the certificate …" if clients cannot use the chain that a client port presents.
+    pub(crate) fn served_problem(&self, chain: &[Certificate], now: i64) -> Option<String> {
+        if chain.first().is_some_and(|it| self.is_fallback(it)) {
+            return Some("is the plugin's own instead of that of --tls-secret".to_owned());
+        }
+        // An unusable Secret does not tell whom clients trust, and neither does one without `ca.crt`.
+        let usable = self
+            .presented()
+            .filter(|it| it.load_problem.is_none() && !it.trusted.is_empty());
+        let rejection = verify(chain, usable.map(TlsSecret::anchors), Purpose::Server, now);
+        rejection.filter(Rejection::is_fatal).map(|it| it.reason)
+    }
+
+    /// Completes "Secret NAME …" if a client cannot connect with that Secret, but could with a new one.
+    pub(crate) fn client_problem(&self, client: &ClientSecret, now: i64) -> Option<String> {
+        let login = client.login_problem(self.accepted_client_cas(), now);
+        login.or_else(|| client.trust_problem(self.presented()?, now))
+    }
+
+    /// Returns the CAs whose client certificates the servers accept, if their Secret tells.
+    pub(crate) fn accepted_client_cas(&self) -> Option<&[Certificate]> {
+        Some(&*self.client.server.as_ref()?.trusted).filter(|it| !it.is_empty())
+    }
+
     /// Returns the certificates that a client must trust.
     pub(crate) fn client_trust(&self) -> Vec<&Certificate> {
-        let external = self
-            .external
-            .iter()
-            .flat_map(|it| match it.trusted.as_slice() {
-                [] => &it.chain[it.chain.len().saturating_sub(1)..],
-                trusted => trusted,
-            });
+        let external = self.external.iter().flat_map(TlsSecret::anchors);
         external
             .chain(self.client.server.iter().flat_map(|it| &it.trusted))
             .collect()

@@ -1,52 +1,54 @@
 //! Checks a server's certificate as a client would: its dates, names and issuers.
 
 use crate::ensemble::certificate::Certificate;
+use crate::ensemble::certificate::verification;
+use crate::ensemble::certificate::verification::Purpose;
 
 /// The reason why a client would reject a server's certificate.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum Rejection {
-    #[error("its certificate cannot be read")]
-    Unreadable,
-    #[error("its certificate {0}")]
-    Dates(String),
+    #[error("its certificate {}", .0.reason)]
+    Chain(verification::Rejection),
     #[error("its certificate does not have the name {0}")]
     Name(String),
-    #[error("its certificate is from {0}, which the ensemble's clients do not trust")]
-    Issuer(String),
+    #[error("its certificate is the plugin's own instead of that of --tls-secret")]
+    Fallback,
 }
 
-/// `chain` starts with the server's own certificate. Without `trusted`, any issuer is accepted.
+/// Checks a chain that a port-forward or a Secret vouches for. Without `trusted`, any root is accepted.
+pub(super) fn check_known(
+    chain: &[Certificate],
+    host: &str,
+    trusted: Option<&[Certificate]>,
+    now: i64,
+) -> Result<(), Rejection> {
+    conclude(
+        verification::verify(chain, trusted, Purpose::Server, now),
+        chain,
+        host,
+    )
+}
+
+/// Like `check_known`, for a server that could be an impostor.
 pub(super) fn check(
     chain: &[Certificate],
     host: &str,
     trusted: Option<&[Certificate]>,
     now: i64,
 ) -> Result<(), Rejection> {
-    let (own, issuers) = chain.split_first().ok_or(Rejection::Unreadable)?;
-    if let Some(problem) = own.validity_problem(now) {
-        return Err(Rejection::Dates(problem));
-    }
-    if trusted.is_some_and(|trusted| !is_trusted(own, issuers, trusted, now)) {
-        return Err(Rejection::Issuer(own.issuer.clone()));
-    }
-    if !own.covers(host) {
-        return Err(Rejection::Name(host.to_owned()));
-    }
-    Ok(())
+    conclude(verification::authenticate(chain, trusted, now), chain, host)
 }
 
-fn is_trusted(
-    own: &Certificate,
-    issuers: &[Certificate],
-    trusted: &[Certificate],
-    now: i64,
-) -> bool {
-    let signed = |ca: &Certificate| ca.validity_problem(now).is_none() && own.is_signed_by(ca);
-    trusted.contains(own)
-        || trusted.iter().any(signed)
-        || issuers.split_first().is_some_and(|(next, rest)| {
-            next.is_ca && signed(next) && is_trusted(next, rest, trusted, now)
-        })
+fn conclude(
+    rejection: Option<verification::Rejection>,
+    chain: &[Certificate],
+    host: &str,
+) -> Result<(), Rejection> {
+    match rejection {
+        Some(why) if why.is_fatal() => Err(Rejection::Chain(why)),
+        _ if chain.first().is_some_and(|it| it.covers(host)) => Ok(()),
+        _ => Err(Rejection::Name(host.to_owned())),
+    }
 }
 
 #[cfg(test)]

@@ -5,14 +5,15 @@ use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Destination;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::Login;
-use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::client_session::describe_session_error;
-use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::Certificate;
+use crate::error::Error;
+use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::certificate_check;
 use crate::verbs::connection_string::certificate_check::Rejection;
 use crate::verbs::connection_string::security::Security;
+use crate::verbs::connection_string::stored_tls::StoredTls;
 
 /// The reason why an address could not be verified.
 #[derive(Debug, thiserror::Error)]
@@ -35,30 +36,31 @@ impl From<String> for Failure {
 pub(super) struct Connector<'a> {
     pub(super) cluster: &'a Cluster,
     pub(super) security: &'a Security,
-    /// The CAs that `tls client` hands out, if their Secrets are readable.
-    trusted: Option<Vec<Certificate>>,
+    pub(super) tls: StoredTls,
 }
 
 impl<'a> Connector<'a> {
-    /// Reads the trusted CAs, and warns if that fails.
     pub(super) async fn new(
         context: &'a Context<'_>,
-        name: &EnsembleName,
+        args: &ConnectionStringArgs,
         security: &'a Security,
-    ) -> Self {
-        let mut trusted = None;
-        if security.client.tls.is_some() {
-            trusted = Box::pin(trusted_cas(context.cluster, name)).await;
-            if trusted.is_none() {
-                context.ui.warning("the certificate's issuer is not verified: the ensemble's TLS Secrets cannot be read");
+    ) -> Result<Self, Error> {
+        let tls = match security.client.tls {
+            Some(_) => {
+                Box::pin(StoredTls::read(
+                    context,
+                    args,
+                    security.client.has_certificate(),
+                ))
+                .await?
             }
-        }
-
-        Self {
+            None => StoredTls::default(),
+        };
+        Ok(Self {
             cluster: context.cluster,
             security,
-            trusted,
-        }
+            tls,
+        })
     }
 
     /// Describes a successful check.
@@ -73,7 +75,17 @@ impl<'a> Connector<'a> {
             .security
             .user()
             .map(|(it, _)| format!(" as user {}", it.user));
-        format!("a session was opened{tls}{}", user.unwrap_or_default())
+        let certificate = match self.tls.identity {
+            Some(_) => ", with the certificate in the client's Secret",
+            None if user.is_some() && self.security.client.has_certificate() => {
+                ", but with the plugin's certificate instead of the client's"
+            }
+            None => "",
+        };
+        format!(
+            "a session was opened{tls}{}{certificate}",
+            user.unwrap_or_default()
+        )
     }
 
     /// Opens a session at `host`, or through `pod`. No password is used before the certificate has passed.
@@ -93,8 +105,10 @@ impl<'a> Connector<'a> {
             .with_login(required)
             .with_client_port(port);
         let stream = if self.security.client.tls.is_some() {
+            let server =
+                server.with_tls(self.tls.identity.as_ref().or(required.certificate.as_ref()));
             let (stream, chain) = server.tls_client().await.map_err(|it| it.to_string())?;
-            certificate_check::check(&chain, host, self.trusted.as_deref(), self.cluster.now())?;
+            self.check(&chain, host, pod.is_some())?;
             stream
         } else {
             server.client().await.map_err(|it| it.to_string())?
@@ -106,13 +120,28 @@ impl<'a> Connector<'a> {
         self.security.log_in(&mut session).await?;
         Ok(session)
     }
-}
 
-async fn trusted_cas(cluster: &Cluster, name: &EnsembleName) -> Option<Vec<Certificate>> {
-    let seen = cluster.observe(name, ProbeOptions::nobody()).await.ok()??;
-    let ensemble = seen.ensemble()?;
-    let secrets = cluster.tls_secrets(&seen.namespace, ensemble).await.ok()?;
-    let stored = secrets.certificates(ensemble);
-    let trusted: Vec<Certificate> = stored.client_trust().into_iter().cloned().collect();
-    (!trusted.is_empty()).then_some(trusted)
+    fn check(
+        &self,
+        chain: &[Certificate],
+        host: &str,
+        is_forwarded: bool,
+    ) -> Result<(), Rejection> {
+        let (stored, trusted, now) = (
+            &self.tls.certificates,
+            self.tls.trusted.as_deref(),
+            self.cluster.api_time(),
+        );
+        if chain.first().is_some_and(|it| stored.is_fallback(it)) {
+            Err(Rejection::Fallback)
+        } else if is_forwarded
+            || stored
+                .presented()
+                .is_some_and(|it| it.certificate() == chain.first())
+        {
+            certificate_check::check_known(chain, host, trusted, now)
+        } else {
+            certificate_check::check(chain, host, trusted, now)
+        }
+    }
 }

@@ -52,8 +52,10 @@ pub(super) async fn verify(
     security: &Security,
     timeout: Duration,
 ) -> Result<(), Error> {
-    let connector = &Connector::new(context, &args.name, security).await;
-    if let Some(why) = security.login_obstacle(args) {
+    let connector = &Connector::new(context, args, security).await?;
+    if let Some(why) = security.login_obstacle(args)
+        && (security.client.login.is_some() || connector.tls.identity.is_none())
+    {
         context
             .ui
             .warning(&format!("the login is not verified: {why}"));
@@ -77,7 +79,13 @@ pub(super) async fn verify(
     if checks.iter().all(|check| check.result.is_ok()) {
         return Ok(());
     }
-    Err(verification_error(context, args, &checks, Kind::Cluster))
+    Err(verification_error(
+        context,
+        args,
+        connector,
+        &checks,
+        Kind::Cluster,
+    ))
 }
 
 async fn wait(
@@ -103,7 +111,9 @@ async fn wait(
     let result = poll::until(timeout, step).await;
     drop(progress);
     result.map_err(|error: Error| match error.kind {
-        Kind::Deadline => verification_error(context, args, &last.borrow(), Kind::Deadline),
+        Kind::Deadline => {
+            verification_error(context, args, connector, &last.borrow(), Kind::Deadline)
+        }
         _ => error,
     })
 }
@@ -129,6 +139,7 @@ async fn check_all(
 fn verification_error(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
+    connector: &Connector<'_>,
     checks: &[Check],
     kind: Kind,
 ) -> Error {
@@ -160,7 +171,20 @@ fn verification_error(
         failed.join("; ")
     );
     let error = Error::new(kind, message);
-    match checks.iter().find_map(|check| check.result.as_ref().err()) {
+    let failure = checks.iter().find_map(|check| check.result.as_ref().err());
+    if let (Some(Failure::Certificate(why)), Some(secret)) = (failure, &connector.tls.external) {
+        return error.hint(match why {
+            Rejection::Name(host) => format!(
+                "issue the certificate of Secret {secret} again, and include the name {host}"
+            ),
+            Rejection::Chain(why) => why.remedy(secret),
+            Rejection::Fallback => format!(
+                "to see why Secret {secret} is not loaded: {}",
+                command("status", "")
+            ),
+        });
+    }
+    match failure {
         Some(Failure::Certificate(Rejection::Name(host))) => error
             .hint(format!(
                 "for a new address of a Service: {}",

@@ -13,28 +13,25 @@ use crate::engine::output_path_checks;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::CHAIN_KEY;
-use crate::ensemble::certificate::COMBINED_KEY;
 use crate::ensemble::certificate::Certificate;
-use crate::ensemble::certificate::PRIVATE_KEY;
-use crate::ensemble::certificate::TRUST_KEY;
-use crate::ensemble::certificate::TlsSecret;
-use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::certificate::client_secret::WITHOUT_USER;
 use crate::ensemble::certificate::date;
-use crate::ensemble::certificate::to_pem;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::security::user_name;
 use crate::flags::value_parsers;
 use crate::manifest::credential_secrets;
-use crate::manifest::credential_secrets::with_values;
-use crate::workflow::security::certificate_issuer::Authority;
+use crate::verbs::tls::client_files::ClientFiles;
+use crate::verbs::tls::client_files::trusted_authority;
+use crate::workflow::backup_schedule;
+use crate::workflow::security::certificate_checks;
 use crate::workflow::security::required_secrets;
 use crate::zookeeper::acl_edit::x509_id;
 
 /// Issue a client certificate, for the ACL identity x509:CN=USER
 ///
 /// Writes ca.crt, tls.crt and tls.key, and for Java clients tls-combined.pem, which has the key and
-/// the certificate. Run it again to renew them.
+/// the certificate. Run it again to renew them; `tls rotate` also renews the Secret.
 #[derive(Args, Debug)]
 #[command(group(clap::ArgGroup::new("destination").args(["directory", "secret"]).required(true)))]
 pub(super) struct ClientArgs {
@@ -63,26 +60,23 @@ pub(super) async fn run(
     let (cluster, name, user) = (context.cluster, &args.name, &args.login);
     let secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
     let stored = secrets.certificates(ensemble);
-    let trusted = stored.client_trust();
-    let ca = stored.client.ca.as_ref().and_then(TlsSecret::certificate);
-    let authority = Authority::load(&secrets, name, TrustDomain::Client, cluster.now());
-    let Some(authority) = authority.filter(|_| ca.is_some_and(|it| trusted.contains(&it))) else {
+    let Some(authority) = trusted_authority(&secrets, ensemble, cluster.api_time()) else {
         let error = Error::new(
             Kind::Refused,
             format!("ensemble {name} has no client CA that its servers trust"),
         );
         return Err(error.hint(context.in_namespace(&format!("kubectl zk tls rotate {name}"))));
     };
-    let issued = authority.issue_client(user, args.days)?;
-    let (trust, combined) = (to_pem(trusted), issued.key.clone() + &issued.certificate);
-    let files: [(&str, &str); 4] = [
-        (TRUST_KEY, &trust),
-        (CHAIN_KEY, &issued.certificate),
-        (PRIVATE_KEY, &issued.key),
-        (COMBINED_KEY, &combined),
-    ];
+    if let Some(external) = &ensemble.security.tls_secret {
+        match stored.presented().filter(|it| it.load_problem.is_none()).map(|it| it.rejection(cluster.api_time())) {
+            None => context.ui.warning(&format!("Secret {external} is missing or unusable, so ca.crt may lack the CA of the certificate that the servers present")),
+            Some(Some(why)) => certificate_checks::warn(context, external, &why),
+            Some(None) => {}
+        }
+    }
+    let files = &ClientFiles::issue(&authority, user, args.days, stored.client_trust())?;
     let place = if let Some(directory) = &args.directory {
-        write_directory(directory, user, files)?;
+        write_directory(directory, user, files.by_name())?;
         directory.display().to_string()
     } else {
         format!(
@@ -90,7 +84,7 @@ pub(super) async fn run(
             write_secret(context, ensemble, user, files).await?
         )
     };
-    for certificate in Certificate::all_from_pem(issued.certificate.as_bytes()) {
+    for certificate in Certificate::all_from_pem(files.certificate.as_bytes()) {
         context.ui.status(&format!(
             "wrote the certificate of x509:{} to {place}; it expires on {}",
             certificate.subject,
@@ -147,7 +141,7 @@ async fn write_secret(
     context: &Context<'_>,
     ensemble: &Ensemble,
     user: &str,
-    files: [(&str, &str); 4],
+    files: &ClientFiles,
 ) -> Result<String, Error> {
     let (cluster, name) = (
         context.cluster,
@@ -168,10 +162,17 @@ async fn write_secret(
         .register_secrets(&ensemble.name, |names| names.extend([name.clone()]))
         .await?;
     let empty = credential_secrets::empty_tls(ensemble, name.clone());
-    let secret = with_values(
-        existing.as_ref().unwrap_or(&empty),
-        &files.map(|(key, text)| (key, Some(text))),
-    );
+    let registered = cluster.registered_secrets(&ensemble.name).await?;
+    let has_user = registered.contains(&ensemble.name.user_secret(user));
+    let mut secret = files.stored_in(existing.as_ref().unwrap_or(&empty));
+    let annotations = secret.metadata.annotations.get_or_insert_default();
+    annotations.insert(WITHOUT_USER.to_owned(), (!has_user).to_string());
     cluster.write_secret(existing.as_ref(), &secret).await?;
+    Box::pin(backup_schedule::keep_working(
+        context,
+        Some(ensemble),
+        ensemble,
+    ))
+    .await;
     Ok(name)
 }

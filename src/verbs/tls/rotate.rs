@@ -11,6 +11,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::certificate::TlsSecret;
+use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -19,15 +20,19 @@ use crate::flags::value_parsers;
 use crate::flags::value_parsers::duration;
 use crate::plan::certificates::CertificateAction;
 use crate::plan::certificates::Rotation;
+use crate::verbs::tls::client_renewal::ClientRenewal;
+use crate::view::steps::StepView;
 use crate::view::steps::StepsView;
+use crate::workflow::security::certificate_checks;
 use crate::workflow::security::certificate_rotation;
 use crate::workflow::security::certificate_rotation::CertificateRun;
 
 /// Replace the servers' certificates, without a restart
 ///
-/// Also repairs missing, expired and wrong certificates. A step that depends on the one before waits
-/// until a handshake with each running server confirms it. Clients need no change. If interrupted,
-/// run the same command again to continue.
+/// Also repairs missing, expired and wrong certificates, and renews the Secrets of `tls client`. It
+/// succeeds once every running server accepts the new certificates in a mutual handshake. Clients
+/// need no change unless their CA has expired or is lost. Earlier keys stay valid until their CA is
+/// replaced. If interrupted, run the same command again to continue.
 #[derive(Args, Debug)]
 pub(super) struct RotateArgs {
     /// Name of the ensemble
@@ -60,38 +65,74 @@ pub(super) async fn run(
     };
     require_probe_permission(context, seen).await?;
     let mut secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
-    let retained_old_ca = secrets.certificates(ensemble).client.retains_old_ca();
-    if args.ca && retained_old_ca {
+    let before = secrets.certificates(ensemble);
+    if args.ca && before.client.retains_old_ca() {
         ui.warning(
             "the client CA was replaced already, and is not replaced again before --drop-old-ca",
         );
     }
-    let mut steps =
-        certificate_rotation::simulate(ensemble, &mut secrets, rotation, cluster.now())?;
-    let is_dry_run = args.steps.dry_run != DryRun::None;
-    if !is_dry_run {
-        let question = format!(
-            "Drop the old client CA of ensemble {name}? Clients that still have its files cannot reconnect."
-        );
-        if steps
-            .iter()
-            .any(|it| it.action == CertificateAction::RetireOldCa)
-            && !ui.confirm(&question)?
-        {
-            return Err(Error::new(Kind::Refused, "nothing was changed"));
-        }
-        steps = Box::pin(
-            CertificateRun {
-                context,
-                ensemble,
-                rotation,
-                waits: true,
-            }
-            .run(args.timeout),
-        )
-        .await?;
+    let planned =
+        certificate_rotation::simulate(ensemble, &mut secrets, rotation, cluster.api_time())?;
+    let after = secrets.certificates(ensemble);
+    if !args.drop_old_ca && replaces_every_client_ca(&before, &after) {
+        ui.warning("the client CA has expired or is lost, and is replaced: every client needs new files from `tls client`, and a restart");
     }
-    let client = secrets.certificates(ensemble).client;
+    let mut clients = Box::pin(ClientRenewal::plan(context, ensemble, rotation, &after)).await?;
+    let is_dry_run = args.steps.dry_run != DryRun::None;
+    let drops_ca = planned
+        .iter()
+        .any(|it| it.action == CertificateAction::RetireOldCa);
+    let question = format!(
+        "Drop the old client CA of ensemble {name}? Clients that still have its files cannot reconnect."
+    );
+    if drops_ca && !is_dry_run && !ui.confirm(&question)? {
+        return Err(Error::new(Kind::Refused, "nothing was changed"));
+    }
+    // Clients leave a CA before it is dropped, and get a new one after the servers trust it.
+    let mut steps: Vec<StepView> = Vec::new();
+    if is_dry_run {
+        steps.extend(planned.into_iter().map(StepView::from));
+        let at = if drops_ca { 0 } else { steps.len() };
+        steps.splice(at..at, clients.steps().into_iter().map(StepView::from));
+    } else {
+        if drops_ca {
+            steps.extend(clients.run().await?.into_iter().map(StepView::from));
+        }
+        let servers = CertificateRun {
+            context,
+            ensemble,
+            rotation,
+            waits: true,
+        };
+        steps.extend(
+            Box::pin(servers.run(args.timeout))
+                .await?
+                .into_iter()
+                .map(StepView::from),
+        );
+        steps.extend(clients.run().await?.into_iter().map(StepView::from));
+    }
+    report(context, ensemble, args, &after, steps)
+}
+
+fn replaces_every_client_ca(before: &StoredCertificates, after: &StoredCertificates) -> bool {
+    let earlier = before.client.ca.iter().chain(&before.client.server);
+    let accepted = after.accepted_client_cas().unwrap_or_default();
+    !earlier
+        .flat_map(|it| &it.trusted)
+        .any(|it| accepted.contains(it))
+}
+
+/// Prints the result, and what is left to do.
+fn report(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    args: &RotateArgs,
+    after: &StoredCertificates,
+    steps: Vec<StepView>,
+) -> Result<(), Error> {
+    let (cluster, name, ui) = (context.cluster, &args.name, context.ui);
+    let (client, is_dry_run) = (&after.client, args.steps.dry_run != DryRun::None);
     let drop = context.in_namespace(&format!("kubectl zk tls rotate {name} --drop-old-ca"));
     let drop_hint =
         format!("give every client new files from `tls client`, restart it, and then run: {drop}");
@@ -99,7 +140,7 @@ pub(super) async fn run(
         .server
         .as_ref()
         .and_then(TlsSecret::certificate)
-        .is_some_and(|it| it.expires_soon(cluster.now()))
+        .is_some_and(|it| it.expires_soon(cluster.api_time()))
     {
         let hint = if client.retains_old_ca() {
             drop_hint
@@ -124,6 +165,12 @@ pub(super) async fn run(
     ));
     if let Some(external) = &ensemble.security.tls_secret {
         ui.status(&format!("the client port presents the certificate in Secret {external}, which the plugin does not renew"));
+        if let Some(why) = after
+            .presented()
+            .and_then(|it| it.rejection(cluster.api_time()))
+        {
+            certificate_checks::warn(context, external, &why);
+        }
     }
     if client.lacks_cross_certificate() {
         ui.warning("the key of the old client CA is lost, so clients need the new CA before the certificate of the client port can be renewed");

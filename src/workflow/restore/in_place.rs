@@ -258,7 +258,7 @@ impl InPlaceRestore<'_> {
             return Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&update)));
         }
         settings_for_data::require_references(context, intent(seen)?).await?;
-        required_secrets::require_mountable(context, seen.ensemble()).await?;
+        required_secrets::require_restartable(context, seen).await?;
         preflight::check_can_finish(context, intent(seen)?, folder).await?;
         Ok(match backup {
             Some(it) => {

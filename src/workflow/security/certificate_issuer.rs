@@ -131,7 +131,7 @@ pub(super) fn secret_after(
             date(now)
         );
         return Err(Error::new(Kind::Refused, text)
-            .hint("correct this machine's clock, or delete that Secret"));
+            .hint("correct the API server's clock, or delete that Secret"));
     }
     let mut trusted = stored.server.map(|it| it.trusted).unwrap_or_default();
     trusted.retain(|it| it.validity_problem(now).is_none());
@@ -248,7 +248,7 @@ fn params(
     };
     let mut params = CertificateParams::new(names)?;
     params.distinguished_name.push(DnType::CommonName, subject);
-    // This machine's clock may be ahead of the nodes'.
+    // The API server's clock may be ahead of the nodes'.
     (params.not_before, params.not_after) = (at(now - DAY_SECONDS), at(expiry));
     params.use_authority_key_identifier_extension = true;
     Ok(params)

@@ -14,8 +14,6 @@ use crate::engine::executor::StepOutcome;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
-use crate::ensemble::certificate::KeyProblem;
-use crate::ensemble::certificate::TlsSecret;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::observed::security_state::Handshakes;
 use crate::error::Error;
@@ -27,6 +25,7 @@ use crate::plan::certificates::Rotation;
 use crate::poll::Pace;
 use crate::ui::Progress;
 use crate::ui::terminal::progress::Line;
+use crate::workflow::security::certificate_checks;
 use crate::workflow::security::certificate_issuer::secret_after;
 
 /// An upper bound on the steps of any rotation.
@@ -124,6 +123,31 @@ impl CertificateReconciler<'_> {
         }
     }
 
+    /// Ends the run once every server accepts the certificates that it presents.
+    async fn confirm(&mut self, seen: &Observed) -> Result<Decision<Self>, Error> {
+        let context = self.run.context;
+        for domain in TrustDomain::ALL {
+            let name = domain.server_secret(&seen.name);
+            let identity = match context.cluster.key_pair(&seen.namespace, &name).await {
+                Err(fault) if fault.is_transient() => return Ok(self.wait(fault.to_string())),
+                identity => identity?,
+            };
+            if let Some((id, why)) = context
+                .cluster
+                .rejecting_server(seen, domain, &identity)
+                .await
+            {
+                return Ok(self.wait(format!("server {id} does not accept the certificate in Secret {name} ({why}); check the clock of its node")));
+            }
+        }
+        if seen.tls_servers().next().is_none() {
+            context.ui.warning(
+                "no server is running with TLS, so no handshake has confirmed the certificates",
+            );
+        }
+        Ok(Decision::Done(self.done.clone()))
+    }
+
     fn wait(&mut self, reason: String) -> Decision<Self> {
         self.progress.update(&[Line {
             label: "waiting".to_owned(),
@@ -186,11 +210,12 @@ impl Reconciler for CertificateReconciler<'_> {
             loaded,
             rotation,
             done: &self.done,
-            now: cluster.now(),
+            now: cluster.api_time(),
         })
         .next()
         {
             CertificateDecision::Do(step) => return Ok(Decision::Do(step, secrets)),
+            CertificateDecision::Done if waits => return Box::pin(self.confirm(&seen)).await,
             CertificateDecision::Done => return Ok(Decision::Done(self.done.clone())),
             CertificateDecision::Wait(domain) => domain,
         };
@@ -200,8 +225,10 @@ impl Reconciler for CertificateReconciler<'_> {
         if !waits {
             return Ok(Decision::Done(self.done.clone()));
         }
-        if domain == TrustDomain::Client {
-            check_external(context, ensemble, stored.external.as_ref())?;
+        if let (TrustDomain::Client, Some(name)) = (domain, &ensemble.security.tls_secret) {
+            let secret =
+                certificate_checks::require_loadable(context, name, stored.external.as_ref())?;
+            certificate_checks::require_tidy(context, &seen, name, secret)?;
         }
         Ok(self.wait(pending(domain).unwrap_or_default()))
     }
@@ -216,7 +243,7 @@ impl Reconciler for CertificateReconciler<'_> {
         secrets: TlsSecrets,
     ) -> Result<StepOutcome, Error> {
         let cluster = self.run.context.cluster;
-        let (name, secret) = secret_after(step, self.run.ensemble, &secrets, cluster.now())?;
+        let (name, secret) = secret_after(step, self.run.ensemble, &secrets, cluster.api_time())?;
         match cluster
             .write_secret(secrets.by_name.get(&name), &secret)
             .await
@@ -234,38 +261,4 @@ impl Reconciler for CertificateReconciler<'_> {
             Err(fault) => Err(fault.into()),
         }
     }
-}
-
-/// Fails if the servers cannot use the Secret of `--tls-secret`, whose contents are `external`.
-pub(super) fn check_external(
-    context: &Context<'_>,
-    ensemble: &Ensemble,
-    external: Option<&TlsSecret>,
-) -> Result<(), Error> {
-    let Some(name) = &ensemble.security.tls_secret else {
-        return Ok(());
-    };
-    let Some(secret) = external else {
-        let text = format!(
-            "Secret {name} of --tls-secret does not exist in namespace {}",
-            context.cluster.namespace
-        );
-        return Err(
-            Error::new(Kind::NotFound, text).hint(context.in_namespace(&format!(
-                "kubectl create secret tls {name} --cert FILE --key FILE"
-            ))),
-        );
-    };
-    let Some(problem) = secret.problem(context.cluster.now()) else {
-        return Ok(());
-    };
-    let error = Error::new(Kind::Refused, format!("Secret {name} {problem}"));
-    if secret.key_problem != Some(KeyProblem::NotPkcs8) {
-        return Err(error.hint("correct the Secret, and run the same command again"));
-    }
-    let [get, patch] =
-        ["get", "patch"].map(|verb| context.in_namespace(&format!("kubectl {verb} secret {name}")));
-    Err(error.hint("with cert-manager, set spec.privateKey.encoding to PKCS8 in the Certificate").hint(format!(
-        r#"or convert the key: {get} -o jsonpath='{{.data.tls\.key}}' | base64 -d | openssl pkcs8 -topk8 -nocrypt | openssl base64 -A | sed 's/.*/{{"data":{{"tls.key":"&"}}}}/' | {patch} --patch-file /dev/stdin"#
-    )))
 }

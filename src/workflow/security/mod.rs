@@ -1,6 +1,7 @@
 //! Manages an ensemble's certificates and logins.
 
 pub(crate) mod acl_rewrite;
+pub(crate) mod certificate_checks;
 pub(crate) mod certificate_issuer;
 pub(crate) mod certificate_rotation;
 pub(crate) mod required_secrets;

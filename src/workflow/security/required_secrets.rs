@@ -12,8 +12,9 @@ use crate::engine::Context;
 use crate::engine::id_generation::new_password;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::certificate::TlsSecret;
+use crate::ensemble::Observed;
 use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::user_logins::PasswordProblem;
 use crate::error::Error;
@@ -23,6 +24,7 @@ use crate::manifest::credential_secrets::USERNAME;
 use crate::manifest::identity_secret;
 use crate::manifest::identity_secret::PASSWORD;
 use crate::plan::certificates::Rotation;
+use crate::workflow::security::certificate_checks;
 use crate::workflow::security::certificate_rotation;
 use crate::workflow::security::certificate_rotation::CertificateRun;
 
@@ -34,29 +36,9 @@ pub(crate) async fn check(context: &Context<'_>, ensemble: &Ensemble) -> Result<
     check_names(context, ensemble)
         .await
         .map_err(with_tls_role)?;
-    let Some(name) = &ensemble.security.tls_secret else {
-        return Ok(());
-    };
-    let secret: Option<Secret> = context
-        .cluster
-        .get(name)
+    certificate_checks::check(context, ensemble)
         .await
-        .map_err(|it| with_tls_role(it.into()))?;
-    let external = secret.as_ref().map(credential_secrets::certificates);
-    certificate_rotation::check_external(context, ensemble, external.as_ref())?;
-    let host = format!(
-        "{}.{}.svc",
-        ensemble.name.client_service(),
-        context.cluster.namespace
-    );
-    if external
-        .as_ref()
-        .and_then(TlsSecret::certificate)
-        .is_some_and(|it| !it.covers(&host))
-    {
-        context.ui.warning(&format!("the certificate in Secret {name} does not name {host}, so clients that connect to that name will reject it"));
-    }
-    Ok(())
+        .map_err(with_tls_role)
 }
 
 async fn check_names(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
@@ -239,36 +221,66 @@ pub(crate) async fn require_mountable(
     else {
         return Ok(());
     };
-    let refuse = |secret: &str, problem: &str, hint: &str| {
-        Err(Error::new(
+    let refusal = |effect: &str, secret: &str, problem: &str| {
+        Error::new(
             Kind::Refused,
-            format!("a server that starts now could not serve, because Secret {secret} {problem}"),
+            format!("{effect}, because Secret {secret} {problem}"),
         )
-        .hint(context.in_namespace(hint)))
     };
-    for secret in TrustDomain::ALL.map(|it| it.server_secret(name)) {
-        let problem = match context.cluster.get::<Secret>(&secret).await {
-            Ok(Some(found)) => {
-                credential_secrets::certificates(&found).mutual_problem(context.cluster.now())
-            }
-            Ok(None) => Some("is missing".to_owned()),
-            Err(_) => None,
+    for domain in TrustDomain::ALL {
+        let secret = domain.server_secret(name);
+        let Ok(found) = certificate_checks::read(context, &secret).await else {
+            continue;
         };
+        let mut effect = "a server that starts now could not serve";
+        let problem = match &found {
+            Some(found) => found.mutual_problem(context.cluster.api_time()),
+            None => Some("is missing".to_owned()),
+        };
+        let is_spare = domain == TrustDomain::Client && security.tls_secret.is_some();
+        if is_spare && found.is_some_and(|it| it.damage().is_none()) {
+            if security.require_auth != Some(AuthScheme::X509) {
+                continue;
+            }
+            effect = "the plugin could not log in to the servers";
+        }
         if let Some(problem) = problem {
-            return refuse(&secret, &problem, &format!("kubectl zk tls rotate {name}"));
+            let rotate = context.in_namespace(&format!("kubectl zk tls rotate {name}"));
+            return Err(refusal(effect, &secret, &problem).hint(rotate));
         }
     }
-    if let Some(secret) = &security.tls_secret
-        && let Ok(None) = context.cluster.get::<Secret>(secret).await
+    let Some(secret) = &security.tls_secret else {
+        return Ok(());
+    };
+    let found = certificate_checks::read(context, secret).await;
+    let (problem, remedy) = match found.map(|it| it.map(|it| it.load_problem)) {
+        Ok(None) => ("is missing".to_owned(), "restore it".to_owned()),
+        Ok(Some(Some(why))) => (why.to_string(), why.remedy(secret)),
+        Ok(Some(None)) | Err(_) => return Ok(()),
+    };
+    let effect = "a server that starts now could not present the certificate of --tls-secret";
+    Err(refusal(effect, secret, &problem).hint(context.in_namespace(&format!(
+        "{remedy}, or first switch to the ensemble's own CA: kubectl zk update {name} --unset tls-secret"
+    ))))
+}
+
+/// Like `require_mountable`, for a verb that keeps the pod templates of `seen`. It also warns of
+/// faults that a restart does not worsen.
+pub(crate) async fn require_restartable(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<(), Error> {
+    let Some(ensemble) = seen.ensemble() else {
+        return Ok(());
+    };
+    require_mountable(context, Some(ensemble)).await?;
+    if let Some(name) = &ensemble.security.tls_secret
+        && seen.has_earlier_tls_script()
+        && let Ok(Some(secret)) = certificate_checks::read(context, name).await
     {
-        return refuse(
-            secret,
-            "is missing",
-            &format!(
-                "restore it, or first switch to the ensemble's own CA: kubectl zk update {name} --unset tls-secret"
-            ),
-        );
+        certificate_checks::require_tidy(context, seen, name, &secret)?;
     }
+    certificate_checks::advise(context, ensemble).await;
     Ok(())
 }
 

@@ -56,7 +56,7 @@ pub(crate) async fn rotate(
     dry_run: DryRun,
 ) -> Result<(), Error> {
     let (cluster, name) = (context.cluster, &seen.name);
-    required_secrets::require_mountable(context, seen.ensemble()).await?;
+    required_secrets::require_restartable(context, seen).await?;
     let goal = ChangeGoal::superuser_rotation();
     let drive = Drive {
         context,

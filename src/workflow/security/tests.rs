@@ -67,6 +67,7 @@ pub(crate) fn secrets_aged(days: i64) -> TlsSecrets {
 pub(crate) fn handshake(secret: &TlsSecret) -> Option<Handshake> {
     Some(Handshake {
         certificate: secret.certificate()?.clone(),
+        issuers: secret.chain[1..].to_vec(),
         trusted: secret.trusted.iter().map(|it| it.subject.clone()).collect(),
     })
 }
@@ -275,7 +276,7 @@ impl World {
     fn assert_settled(&mut self, case: &str) {
         assert!(self.is_loaded(Quorum) && self.is_loaded(Client), "{case}");
         assert!(
-            self.loaded.values().all(|it| it.key_problem.is_none()),
+            self.loaded.values().all(|it| it.load_problem.is_none()),
             "{case}"
         );
         let member = &self.loaded[&(Quorum, 0)];

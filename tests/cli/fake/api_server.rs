@@ -9,6 +9,8 @@ use std::time::Duration;
 
 use http::Request;
 use http::Response;
+use jiff::SignedDuration;
+use jiff::Timestamp;
 use kube::Client;
 use kube::client::Body;
 use kubectl_zk::cluster::Warnings;
@@ -39,13 +41,14 @@ struct State {
     lacking: Option<String>,
     /// All permissions that requests have needed.
     needed: BTreeSet<String>,
+    clock_offset: SignedDuration,
 }
 
 impl Api {
     /// Returns a client with the real client's middleware.
     pub(crate) fn client(&self, namespace: &str, warnings: Warnings) -> Client {
         let api = self.clone();
-        let service = tower::service_fn(move |request| api.clone().serve(request));
+        let service = tower::service_fn(move |request| api.clone().serve_with_date(request));
         let sender = Sender {
             transport: Client::new(service, namespace),
             server: "api:6443".into(),
@@ -57,6 +60,19 @@ impl Api {
             tower::service_fn(move |request| sender.clone().send(request)),
             namespace,
         )
+    }
+
+    /// Makes the `Date` header of responses differ from this machine's clock.
+    pub(crate) fn set_clock_ahead(&self, hours: i64) {
+        self.state().clock_offset = SignedDuration::from_hours(hours);
+    }
+
+    async fn serve_with_date(self, request: Request<Body>) -> Result<Response<Body>, BoxError> {
+        let mut response = self.clone().serve(request).await?;
+        let now = Timestamp::now() + self.state().clock_offset;
+        let date = now.strftime("%a, %d %b %Y %T GMT").to_string();
+        response.headers_mut().insert("date", date.parse()?);
+        Ok(response)
     }
 
     /// Injects a fault.

@@ -2,6 +2,7 @@
 //! certificates in their Secrets.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -25,6 +26,10 @@ pub(crate) struct TlsState {
     pub(crate) secrets: BTreeMap<String, Value>,
     /// A server whose kubelet does not update its volumes, and the Secrets that it still has.
     pub(crate) stale: Option<(u8, BTreeMap<String, Value>)>,
+    /// The Secret of `--tls-secret` that each server's latest pod mounts.
+    external: BTreeMap<u8, Option<String>>,
+    /// The servers that close every connection to their TLS client port.
+    pub(crate) resetting: BTreeSet<u8>,
     /// The pod of each handshake that a client began, and the stages at that time.
     pub(crate) handshakes: Vec<String>,
     /// How long a server waits before it answers a handshake.
@@ -42,6 +47,10 @@ impl TlsState {
             .find(|it| it["name"] == "ZK_TLS")
             .map_or("off", |it| it["value"].as_str().unwrap());
         self.stages.insert(id, stage.to_owned());
+        let mut volumes = pod["spec"]["volumes"].as_array().into_iter().flatten();
+        let external = volumes.find(|it| it["name"] == "kubectl-zk-external");
+        let external = external.and_then(|it| it["secret"]["secretName"].as_str());
+        self.external.insert(id, external.map(str::to_owned));
         let connects = |from: &str, to: &str| match from {
             "off" | "accepting" => !["both", "only"].contains(&to),
             _ => to != "off",
@@ -66,20 +75,20 @@ impl TlsState {
     pub(crate) fn acceptor(&self, id: u8, port: u16) -> Option<TlsAcceptor> {
         self.stages.get(&id).filter(|it| *it != "off")?;
         let stale = self.stale.as_ref().filter(|it| it.0 == id);
-        let secret = stale.map_or(&self.secrets, |it| &it.1).get(match port {
+        let secrets = stale.map_or(&self.secrets, |it| &it.1);
+        let secret = secrets.get(match port {
             2182 => "zk-client-tls",
             3888 => "zk-quorum-tls",
             _ => return None,
         })?;
-        let certificates = |key| {
+        let certificates = |secret, key| {
             CertificateDer::pem_slice_iter(decoded(secret, key).as_bytes())
                 .flatten()
                 .collect::<Vec<_>>()
         };
-        let key = PrivateKeyDer::from_pem_slice(decoded(secret, "tls.key").as_bytes()).ok()?;
         let provider = Arc::new(rustls::crypto::ring::default_provider());
         let mut roots = RootCertStore::empty();
-        roots.add_parsable_certificates(certificates("ca.crt"));
+        roots.add_parsable_certificates(certificates(secret, "ca.crt"));
         let mut verifier =
             WebPkiClientVerifier::builder_with_provider(roots.into(), provider.clone());
         if port == 2182 {
@@ -88,9 +97,17 @@ impl TlsState {
         let config = ServerConfig::builder_with_provider(provider)
             .with_safe_default_protocol_versions()
             .unwrap()
-            .with_client_cert_verifier(verifier.build().ok()?)
-            .with_single_cert(certificates("tls.crt"), key);
-        Some(Arc::new(config.ok()?).into())
+            .with_client_cert_verifier(verifier.build().ok()?);
+        let load = |secret| {
+            let key = PrivateKeyDer::from_pem_slice(decoded(secret, "tls.key").as_bytes()).ok()?;
+            config
+                .clone()
+                .with_single_cert(certificates(secret, "tls.crt"), key)
+                .ok()
+        };
+        let external = self.external.get(&id).filter(|_| port == 2182);
+        let external = external.and_then(|it| load(secrets.get(it.as_ref()?)?));
+        Some(Arc::new(external.or_else(|| load(secret))?).into())
     }
 }
 

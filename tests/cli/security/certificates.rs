@@ -1,11 +1,13 @@
 //! `tls`, against servers that perform real handshakes.
 
+use jiff::Timestamp;
 use kubectl_zk::error::Exit;
 
 use crate::security::created;
 use crate::security::findings;
 use crate::security::refusal;
 use crate::security::restarts;
+use crate::security::says;
 use crate::security::value;
 
 #[tokio::test(start_paused = true)]
@@ -110,6 +112,52 @@ async fn update_and_scale_first_replace_a_missing_certificate() {
             "{changes}"
         );
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn certificates_are_dated_by_the_api_servers_clock() {
+    let world = created("").await;
+    world.api.set_clock_ahead(-26);
+    for line in ["update zk --tls", "tls rotate zk"] {
+        world.zk(line).await.succeeded();
+        let start = world
+            .zk("tls status zk -o jsonpath={.items[0].certificate.notBefore}")
+            .await;
+        let start: Timestamp = start.stdout.trim().parse().unwrap();
+        let age = Timestamp::now().duration_since(start).as_secs();
+        assert!((age - 50 * 3600).abs() < 600, "{line}: {start}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_rotation_fails_unless_the_servers_accept_the_new_certificate() {
+    let world = created("--tls").await;
+    world.api.set_clock_ahead(26);
+    let why = "server 1 does not accept the certificate in Secret zk-quorum-tls";
+    assert_eq!(
+        says(&world, "tls rotate zk --timeout 5s", why).await.exit,
+        Exit::Deadline
+    );
+    world.api.set_clock_ahead(0);
+    says(&world, "status zk", "is not valid before").await;
+    world.zk("tls rotate zk").await.succeeded();
+    assert_eq!(findings(&world, "status zk").await, [""; 0]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_serving_server_that_resets_handshakes_is_critical() {
+    let world = created("--tls=only").await;
+    world.servers.tls(|tls| tls.resetting = [2].into());
+    for line in ["status zk", "check zk", "tls status zk"] {
+        let outcome = says(
+            &world,
+            line,
+            "handshakes are reset at the TLS client port of server 2",
+        )
+        .await;
+        assert!(outcome.stdout.contains("critical"), "{outcome}");
+    }
+    assert_ne!(world.zk("status zk --exit-code").await.exit, Exit::Success);
 }
 
 #[cfg(unix)]

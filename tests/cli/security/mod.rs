@@ -1,8 +1,11 @@
 //! TLS and logins: flags, objects, migrations, and the verbs `tls` and `user`.
 
 mod certificates;
+mod client_secrets;
+mod external_secret;
 mod migration;
 mod objects;
+mod real_clients;
 mod refusals;
 mod request_counts;
 mod users;
@@ -14,6 +17,7 @@ use base64::prelude::*;
 use serde_json::Value;
 use serde_json::json;
 
+use crate::fake::Outcome;
 use crate::fake::World;
 use crate::fake::members::Members;
 use crate::fake::tls::decoded;
@@ -83,6 +87,15 @@ pub(crate) async fn refusal(world: &World, line: &str) -> String {
     assert_ne!(outcome.exit as u8, 0, "{line}: {outcome}");
     assert_eq!(world.api.applied_changes(), "", "{line}");
     format!("$ {line} (exit {})\n{}", outcome.exit as u8, outcome.stderr)
+}
+
+/// Asserts that a command prints a text, wherever its lines break.
+async fn says(world: &World, line: &str, text: &str) -> Outcome {
+    let outcome = world.zk(line).await;
+    let output = format!("{} {}", outcome.stdout, outcome.stderr);
+    let words: Vec<&str> = output.split_whitespace().collect();
+    assert!(words.join(" ").contains(text), "{line}: {outcome}");
+    outcome
 }
 
 /// The ids of the findings that a command reports.

@@ -160,11 +160,6 @@ async fn unusable_external_secrets() {
     for (name, pair) in [
         ("missing", None),
         ("garbage", Some(("garbage".to_owned(), key.clone()))),
-        // Only the label tells the formats apart.
-        (
-            "pkcs1",
-            Some((certificate.clone(), key.replace("PRIVATE", "RSA PRIVATE"))),
-        ),
         (
             "encrypted",
             Some((

@@ -12,7 +12,7 @@ use crate::security::fixture::await_fix;
 
 /// Runs a shell script in a directory.
 #[track_caller]
-fn shell(directory: &Path, script: &str) {
+pub(super) fn shell(directory: &Path, script: &str) {
     let mut shell = testbed::shell(&format!("set -eo pipefail\n{script}"));
     shell.current_dir(directory);
     run(shell, None).ok();
@@ -26,8 +26,8 @@ fn issue(zk: &Ensemble<'_>, ca: &Path, subject: &str, key_flags: &str) {
                 "openssl genrsa {key_flags} -out tls.key 2048
             openssl req -x509 -key tls.key -CA ca.crt -CAkey ca.key -days 90 -subj /CN={subject} \
                 -addext basicConstraints=CA:FALSE \
-                -addext subjectAltName=DNS:zk-client.{namespace}.svc,IP:{address} -out tls.crt
-            kubectl create secret tls company --cert tls.crt --key tls.key --dry-run=client -o json |
+                -addext subjectAltName='DNS:*.{namespace}.svc,DNS:*.{namespace}.svc.cluster.local,IP:{address}' -out tls.crt
+            kubectl create secret generic company --from-file tls.crt,tls.key,ca.crt --dry-run=client -o json |
                 kubectl apply -n {namespace} -f -"));
 }
 
@@ -39,10 +39,7 @@ pub(super) fn is_converted_renewed_and_replaced(zk: &Ensemble<'_>, files: &Path)
         "openssl req -x509 -newkey rsa:2048 -nodes -days 90 -subj /CN=company -keyout ca.key -out ca.crt",
     );
     issue(zk, ca, "first", "-traditional");
-    let update = "update --tls-secret company";
-    let refused = zk.roll(update).exits_with(1).stderr_contains("PKCS #1");
-    run_hint(&refused.hinted()[0]);
-    zk.roll(update).ok();
+    zk.roll("update --tls-secret company").ok();
     fixture::await_served(zk, "client", "subject", "CN=first");
     fixture::await_verified(zk, ca, &address, "zk-client");
 

@@ -4,6 +4,7 @@
 mod certificate_faults;
 mod certificates;
 pub(crate) mod client;
+mod client_view;
 mod external_certificate;
 pub(crate) mod fixture;
 mod leak_search;

@@ -9,9 +9,15 @@ use crate::ensemble::announcement::Operation;
 use crate::ensemble::certificate::Certificate;
 use crate::ensemble::certificate::TlsSecret;
 use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::certificate::client_secret::ClientSecret;
 use crate::ensemble::certificate::date;
+use crate::ensemble::certificate::service_names;
+use crate::ensemble::certificate::verification::Purpose;
+use crate::ensemble::certificate::verification::Rejection;
+use crate::ensemble::certificate::verification::verify;
 use crate::ensemble::client_addresses;
 use crate::ensemble::formatting::servers;
+use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::security_state::DomainSecrets;
 use crate::ensemble::observed::security_state::Handshake;
@@ -33,6 +39,7 @@ pub(crate) const GROUP: Group = Group {
         BAD_CERTIFICATE,
         SERVED_CERTIFICATE,
         EXPIRING_CERTIFICATE,
+        CLIENT_SECRET,
         CERTIFICATE_NAMES,
         NO_CA,
         OLD_CA,
@@ -47,7 +54,12 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
     unknown_reason,
 };
 
-fn applies(_: &Rule, seen: &Observed) -> bool {
+fn applies(rule: &Rule, seen: &Observed) -> bool {
+    let has_no_clients =
+        stored(seen).is_some() && clients(seen).is_empty() && unread_clients(seen).is_none();
+    if rule.id == CLIENT_SECRET.id && has_no_clients {
+        return false;
+    }
     seen.ensemble().is_some_and(|it| it.security.tls.is_on())
 }
 
@@ -60,6 +72,15 @@ fn unknown_reason(rule: &Rule, seen: &Observed) -> Option<String> {
         return handshakes.find_map(|((_, id), result)| {
             Some(format!("server {id}: {}", result.as_ref().err()?))
         });
+    }
+    if [CLIENT_SECRET.id, EXPIRING_CERTIFICATE.id].contains(&rule.id) && stored(seen).is_some() {
+        return unread_clients(seen);
+    }
+    if rule.id == CERTIFICATE_NAMES.id
+        && stored(seen).is_some()
+        && named_certificate(seen).is_none()
+    {
+        return Some("the certificate is unusable, or the ensemble is being scaled".to_owned());
     }
     let is_known = rule.id == CLIENT_ADDRESSES.id || stored(seen).is_some();
     (!is_known).then(|| "the Secrets could not be read (get secrets)".to_owned())
@@ -74,6 +95,19 @@ fn stored(seen: &Observed) -> Option<&StoredCertificates> {
         Fact::Known(stored) if !is_transient => Some(stored),
         _ => None,
     }
+}
+
+/// The time of the observation by the cluster's clock.
+fn now(seen: &Observed) -> i64 {
+    seen.now + seen.security_state().map_or(0, |it| it.clock_offset)
+}
+
+fn clients(seen: &Observed) -> &[ClientSecret] {
+    seen.security_state().map_or(&[], |it| &it.clients.found)
+}
+
+fn unread_clients(seen: &Observed) -> Option<String> {
+    seen.security_state()?.clients.unknown_reason()
 }
 
 fn domains(seen: &Observed) -> impl Iterator<Item = (TrustDomain, &DomainSecrets)> {
@@ -101,7 +135,7 @@ fn rotate(seen: &Observed, flag: &str) -> String {
 /// Returns the command that replaces a certificate that is still usable.
 fn renew(seen: &Observed, secrets: &DomainSecrets) -> String {
     let ca = secrets.ca.as_ref().and_then(TlsSecret::certificate);
-    let ca_expires = ca.is_some_and(|it| it.expires_soon(seen.now));
+    let ca_expires = ca.is_some_and(|it| it.expires_soon(now(seen)));
     if secrets.lacks_cross_certificate() || ca_expires && secrets.retains_old_ca() {
         rotate(seen, " --drop-old-ca")
     } else {
@@ -119,53 +153,111 @@ fn consequence(domain: TrustDomain) -> &'static str {
 const BAD_CERTIFICATE: Rule = Rule {
     id: "bad-certificate",
     severity: Severity::Critical,
-    fine: "the Secrets hold valid certificates",
+    fine: "the servers' Secrets hold valid certificates",
     sees: &[Source::Intent],
     check: bad_certificate,
 };
 
 fn bad_certificate(seen: &Observed) -> Vec<Case> {
-    let missing = |name: &str| format!("Secret {name} is missing: no pod can start");
-    let own = domains(seen).filter_map(|(domain, secrets)| {
-        let name = domain.server_secret(&seen.name);
-        let Some(server) = &secrets.server else {
-            return Some(missing(&name));
-        };
-        let ca = secrets
-            .ca
-            .as_ref()
-            .filter(|it| domain == TrustDomain::Client && it.ca_problem(seen.now).is_none());
-        let foreign = ca
-            .filter(|it| !server.is_issued_by_any(&it.trusted))
-            .map(|_| "has a certificate that the client CA did not issue".to_owned());
-        let problem = server.mutual_problem(seen.now).or(foreign)?;
-        Some(format!("Secret {name} {problem}: {}", consequence(domain)))
-    });
-    let external = external_name(seen)
-        .zip(stored(seen))
-        .and_then(|(name, stored)| {
-            let what = match &stored.external {
-                None => missing(name),
-                Some(secret) => format!(
-                    "Secret {name} {}: {}",
-                    secret.problem(seen.now)?,
-                    consequence(TrustDomain::Client)
-                ),
-            };
-            let fix = in_namespace(
-                seen,
-                &format!("kubectl zk update {} --unset tls-secret", seen.name),
-            );
-            Some(
-                Case::new(format!(
-                    "{what}; restore it, or switch to the ensemble's own CA"
-                ))
-                .with_fix(fix),
-            )
-        });
-    own.map(|what| Case::new(what).with_fix(rotate(seen, "")))
-        .chain(external)
+    let own = domains(seen).filter_map(|(domain, secrets)| bad_own(seen, domain, secrets));
+    own.map(|it| it.with_fix(rotate(seen, "")))
+        .chain(bad_external(seen))
         .collect()
+}
+
+fn bad_own(seen: &Observed, domain: TrustDomain, secrets: &DomainSecrets) -> Option<Case> {
+    let name = domain.server_secret(&seen.name);
+    let Some(server) = &secrets.server else {
+        return Some(Case::new(format!(
+            "Secret {name} is missing: no pod can start"
+        )));
+    };
+    let ca = secrets
+        .ca
+        .as_ref()
+        .filter(|it| domain == TrustDomain::Client && it.ca_problem(now(seen)).is_none());
+    let foreign = ca
+        .filter(|it| !server.is_issued_by_any(&it.trusted))
+        .map(|_| "has a certificate that the client CA did not issue".to_owned());
+    let problem = server.mutual_problem(now(seen)).or(foreign)?;
+    let case = |effect: &str| Case::new(format!("Secret {name} {problem}: {effect}"));
+    Some(if server.damage().is_some() {
+        case("running servers keep their last certificate, but a new pod may have none that works")
+    } else if domain == TrustDomain::Quorum || external_name(seen).is_none() {
+        case(consequence(domain))
+    } else if seen.ensemble()?.security.require_auth == Some(AuthScheme::X509) {
+        case("the plugin and its backups cannot log in")
+    } else {
+        case("a pod that cannot load the Secret of --tls-secret has no valid certificate to fall back to").with_severity(Severity::Warning)
+    })
+}
+
+fn bad_external(seen: &Observed) -> Option<Case> {
+    let (name, secret) = (external_name(seen)?, &stored(seen)?.external);
+    let update =
+        |flags: &str| in_namespace(seen, &format!("kubectl zk update {}{flags}", seen.name));
+    let critical = |problem: &str, effect: &str, remedy: &str| {
+        let what = format!(
+            "Secret {name} {problem}: {effect}; {remedy}, or switch to the ensemble's own CA"
+        );
+        Some(Case::new(what).with_fix(update(" --unset tls-secret")))
+    };
+    let effect = match (seen.has_earlier_tls_script(), secret) {
+        (true, None) => "no pod can start",
+        (true, _) => {
+            "the pods of an earlier release can lose their certificate, at the latest when they restart"
+        }
+        _ => {
+            "running servers keep their last certificate, but a new pod falls back to the plugin's, which clients of your CA reject"
+        }
+    };
+    let Some(secret) = secret else {
+        return critical("is missing", effect, "restore it");
+    };
+    if let Some(why) = &secret.load_problem {
+        return critical(&why.to_string(), effect, &why.remedy(name));
+    }
+    if let Some(why) = secret
+        .untidiness
+        .filter(|_| seen.has_earlier_tls_script() && !seen.updating)
+    {
+        return Some(Case::new(format!("Secret {name} {why}: {effect}")).with_fix(update("")));
+    }
+    let why = secret.rejection(now(seen))?;
+    if why.is_fatal() {
+        return critical(&why.to_string(), why.consequence(), &why.remedy(name));
+    }
+    // Clients usually have the root of a public or company CA from elsewhere.
+    let rejects = |it: &ClientSecret| {
+        verify(
+            &secret.chain,
+            Some(&it.contents.trusted),
+            Purpose::Server,
+            now(seen),
+        )
+        .is_some()
+    };
+    let is_latent = why.lacks_only_root() && !clients(seen).iter().any(rejects);
+    let what = format!(
+        "Secret {name} {why}: {}; {}",
+        why.consequence(),
+        why.remedy(name)
+    );
+    Some(Case::new(what).with_severity(if is_latent {
+        latent(seen)
+    } else {
+        Severity::Warning
+    }))
+}
+
+/// The severity of a fault that may affect none of this ensemble's clients. It does not make
+/// `status` call the ensemble degraded.
+fn latent(seen: &Observed) -> Severity {
+    if seen.security_state().is_some_and(|it| it.is_thorough) {
+        Severity::Warning
+    } else {
+        Severity::Info
+    }
 }
 
 const SERVED_CERTIFICATE: Rule = Rule {
@@ -177,35 +269,71 @@ const SERVED_CERTIFICATE: Rule = Rule {
 };
 
 fn served_certificate(seen: &Observed) -> Vec<Case> {
-    served_cases(seen, |domain, certificate| {
-        let peers = handshakes(seen)
-            .filter(|(other, ..)| domain == TrustDomain::Quorum && *other == domain);
-        let rejecting = peers
-            .filter(|(.., it)| !it.trusted.is_empty() && !it.trusted.contains(&certificate.issuer));
-        let rejecting: Vec<ServerId> = rejecting.map(|(_, id, _)| id).collect();
-        let untrusted = (!rejecting.is_empty()).then(|| {
-            format!(
-                "is from {}, which is not trusted by {}",
-                certificate.issuer,
-                servers(rejecting.into_iter())
-            )
-        });
-        Some(format!(
-            "{}: {}",
-            certificate.validity_problem(seen.now).or(untrusted)?,
-            consequence(domain)
-        ))
-    })
+    let mut cases = served_cases(seen, |domain, handshake| match domain {
+        TrustDomain::Quorum => served_to_members(seen, &handshake.certificate),
+        TrustDomain::Client => served_to_clients(seen, handshake),
+    });
+    if let Some(ids) = seen.security_state().map(|it| &it.resetting)
+        && let Some(first) = ids.first()
+    {
+        let what = format!(
+            "handshakes are reset at the TLS client port of {}: {}",
+            servers(ids.iter().copied()),
+            consequence(TrustDomain::Client)
+        );
+        let logs = in_namespace(seen, &format!("kubectl zk logs {} --id {first}", seen.name));
+        cases.push(Case::new(what).about(ids.clone()).with_fix(logs));
+    }
+    cases
+}
+
+fn served_to_members(seen: &Observed, certificate: &Certificate) -> Option<String> {
+    let peers = handshakes(seen).filter(|(domain, ..)| *domain == TrustDomain::Quorum);
+    let rejecting = peers
+        .filter(|(.., it)| !it.trusted.is_empty() && !it.trusted.contains(&certificate.issuer));
+    let rejecting: Vec<ServerId> = rejecting.map(|(_, id, _)| id).collect();
+    let untrusted = (!rejecting.is_empty()).then(|| {
+        format!(
+            "is from {}, which is not trusted by {}",
+            certificate.issuer,
+            servers(rejecting.into_iter())
+        )
+    });
+    let problem = certificate.validity_problem(now(seen)).or(untrusted)?;
+    Some(format!("{problem}: {}", consequence(TrustDomain::Quorum)))
+}
+
+fn served_to_clients(seen: &Observed, handshake: &Handshake) -> Option<String> {
+    let (own, chain) = (&handshake.certificate, handshake.chain());
+    let is_fallback = match stored(seen) {
+        Some(stored) => stored.is_fallback(own),
+        None => own.subject == format!("CN={} servers", seen.name),
+    };
+    // During an update, some servers rightly present the certificate of the earlier settings.
+    if let Some(name) = external_name(seen).filter(|_| is_fallback && !seen.updating) {
+        return Some(format!(
+            "is the plugin's own instead of that in Secret {name}: clients that trust only your CA cannot connect"
+        ));
+    }
+    let problem = match stored(seen).filter(|_| !seen.updating) {
+        Some(stored) => stored.served_problem(&chain, now(seen))?,
+        None => {
+            verify(&chain, None, Purpose::Server, now(seen))
+                .filter(Rejection::is_fatal)?
+                .reason
+        }
+    };
+    Some(format!("{problem}: {}", consequence(TrustDomain::Client)))
 }
 
 /// Reports each problem of the presented certificates once, with the servers that have it.
 fn served_cases(
     seen: &Observed,
-    problem: impl Fn(TrustDomain, &Certificate) -> Option<String>,
+    problem: impl Fn(TrustDomain, &Handshake) -> Option<String>,
 ) -> Vec<Case> {
     let mut problems: BTreeMap<(TrustDomain, String), Vec<ServerId>> = BTreeMap::new();
     for (domain, id, handshake) in handshakes(seen) {
-        if let Some(problem) = problem(domain, &handshake.certificate) {
+        if let Some(problem) = problem(domain, handshake) {
             problems.entry((domain, problem)).or_default().push(id);
         }
     }
@@ -226,59 +354,110 @@ fn served_cases(
 pub(crate) const EXPIRING_CERTIFICATE: Rule = Rule {
     id: "expiring-certificate",
     severity: Severity::Warning,
-    fine: "no certificate expires within 30 days",
+    fine: "no certificate in the ensemble's Secrets is due for renewal",
     sees: &[Source::Intent],
     check: expiring_certificate,
 };
 
 fn expiring_certificate(seen: &Observed) -> Vec<Case> {
-    // cert-manager renews a certificate after two thirds of its lifetime, which can be short.
+    let now = now(seen);
+    // The lifetime of an external certificate can be short.
     let expiry = |it: &Certificate, is_external: bool| {
-        let is_overdue =
-            !is_external || (it.not_after - seen.now) * 4 < it.not_after - it.not_before;
-        (seen.now <= it.not_after && it.expires_soon(seen.now) && is_overdue)
+        (now <= it.not_after && it.expires_soon(now) && (!is_external || it.is_overdue(now)))
             .then(|| format!("expires on {}", date(it.not_after)))
     };
     let Some(stored) = stored(seen) else {
         return served_cases(seen, |domain, it| {
             expiry(
-                it,
+                &it.certificate,
                 domain == TrustDomain::Client && external_name(seen).is_some(),
             )
         });
     };
-    let case = |name: &str, secret: Option<&TlsSecret>, is_external: bool| {
-        Some(Case::new(format!(
-            "the certificate in Secret {name} {}",
-            expiry(secret?.certificate()?, is_external)?
-        )))
-    };
     let own = domains(seen).filter_map(|(domain, secrets)| {
-        Some(
-            case(
-                &domain.server_secret(&seen.name),
-                secrets.server.as_ref(),
-                false,
-            )?
-            .with_fix(renew(seen, secrets)),
+        let when = expiry(secrets.server.as_ref()?.certificate()?, false)?;
+        let what = format!(
+            "the certificate in Secret {} {when}",
+            domain.server_secret(&seen.name)
+        );
+        Some(Case::new(what).with_fix(renew(seen, secrets)))
+    });
+    let path = stored.external.iter().flat_map(TlsSecret::path);
+    let external = path.enumerate().filter_map(|(depth, it)| {
+        let which = if depth == 0 {
+            "certificate"
+        } else {
+            &format!("CA {}", it.subject)
+        };
+        Some(Case::new(format!(
+            "the {which} in Secret {} {}",
+            external_name(seen)?,
+            expiry(it, true)?
+        )))
+    });
+    let of_clients = clients(seen).iter().filter_map(|client| {
+        let certificate = client.contents.certificate()?;
+        let what = format!(
+            "the certificate in Secret {} {}",
+            client.name,
+            expiry(certificate, false)?
+        );
+        let severity = if certificate.is_overdue(now) {
+            Severity::Warning
+        } else {
+            latent(seen)
+        };
+        Some(client_case(seen, client, &what).with_severity(severity))
+    });
+    own.chain(external).chain(of_clients).collect()
+}
+
+const CLIENT_SECRET: Rule = Rule {
+    id: "client-secret",
+    severity: Severity::Warning,
+    fine: "the Secrets of `tls client` match the servers' certificates",
+    sees: &[Source::Intent],
+    check: client_secret,
+};
+
+fn client_secret(seen: &Observed) -> Vec<Case> {
+    let case = |client: &ClientSecret| {
+        let problem = stored(seen)?.client_problem(client, now(seen))?;
+        let what = format!(
+            "Secret {} {problem}: clients cannot connect with it",
+            client.name
+        );
+        Some(client_case(seen, client, &what))
+    };
+    clients(seen).iter().filter_map(case).collect()
+}
+
+fn client_case(seen: &Observed, client: &ClientSecret, what: &str) -> Case {
+    let caveat = client.is_orphan.then(|| {
+        format!(
+            "; if user {} was deleted, delete the Secret instead of renewing it",
+            client.user
         )
     });
-    own.chain(external_name(seen).and_then(|name| case(name, stored.external.as_ref(), true)))
-        .collect()
+    Case::new(what.to_owned() + &caveat.unwrap_or_default())
+        .with_fix(in_namespace(seen, &client.renewal(&seen.name)))
 }
 
 const CERTIFICATE_NAMES: Rule = Rule {
     id: "certificate-names",
     severity: Severity::Warning,
-    fine: "the plugin's certificate has the name and address of every Service",
+    fine: "the certificate of the client ports names every Service",
     sees: &[Source::Intent, Source::Services],
     check: certificate_names,
 };
 
 fn certificate_names(seen: &Observed) -> Vec<Case> {
-    let is_relevant =
-        external_name(seen).is_none() && !seen.is_scaling() && bad_certificate(seen).is_empty();
-    let case = |secrets: &DomainSecrets| {
+    let case = |certificate| {
+        if external_name(seen).is_some() {
+            let what = service_names::missing(seen.ensemble()?, &seen.namespace, certificate)?;
+            return Some(Case::new(what).with_severity(latent(seen)));
+        }
+        let secrets = &stored(seen)?.client;
         let missing = Some(secrets.missing_names()).filter(|it| !it.is_empty())?;
         let what = format!(
             "clients reject the servers' certificate if they connect to {}",
@@ -286,11 +465,18 @@ fn certificate_names(seen: &Observed) -> Vec<Case> {
         );
         Some(Case::new(what).with_fix(renew(seen, secrets)))
     };
-    Vec::from_iter(
-        stored(seen)
-            .filter(|_| is_relevant)
-            .and_then(|it| case(&it.client)),
-    )
+    Vec::from_iter(named_certificate(seen).and_then(case))
+}
+
+/// Returns the certificate of the client ports, unless it is about to be replaced.
+fn named_certificate(seen: &Observed) -> Option<&Certificate> {
+    let is_usable = bad_certificate(seen)
+        .iter()
+        .all(|it| it.severity.is_some_and(|it| it != Severity::Critical));
+    stored(seen)?
+        .presented()?
+        .certificate()
+        .filter(|_| is_usable && !seen.is_scaling())
 }
 
 const NO_CA: Rule = Rule {
@@ -306,7 +492,7 @@ fn no_ca(seen: &Observed) -> Vec<Case> {
         let problem = secrets
             .ca
             .as_ref()
-            .map_or(Some("is missing".to_owned()), |it| it.ca_problem(seen.now))?;
+            .map_or(Some("is missing".to_owned()), |it| it.ca_problem(now(seen)))?;
         let what = format!(
             "Secret {} {problem}: the next certificate needs a new CA",
             domain.ca_secret(&seen.name)
@@ -329,7 +515,7 @@ fn old_ca(seen: &Observed) -> Vec<Case> {
         let (ca, server) = secrets
             .ca
             .as_ref()
-            .filter(|it| it.ca_problem(seen.now).is_none())
+            .filter(|it| it.ca_problem(now(seen)).is_none())
             .zip(secrets.server.as_ref())?;
         if let Some(other) = server.trusted.iter().find(|it| !ca.trusted.contains(it)) {
             let what = format!(

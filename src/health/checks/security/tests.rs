@@ -3,7 +3,9 @@
 use super::*;
 
 use crate::cluster::observe::security_state::TlsSecrets;
+use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::DAY_SECONDS;
+use crate::ensemble::certificate::client_secret::ClientSecrets;
 use crate::ensemble::intent::security_settings::SecuritySettings;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::observed::Intent;
@@ -12,7 +14,9 @@ use crate::ensemble::observed::security_state::SecurityState;
 use crate::health::checks::tests::finding_lines;
 use crate::health::rule_outcomes::Outcome;
 use crate::health::rule_outcomes::review;
+use crate::manifest::credential_secrets::required_names;
 use crate::plan::certificates::Rotation;
+use crate::workflow::security::certificate_issuer::Authority;
 use crate::workflow::security::certificate_rotation::simulate;
 use crate::workflow::security::tests::NOW;
 use crate::workflow::security::tests::handshake;
@@ -38,6 +42,10 @@ fn observe(secrets: &TlsSecrets) -> Observed {
     seen.extension_mut().security = Some(SecurityState {
         certificates: Fact::Known(secrets.certificates(seen.ensemble().unwrap())),
         handshakes: BTreeMap::new(),
+        resetting: [].into(),
+        clients: ClientSecrets::default(),
+        is_thorough: true,
+        clock_offset: 0,
     });
     seen
 }
@@ -91,10 +99,20 @@ fn without(name: &str) -> TlsSecrets {
 /// Returns healthy Secrets in which `name` is the client certificate of another ensemble.
 fn with_foreign(name: &str, days: i64) -> TlsSecrets {
     let mut secrets = secrets_aged(1);
-    secrets.by_name.insert(
-        name.to_owned(),
-        secrets_aged(days).by_name["zk-client-tls"].clone(),
-    );
+    let (mut other, ensemble) = (secrets_aged(days), Ensemble::new("zk".parse().unwrap()));
+    other
+        .required_names
+        .extend(required_names(&ensemble, "default", &[]));
+    simulate(
+        &ensemble,
+        &mut other,
+        Rotation::Nothing,
+        NOW - days * DAY_SECONDS,
+    )
+    .unwrap();
+    secrets
+        .by_name
+        .insert(name.to_owned(), other.by_name["zk-client-tls"].clone());
     secrets
 }
 
@@ -155,7 +173,7 @@ fn an_external_secret() {
     assert_eq!(
         lines(&observe(&with_foreign("own", 366))),
         [
-            "bad-certificate: Secret own has a certificate that expired on 2027-01-14: clients cannot connect over TLS; restore it, or switch to the ensemble's own CA [kubectl zk update zk --unset tls-secret -n default]"
+            "bad-certificate: Secret own has a certificate that expired on 2027-01-14: clients cannot connect over TLS; store a valid certificate and its issuers in Secret own, or switch to the ensemble's own CA [kubectl zk update zk --unset tls-secret -n default]"
         ]
     );
     let mut seen = observe(&secrets_aged(1));
@@ -163,7 +181,7 @@ fn an_external_secret() {
     assert_eq!(
         lines(&seen),
         [
-            "bad-certificate: Secret own is missing: no pod can start; restore it, or switch to the ensemble's own CA [kubectl zk update zk --unset tls-secret -n default]"
+            "bad-certificate: Secret own is missing: running servers keep their last certificate, but a new pod falls back to the plugin's, which clients of your CA reject; restore it, or switch to the ensemble's own CA [kubectl zk update zk --unset tls-secret -n default]"
         ]
     );
 }
@@ -246,6 +264,56 @@ fn unreadable_secrets_and_failed_handshakes_are_no_pass() {
     for id in ["bad-certificate", "certificate-names", "no-ca", "old-ca"] {
         assert!(matches!(outcomes[id], Outcome::Unknown(_)), "{id}");
     }
+}
+
+#[test]
+fn an_expired_client_secret() {
+    let secrets = secrets_aged(10);
+    let mut seen = observe(&secrets);
+    let authority = Authority::load(
+        &secrets,
+        &seen.name,
+        TrustDomain::Client,
+        NOW - 2 * DAY_SECONDS,
+    );
+    let issued = authority.unwrap().issue_client("app", 1).unwrap();
+    state(&mut seen).clients.found.push(ClientSecret {
+        name: "zk-tls-app".to_owned(),
+        user: "app".to_owned(),
+        contents: TlsSecret::parse(issued.certificate.as_bytes(), issued.key.as_bytes(), b""),
+        is_orphan: false,
+    });
+    assert_eq!(
+        lines(&seen),
+        [
+            "client-secret: Secret zk-tls-app has a certificate that expired on 2027-01-14: clients cannot connect with it [kubectl zk tls client zk app --secret -n default]"
+        ]
+    );
+}
+
+#[test]
+fn an_unread_client_secret_is_no_pass() {
+    let mut seen = observe(&secrets_aged(1));
+    state(&mut seen).clients.unread = vec!["zk-tls-app".to_owned()];
+    let why = "Secret zk-tls-app could not be read (get secrets)";
+    for id in ["client-secret", "expiring-certificate"] {
+        assert_eq!(outcomes(&seen)[id], Outcome::Unknown(why.to_owned()));
+    }
+}
+
+#[test]
+fn the_plugins_certificate_is_a_fallback_only_outside_an_update() {
+    let secrets = with_foreign("own", 1);
+    let mut seen = observe(&secrets);
+    serve(&mut seen, TrustDomain::Client, &[2], &secrets);
+    let expected = [
+        "served-certificate: the certificate on the client ports of server 2 is the plugin's own instead of that in Secret own: clients that trust only your CA cannot connect [-]",
+    ];
+    assert_eq!(lines(&seen), expected);
+    state(&mut seen).certificates = Fact::Unknown;
+    assert_eq!(lines(&seen), expected);
+    seen.updating = true;
+    assert_eq!(lines(&seen), [""; 0]);
 }
 
 #[test]

@@ -1,0 +1,51 @@
+//! The names that clients in the cluster expect in the certificate of `--tls-secret`.
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::certificate::x509::Certificate;
+use crate::ensemble::intent::security_settings::TlsStage;
+
+/// Describes the names that `certificate` lacks, and the clients that need them.
+pub(crate) fn missing(
+    ensemble: &Ensemble,
+    namespace: &str,
+    certificate: &Certificate,
+) -> Option<String> {
+    let (name, secret) = (&ensemble.name, ensemble.security.tls_secret.as_ref()?);
+    let host = |service: String| format!("{service}.{namespace}.svc");
+    let peers: Vec<String> = ensemble
+        .roles()
+        .into_keys()
+        .map(|id| host(name.peer_service(id)))
+        .collect();
+    let mut names = [&[host(name.client_service())], &peers[..]].concat();
+    names.retain(|it| !certificate.covers(it));
+    let mut consequences = Vec::new();
+    if !names.is_empty() {
+        consequences.push("clients that connect to such a name reject it");
+    }
+    // Curator's ensemble tracker dials the members' addresses, and Java then verifies their reverse
+    // DNS names. In mode `only`, the tracker must be off anyway.
+    let domain = cluster_domain(certificate, namespace);
+    let full = peers.iter().map(|it| format!("{it}.{domain}"));
+    let full: Vec<String> = full.filter(|it| !certificate.covers(it)).collect();
+    if !full.is_empty() && ensemble.security.at_goal().tls != TlsStage::Only {
+        names.extend(full);
+        consequences.push("Curator clients cannot reconnect to those servers");
+    }
+    (!names.is_empty()).then(|| {
+        format!(
+            "the certificate in Secret {secret} does not name {}, so {}; issue it again with the missing names",
+            names.join(", "),
+            consequences.join(", and ")
+        )
+    })
+}
+
+/// The API does not tell the cluster's domain, so the one that the certificate uses is assumed.
+fn cluster_domain<'a>(certificate: &'a Certificate, namespace: &str) -> &'a str {
+    let infix = format!(".{namespace}.svc.");
+    let mut names = certificate.names.iter();
+    names
+        .find_map(|it| it.split_once(&infix))
+        .map_or("cluster.local", |(_, domain)| domain)
+}

@@ -1,0 +1,155 @@
+//! Renews the client Secrets during `tls rotate`.
+
+use std::collections::BTreeMap;
+
+use k8s_openapi::api::core::v1::Secret;
+
+use crate::engine::Context;
+use crate::engine::refusal_hints::RUN_AGAIN;
+use crate::ensemble::Ensemble;
+use crate::ensemble::certificate::Certificate;
+use crate::ensemble::certificate::client_secret::ClientSecret;
+use crate::ensemble::observed::security_state::StoredCertificates;
+use crate::error::Error;
+use crate::plan::certificates::ClientStep;
+use crate::plan::certificates::Rotation;
+use crate::verbs::tls::client_files::ClientFiles;
+use crate::verbs::tls::client_files::trusted_authority;
+
+/// The client Secrets that are still to be renewed.
+pub(super) struct ClientRenewal<'a> {
+    context: &'a Context<'a>,
+    ensemble: &'a Ensemble,
+    due: Vec<ClientSecret>,
+    objects: BTreeMap<String, Secret>,
+}
+
+impl<'a> ClientRenewal<'a> {
+    /// Chooses the Secrets, and warns of those that it leaves out. `after` is the rotation's result.
+    pub(super) async fn plan(
+        context: &'a Context<'a>,
+        ensemble: &'a Ensemble,
+        rotation: Rotation,
+        after: &StoredCertificates,
+    ) -> Result<Self, Error> {
+        let (cluster, name, ui) = (context.cluster, &ensemble.name, context.ui);
+        let registered = match cluster.registered_secrets(name).await {
+            Err(fault) if fault.is_forbidden() => None,
+            other => Some(other?),
+        };
+        let (clients, objects) = cluster
+            .client_secrets(&cluster.namespace, name, registered.as_ref())
+            .await;
+        if let Some(why) = clients.unknown_reason() {
+            ui.warning(&format!(
+                "not every client Secret is examined and renewed: {why}"
+            ));
+        }
+        let mut due = clients.found;
+        if rotation == Rotation::DropOldCa {
+            due.retain(|it| after.client_problem(it, cluster.api_time()).is_some());
+            for ClientSecret {
+                name, is_orphan, ..
+            } in &due
+            {
+                let then = if *is_orphan {
+                    ""
+                } else {
+                    ": it is renewed first, and its clients must then restart"
+                };
+                ui.warning(&format!(
+                    "Secret {name} does not work without the old client CA{then}"
+                ));
+            }
+        }
+        for orphan in due.extract_if(.., |it| it.is_orphan) {
+            let (secret, user) = (&orphan.name, &orphan.user);
+            ui.warning(&format!(
+                "Secret {secret} is not renewed, because user {user} may have been deleted"
+            ));
+            ui.hint(&context.in_namespace(&format!(
+                "if a client needs it, renew it once yourself: {}",
+                orphan.renewal(name)
+            )));
+            ui.hint(&context.in_namespace(&format!("otherwise: kubectl delete secret {secret}")));
+        }
+        Ok(Self {
+            context,
+            ensemble,
+            due,
+            objects,
+        })
+    }
+
+    pub(super) fn steps(&self) -> Vec<ClientStep> {
+        self.due.iter().map(step).collect()
+    }
+
+    /// Does nothing until the servers' Secret trusts the client CA. Each write is conditional on the
+    /// version that was planned, so it cannot bring back the Secret of a user deleted meanwhile.
+    pub(super) async fn run(&mut self) -> Result<Vec<ClientStep>, Error> {
+        let (cluster, ui, mut done) = (self.context.cluster, self.context.ui, Vec::new());
+        if self.due.is_empty() {
+            return Ok(done);
+        }
+        let secrets = cluster
+            .tls_secrets(&cluster.namespace, self.ensemble)
+            .await?;
+        let (stored, now) = (secrets.certificates(self.ensemble), cluster.api_time());
+        let Some(authority) = trusted_authority(&secrets, self.ensemble, now) else {
+            return Ok(done);
+        };
+        for client in std::mem::take(&mut self.due) {
+            let (name, existing) = (&client.name, &self.objects[&client.name]);
+            let files = ClientFiles::issue(
+                &authority,
+                &client.user,
+                client.days(),
+                renewed_trust(&stored, &client, now),
+            )?;
+            match cluster
+                .write_secret(Some(existing), &files.stored_in(existing))
+                .await
+            {
+                Ok(_) => {
+                    ui.status(&step(&client).to_string());
+                    done.push(step(&client));
+                }
+                Err(fault) if fault.is_not_found() => {}
+                Err(fault) if fault.is_transient() || fault.is_conflict() => {
+                    return Err(Error::from(fault).hint(RUN_AGAIN));
+                }
+                Err(fault) => ui.warning(&format!("Secret {name} is not renewed: {fault}")),
+            }
+        }
+        Ok(done)
+    }
+}
+
+fn step(client: &ClientSecret) -> ClientStep {
+    ClientStep::RenewClientSecret {
+        secret: client.name.clone(),
+    }
+}
+
+/// Unless the Secret of `--tls-secret` is flawless, the client may need a root that only it has.
+fn renewed_trust<'a>(
+    stored: &'a StoredCertificates,
+    client: &'a ClientSecret,
+    now: i64,
+) -> Vec<&'a Certificate> {
+    let mut trusted = stored.client_trust();
+    let is_flawless = stored
+        .presented()
+        .is_some_and(|it| it.load_problem.is_none() && it.rejection(now).is_none());
+    if stored.has_external && !is_flawless {
+        for earlier in &client.contents.trusted {
+            if !earlier.subject.contains(" client CA ")
+                && trusted.iter().all(|it| it.subject != earlier.subject)
+            {
+                trusted.push(earlier);
+            }
+        }
+    }
+    trusted
+}

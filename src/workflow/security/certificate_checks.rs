@@ -1,0 +1,147 @@
+//! Refuses or warns if the Secret of `--tls-secret` would not work for the servers or their clients.
+
+use k8s_openapi::api::core::v1::Secret;
+
+use crate::cluster::server::probe_options::ProbeOptions;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::certificate::TlsSecret;
+use crate::ensemble::certificate::service_names;
+use crate::ensemble::certificate::verification::Rejection;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::manifest::credential_secrets;
+
+const ALL_FILES: &str = "tls.crt,tls.key,ca.crt";
+
+/// Checks the Secret before the servers get the settings of `ensemble`.
+pub(super) async fn check(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+    let Some(name) = &ensemble.security.tls_secret else {
+        return Ok(());
+    };
+    let secret = read(context, name).await?;
+    let secret = require_loadable(context, name, secret.as_ref())?;
+    if let Some(why) = secret.rejection(context.cluster.api_time()) {
+        if why.is_fatal() && !Box::pin(is_in_use(context, ensemble)).await {
+            return Err(refusal(context, name, &why.to_string(), &why.remedy(name)));
+        }
+        warn(context, name, &why);
+    }
+    warn_of_missing_names(context, ensemble, secret);
+    Ok(())
+}
+
+/// Whether clients depend on the Secret already, and will not depend on it more.
+async fn is_in_use(context: &Context<'_>, wanted: &Ensemble) -> bool {
+    let Ok(Some(seen)) = context
+        .cluster
+        .observe(&wanted.name, ProbeOptions::nobody())
+        .await
+    else {
+        return false;
+    };
+    let wanted = &wanted.security;
+    !seen.updating
+        && seen.ensemble().map(|it| &it.security).is_some_and(|it| {
+            it.tls_secret == wanted.tls_secret
+                && wanted.tls <= it.tls
+                && [None, it.require_auth].contains(&wanted.require_auth)
+        })
+}
+
+/// Warns of the names that the servers of `ensemble` need, and of a chain that clients reject.
+pub(crate) async fn advise(context: &Context<'_>, ensemble: &Ensemble) {
+    let Some(name) = &ensemble.security.tls_secret else {
+        return;
+    };
+    match read(context, name).await {
+        Ok(Some(secret)) if secret.load_problem.is_none() => {
+            if let Some(why) = secret.rejection(context.cluster.api_time()) {
+                warn(context, name, &why);
+            }
+            warn_of_missing_names(context, ensemble, &secret);
+        }
+        Ok(_) => {}
+        Err(_) => context.ui.warning(&format!(
+            "the certificate is not checked, because Secret {name} could not be read (get secrets)"
+        )),
+    }
+}
+
+pub(super) async fn read(context: &Context<'_>, name: &str) -> Result<Option<TlsSecret>, Error> {
+    let secret: Option<Secret> = context.cluster.get(name).await?;
+    Ok(secret.as_ref().map(credential_secrets::certificates))
+}
+
+pub(super) fn require_loadable<'a>(
+    context: &Context<'_>,
+    name: &str,
+    secret: Option<&'a TlsSecret>,
+) -> Result<&'a TlsSecret, Error> {
+    let Some(secret) = secret else {
+        let text = format!(
+            "Secret {name} of --tls-secret does not exist in namespace {}",
+            context.cluster.namespace
+        );
+        let create = format!(
+            "kubectl create secret generic {name} --type kubernetes.io/tls --from-file {ALL_FILES}"
+        );
+        return Err(Error::new(Kind::NotFound, text).hint(context.in_namespace(&create)));
+    };
+    match &secret.load_problem {
+        Some(why) => Err(refusal(context, name, &why.to_string(), &why.remedy(name))),
+        None => Ok(secret),
+    }
+}
+
+/// Fails if the pods of `seen` would have to normalise the Secret, and cannot.
+pub(super) fn require_tidy(
+    context: &Context<'_>,
+    seen: &Observed,
+    name: &str,
+    secret: &TlsSecret,
+) -> Result<(), Error> {
+    let Some(why) = secret.untidiness.filter(|_| seen.has_earlier_tls_script()) else {
+        return Ok(());
+    };
+    let text = format!("Secret {name} {why}, which the pods of an earlier release cannot load");
+    let update = context.in_namespace(&format!("kubectl zk update {}", seen.name));
+    Err(Error::new(Kind::Refused, text)
+        .hint(format!("to replace them with pods that can: {update}")))
+}
+
+pub(crate) fn warn(context: &Context<'_>, name: &str, why: &Rejection) {
+    context
+        .ui
+        .warning(&format!("Secret {name} {why}: {}", why.consequence()));
+    let files = if why.lacks_only_root() {
+        "ca.crt"
+    } else {
+        ALL_FILES
+    };
+    context.ui.hint(&format!(
+        "{}: {}",
+        why.remedy(name),
+        store_command(context, name, files)
+    ));
+}
+
+fn warn_of_missing_names(context: &Context<'_>, ensemble: &Ensemble, secret: &TlsSecret) {
+    let missing = |it| service_names::missing(ensemble, &context.cluster.namespace, it);
+    if let Some(text) = secret.certificate().and_then(missing) {
+        context.ui.warning(&text);
+    }
+}
+
+fn refusal(context: &Context<'_>, name: &str, why: &str, remedy: &str) -> Error {
+    Error::new(Kind::Refused, format!("Secret {name} {why}")).hint(format!(
+        "{remedy}: {}",
+        store_command(context, name, ALL_FILES)
+    ))
+}
+
+/// The command that stores files of the working directory in a Secret, and keeps its other keys.
+fn store_command(context: &Context<'_>, name: &str, files: &str) -> String {
+    context.in_namespace(&format!("kubectl create secret generic {name} --from-file {files} --dry-run=client -o json | kubectl patch secret {name} --patch-file /dev/stdin"))
+}
