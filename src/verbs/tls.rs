@@ -8,6 +8,7 @@ mod rotate;
 use clap::Args;
 use clap::Subcommand;
 
+use crate::cluster::observe::user_logins::Logins;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
 use crate::engine::plan_output::print_view;
@@ -143,6 +144,7 @@ pub(crate) async fn run(context: &Context<'_>, args: TlsArgs) -> Result<Exit, Er
         TlsCommand::Status(args) => {
             seen.extension_mut().registered_secrets =
                 context.cluster.registered_secrets(name).await.ok();
+            Box::pin(context.cluster.add_users(&mut seen, Logins::InDoubt)).await;
             seen.extension_mut().security = context.cluster.security_state(&seen, true, None).await;
             let findings: Vec<Finding> = security::GROUP
                 .rules

@@ -343,6 +343,21 @@ fn old_clients_work_until_the_old_ca_is_dropped() {
 }
 
 #[test]
+fn only_a_new_ca_revokes_an_earlier_quorum_key() {
+    let mut world = World::healthy();
+    let earlier = world.loaded[&(Quorum, 0)].chain.clone();
+    for (rotation, is_accepted) in [
+        (Rotation::Certificates, true),
+        (Rotation::Authorities, false),
+    ] {
+        world.rotate(rotation);
+        for server in world.servers(Quorum) {
+            assert_eq!(accepts_client(&server.trusted, &earlier), is_accepted);
+        }
+    }
+}
+
+#[test]
 fn every_damaged_secret_is_repaired() {
     let (foreign, expired) = (secrets_aged(1), secrets_aged(4000));
     for name in TrustDomain::all_secrets(&ensemble().name) {
