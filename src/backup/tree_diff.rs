@@ -16,6 +16,7 @@ use crate::error::Error;
 use crate::ui::Ui;
 use crate::ui::terminal::escape;
 use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::snapshot::acl_repair::without_added;
 use crate::zookeeper::snapshot::tree_records::Part;
 use crate::zookeeper::snapshot::znode::StatPersisted;
 use crate::zookeeper::snapshot::znode::parent;
@@ -33,14 +34,24 @@ impl TreeDiff {
         before: &BackupSource,
         after: &BackupSource,
     ) -> Result<(Self, [Summary; 2]), Error> {
+        Self::ignoring(ui, before, after, &[])
+    }
+
+    /// Like `new`, but ignores these digest ids where a restore has added them.
+    pub(crate) fn ignoring(
+        ui: &Ui,
+        before: &BackupSource,
+        after: &BackupSource,
+        substitutes: &[String],
+    ) -> Result<(Self, [Summary; 2]), Error> {
         let old = Dataset::open(ui, before).map_err(|why| before.unreadable(why))?;
         let new = Dataset::open(ui, after).map_err(|why| after.unreadable(why))?;
         let mut now = HashMap::new();
-        let of_after = hash_znodes(after, &new, |path, _, has| {
+        let of_after = hash_znodes(after, &new, substitutes, |path, _, has| {
             now.insert(hash_of(&path), has);
         })?;
         let mut differs = BTreeMap::new();
-        let of_before = hash_znodes(before, &old, |path, _, had| {
+        let of_before = hash_znodes(before, &old, substitutes, |path, _, had| {
             match now.remove(&hash_of(&path)) {
                 Some(has) if has == had => {}
                 Some(_) => drop(differs.insert(path, '~')),
@@ -48,7 +59,7 @@ impl TreeDiff {
             }
         })?;
         if !now.is_empty() {
-            hash_znodes(after, &new, |path, _, _| {
+            hash_znodes(after, &new, substitutes, |path, _, _| {
                 if now.contains_key(&hash_of(&path)) {
                     differs.insert(path, '+');
                 }
@@ -67,7 +78,7 @@ impl TreeDiff {
         let (Self(mut differs), [Summary { zxid, .. }, _]) = Self::new(ui, before, after)?;
         let new = Dataset::open(ui, after).map_err(|why| after.unreadable(why))?;
         let mut changed_parents = HashSet::new();
-        hash_znodes(after, &new, |path, stat, _| {
+        hash_znodes(after, &new, &[], |path, stat, _| {
             let written = match differs.get(&path) {
                 Some('+') => stat.czxid,
                 _ => stat.mzxid,
@@ -114,11 +125,12 @@ impl TreeDiff {
 fn hash_znodes(
     source: &BackupSource,
     dataset: &Dataset<'_>,
+    substitutes: &[String],
     mut node: impl FnMut(String, &StatPersisted, u64),
 ) -> Result<Summary, Error> {
     let mut lists = HashMap::from([(-1, vec![Acl::world(Acl::ALL)])]);
     let summary = dataset.scan(|part| match part {
-        Part::Acl(number, list) => drop(lists.insert(number, list)),
+        Part::Acl(number, list) => drop(lists.insert(number, without_added(list, substitutes))),
         Part::Node(it) if it.stat.session().is_none() && it.path != CONFIG_ZNODE => {
             let has = hash_of(&(it.data, lists.get(&it.acl)));
             node(it.path, &it.stat, has);

@@ -1,9 +1,12 @@
-//! Reads from Secrets which passwords are valid and which users were deleted.
+//! The records of which passwords are valid and which users were deleted.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::Secret;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 
+use crate::ensemble::intent::labels;
 use crate::manifest::credential_secrets;
 use crate::manifest::credential_secrets::NEXT_PASSWORD;
 use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
@@ -14,11 +17,12 @@ use crate::manifest::identity_secret::PASSWORD;
 /// reviving them.
 pub(crate) const DELETED_USERS: &str = "kubectl-zk/deleted-users";
 
+/// The annotation of a user's Secret with the revision of a password that a restore generated.
+const SUBSTITUTE: &str = "kubectl-zk/substitute";
+
+/// Includes the superuser once it has had another password.
 pub(crate) fn deleted_users(identity: &Secret) -> BTreeSet<String> {
-    let annotations = identity.metadata.annotations.iter();
-    let list = annotations.filter_map(|it| it.get(DELETED_USERS));
-    let names = list.flat_map(|it| it.split_terminator(','));
-    names.map(str::to_owned).collect()
+    names(&identity.metadata, DELETED_USERS)
 }
 
 /// Returns the digest ids of the valid passwords in a user's Secret or in the identity.
@@ -28,4 +32,71 @@ pub(crate) fn digest_ids(user: &str, secret: &Secret) -> Vec<String> {
         .filter_map(|key| credential_secrets::text(secret, key))
         .map(|it| identity_secret::digest_id(user, it))
         .collect()
+}
+
+/// Marks a password that a restore generated because the user's own was lost. The restored ACLs
+/// admit both.
+pub(crate) fn marked_as_substitute(mut secret: Secret) -> Secret {
+    let revision = credential_secrets::password_revision(&secret).to_string();
+    let annotations = secret.metadata.annotations.get_or_insert_default();
+    annotations.insert(SUBSTITUTE.to_owned(), revision);
+    secret
+}
+
+pub(crate) fn is_substitute(secret: &Secret) -> bool {
+    let revision = credential_secrets::password_revision(secret).to_string();
+    names(&secret.metadata, SUBSTITUTE).contains(&revision)
+}
+
+/// The lists in the identity's annotations. A restore leaves them on the first disk's claim, for
+/// the identity that `create` writes.
+#[derive(Default)]
+pub(crate) struct IdentityRecords {
+    pub(crate) secrets: BTreeSet<String>,
+    pub(crate) deleted_users: BTreeSet<String>,
+}
+
+impl IdentityRecords {
+    pub(crate) fn of(metadata: &ObjectMeta) -> Self {
+        Self {
+            secrets: names(metadata, labels::SECRETS),
+            deleted_users: names(metadata, DELETED_USERS),
+        }
+    }
+
+    /// Returns the annotations that must change for an object to have these records too.
+    pub(crate) fn annotations_for(&self, metadata: &ObjectMeta) -> BTreeMap<String, String> {
+        [
+            (labels::SECRETS, &self.secrets),
+            (DELETED_USERS, &self.deleted_users),
+        ]
+        .into_iter()
+        .filter(|(key, added)| !added.is_subset(&names(metadata, key)))
+        .map(|(key, added)| {
+            (
+                key.to_owned(),
+                Vec::from_iter(added | &names(metadata, key)).join(","),
+            )
+        })
+        .collect()
+    }
+
+    pub(crate) fn added_to(&self, mut identity: Secret) -> Secret {
+        let changed = self.annotations_for(&identity.metadata);
+        identity
+            .metadata
+            .annotations
+            .get_or_insert_default()
+            .extend(changed);
+        identity
+    }
+}
+
+fn names(metadata: &ObjectMeta, annotation: &str) -> BTreeSet<String> {
+    let list = metadata
+        .annotations
+        .iter()
+        .filter_map(|it| it.get(annotation));
+    let names = list.flat_map(|it| it.split_terminator(','));
+    names.map(str::to_owned).collect()
 }

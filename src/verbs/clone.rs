@@ -8,10 +8,13 @@ use jiff::Timestamp;
 use crate::backup::archive_writer::Backup;
 use crate::backup::capture::BackupCapture;
 use crate::backup::capture::require_leaders_digest;
+use crate::backup::saved_secrets;
+use crate::backup::saved_secrets::SavedSecrets;
 use crate::cluster::Connection;
 use crate::engine::Context;
 use crate::engine::invocation::Invocation;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -33,6 +36,7 @@ use crate::workflow::create::permissions::LIST_LIMIT_RANGES;
 use crate::workflow::create::permissions::LIST_QUOTAS;
 use crate::workflow::restore::new_ensemble;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::workflow::restore::safety_backup;
 use crate::workflow::restore::step_report::StepReport;
 
 const CHECKS_NAME: &str = "whether the new name is free";
@@ -114,6 +118,9 @@ pub(crate) struct CloneArgs {
     to_context: Option<String>,
     #[command(flatten)]
     desired: EnsembleFlags,
+    /// Also copy the CAs, users and client certificates, so that clients need only the new address
+    #[arg(long)]
+    with_credentials: bool,
     /// Accept an inexact copy from a server that does not accept observers
     #[arg(long)]
     allow_inexact: bool,
@@ -159,9 +166,12 @@ pub(crate) async fn run(invocation: &Invocation<'_>, args: CloneArgs) -> Result<
         return Err(error.hint("choose another name, or add --to-namespace or --to-context"));
     }
     // Fail if the source's settings cannot be fetched, because the clone would get different ones.
-    from.cluster.intent(&args.name).await?;
-    let snapshot =
-        PreparedSnapshot::from_capture(from.ui, copy(from, &args).await?, args.allow_inexact)?;
+    let (intent, _) = from.cluster.intent(&args.name).await?;
+    let mut backup = copy(from, &args).await?;
+    if args.with_credentials {
+        backup.secrets = Some(credentials(from, &args.name, intent).await?);
+    }
+    let snapshot = PreparedSnapshot::from_capture(from.ui, backup, args.allow_inexact)?;
     let report = StepReport::new(&args.steps);
     let created = Box::pin(new_ensemble::create(
         to,
@@ -186,9 +196,24 @@ async fn copy(context: &Context<'_>, args: &CloneArgs) -> Result<Backup, Error> 
         folder: &std::env::temp_dir(),
         now: Timestamp::now(),
     };
-    let backup = capture.copy_leader(args.timeout).await?;
+    let mut backup = capture.copy_leader(args.timeout).await?;
     require_leaders_digest(&backup)?;
+    safety_backup::record_users(context, &args.name, &mut backup).await;
     Ok(backup)
+}
+
+async fn credentials(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    intent: Intent,
+) -> Result<SavedSecrets, Error> {
+    let Intent::Known(ensemble) = intent else {
+        let text = format!("the plugin does not manage the credentials of ensemble {name}");
+        return Err(Error::new(Kind::Refused, text).hint("leave out --with-credentials"));
+    };
+    let collected = saved_secrets::collect(context.cluster, &ensemble).await;
+    collected.require_readable()?;
+    Ok(collected.secrets)
 }
 
 /// Adds `--context` to the hints. Otherwise they would target the source cluster, which may have an

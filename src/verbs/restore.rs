@@ -165,7 +165,9 @@ async fn restore(
     let Some(from) = &args.from else {
         return Box::pin(in_place.undo()).await;
     };
-    let from = BackupSource::new(context.ui, from, &args.reading.endpoint).await?;
+    let from = BackupSource::new(context.ui, from, &args.reading.endpoint)
+        .await?
+        .with_keys(&args.reading.keys)?;
     if let Some(path) = &args.path {
         let options = SubtreeOptions {
             name: args.name.clone(),
@@ -174,7 +176,7 @@ async fn restore(
             allow_inexact: args.reading.allow_inexact,
             timeout: args.timeout,
         };
-        return subtree::run(context, &options, &from, path, report).await;
+        return Box::pin(subtree::run(context, &options, &from, path, report)).await;
     }
     let prepared = PreparedSnapshot::new(context.ui, &from, args.reading.allow_inexact)?;
     let objects = context.cluster.owned_objects(&args.name).await?;
@@ -200,7 +202,7 @@ async fn restore(
     let former = if args.default_settings {
         Ensemble::recommended(args.name.clone())
     } else {
-        prepared.stored_settings(context.ui, &args.name)?
+        prepared.stored_settings(context, &args.name).await?
     };
     let ensemble = apply_flags(args, former);
     let omitted = OmittedFlags {
@@ -225,9 +227,7 @@ async fn restore(
         args.storage.is_some(),
     )
     .await?;
-    prepared
-        .write(context, &ensemble, args.timeout, report)
-        .await?;
+    new_ensemble::fill_disk(context, ensemble, prepared, args.timeout, report).await?;
     if report.is_dry_run() {
         context
             .ui

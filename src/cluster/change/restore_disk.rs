@@ -6,6 +6,7 @@ pub(crate) mod in_place_objects;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::PersistentVolumeClaimSpec;
 use k8s_openapi::api::core::v1::Pod;
+use k8s_openapi::api::core::v1::Secret;
 use kube::ResourceExt as _;
 use kube::api::DeleteParams;
 use kube::api::Patch;
@@ -16,6 +17,7 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::cluster::Cluster;
+use crate::cluster::change::delete::Kind;
 pub(crate) use crate::cluster::change::restore_disk::helper_pod_state::HelperPodState;
 use crate::cluster::change::restore_disk::helper_pod_state::state_of;
 use crate::cluster::fault::Fault;
@@ -27,6 +29,7 @@ use crate::ensemble::announcement::Operation;
 use crate::ensemble::intent::labels;
 use crate::manifest::restore_pods_and_claims::claim;
 use crate::manifest::restore_pods_and_claims::pod_name;
+use crate::manifest::user_records::IdentityRecords;
 
 /// The result of preparing the disk for a restore.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -208,8 +211,15 @@ impl Cluster {
             return Ok(None);
         };
         let awaits = match self.announced(name).await {
-            // The retained disks of a deleted ensemble would be accompanied by its identity Secret.
-            Err(fault) if fault.is_not_found() => self.owned_objects(name).await?.len() == 1,
+            // A deleted ensemble leaves its Secrets too, but `create` has fenced its disk.
+            Err(fault) if fault.is_not_found() => {
+                let is_unused = !disk.annotations().contains_key(labels::CHANGE);
+                let objects = self.owned_objects(name).await?;
+                let others = objects
+                    .iter()
+                    .filter(|it| !is_unused || it.kind != Kind::Identity);
+                others.count() == 1
+            }
             change => change?.is_some_and(|it| it.aim.verb == Operation::Create),
         };
         Ok(disk
@@ -251,28 +261,52 @@ impl Cluster {
     }
 
     /// Marks the disk as bootstrapped with one voter, so that `create` can continue from it.
-    /// Returns whether the run with this UUID still owned the claim, or `None` after a concurrent
+    /// Returns whether the run with the id `run` still owned the claim, or `None` after a concurrent
     /// write.
     pub(crate) async fn mark_filled(
         &self,
-        claim: &str,
         ensemble: &Ensemble,
+        run: &str,
         uuid: &str,
         mark: &str,
+        records: &IdentityRecords,
     ) -> Result<Option<bool>, Fault> {
-        let Some(existing) = self.owned_restore_claim(claim, uuid).await? else {
+        let claim = ensemble.name.claim(ServerId::any(1));
+        let Some(existing) = self.owned_restore_claim(&claim, run).await? else {
             return Ok(Some(false));
         };
         let intent = serde_json::to_string(ensemble);
         let intent = intent.map_err(|error| Fault::Answer(error.to_string()))?;
-        let marks = json!({
+        let mut marks = json!({
             labels::FOUNDED: uuid,
             labels::RESTORED: mark,
             labels::VOTERS: "1",
             labels::INTENT: intent,
             labels::RESTORING: Value::Null,
         });
+        for (key, value) in records.annotations_for(&existing.metadata) {
+            marks[key] = value.into();
+        }
         Ok(self.annotate(&existing, &marks).await?.then_some(true))
+    }
+
+    /// Adds the ensemble's labels and these records to the version of its identity that was read.
+    pub(crate) async fn record_in_identity(
+        &self,
+        name: &EnsembleName,
+        identity: &Secret,
+        records: &IdentityRecords,
+    ) -> Result<Secret, Fault> {
+        let patch = Patch::Merge(json!({"metadata": {
+            "resourceVersion": identity.resource_version(),
+            "labels": labels::common(name),
+            "annotations": records.annotations_for(&identity.metadata),
+        }}));
+        let params = PatchParams {
+            field_manager: Some(labels::MANAGER.to_owned()),
+            ..PatchParams::default()
+        };
+        Ok(self.api().patch(&name.identity(), &params, &patch).await?)
     }
 }
 

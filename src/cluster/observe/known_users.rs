@@ -20,6 +20,8 @@ pub(crate) struct UserSecrets {
     pub(crate) users: KnownUsers,
     /// The revision of each user's password.
     pub(crate) revisions: BTreeMap<String, u32>,
+    /// The digest ids of the passwords that a restore generated.
+    pub(crate) substitutes: Vec<String>,
     /// The names of the Secrets that may not be read.
     pub(crate) forbidden: BTreeSet<String>,
 }
@@ -46,6 +48,9 @@ impl Cluster {
                 .await?
             {
                 *ids = user_records::digest_ids(&user, &secret);
+                if user_records::is_substitute(&secret) {
+                    found.substitutes.extend(ids.clone());
+                }
                 found.revisions.insert(user, password_revision(&secret));
             }
         }

@@ -21,6 +21,8 @@ use crate::cluster::observe::object_summary::Summary;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Intent;
 
 impl Cluster {
@@ -62,6 +64,19 @@ impl Cluster {
         let ours = map.filter(|map| object_facts::is_ours(&map.metadata, name));
         let known = |map: ConfigMap| (assemble::intent(Some(&map)), map.metadata.uid);
         Ok(ours.map_or((Intent::Absent, None), known))
+    }
+
+    /// Returns the announced change, for a user who may list ConfigMaps but not get them.
+    pub(crate) async fn listed_announcement(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<Option<Announcement>, Fault> {
+        let own = ListParams::default().labels(&format!("{}={name}", labels::INSTANCE));
+        let maps: Vec<ConfigMap> = lists::list(&self.api(), &own).await?;
+        let intent = maps
+            .iter()
+            .find(|it| it.metadata.name == Some(name.intent()));
+        Ok(intent.and_then(assemble::change))
     }
 
     fn assemble_from_pods(

@@ -39,6 +39,7 @@ use crate::manifest::Objects;
 use crate::manifest::config_maps;
 use crate::manifest::identity_secret;
 use crate::manifest::services;
+use crate::manifest::user_records::IdentityRecords;
 
 /// The desired and the existing objects, and their versions.
 pub(crate) struct Preflight {
@@ -51,6 +52,8 @@ pub(crate) struct Preflight {
     pub versions: Versions,
     /// Terminating objects, which cannot be recreated until they are gone.
     pub terminating: Vec<String>,
+    /// What a restore has left for a new identity.
+    pub restored: IdentityRecords,
 }
 
 impl Cluster {
@@ -132,6 +135,7 @@ impl Cluster {
             strangers: finder.strangers,
         };
         Ok(Preflight {
+            restored: restored_records(&claims),
             ensemble,
             objects,
             existing,
@@ -149,6 +153,13 @@ impl Cluster {
         let api = self.api::<K>();
         lists::list(&api, &ListParams::default()).await
     }
+}
+
+fn restored_records(claims: &[&PersistentVolumeClaim]) -> IdentityRecords {
+    let restored = claims.iter().find(|it| retained_disk(it).restored);
+    restored
+        .map(|it| IdentityRecords::of(&it.metadata))
+        .unwrap_or_default()
 }
 
 /// Separates the ensemble's objects from unrelated ones.

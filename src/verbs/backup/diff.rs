@@ -57,17 +57,47 @@ pub(super) async fn with_ensemble(
             "the copy of the ensemble is not exact: some differences may be false, or missing",
         );
     }
-    diff(
+    let after = BackupSource::from_file(name.as_str(), now.snapshot);
+    compare(
         context.ui,
         &before,
-        &BackupSource::from_file(name.as_str(), now.snapshot),
+        &after,
+        &substitutes(context, name).await,
     )
+}
+
+/// Returns the digest ids of the SASL passwords that a restore generated, as far as they can be
+/// read. They are no difference in an ACL that still has the lost password.
+async fn substitutes(context: &Context<'_>, name: &EnsembleName) -> Vec<String> {
+    let seen = context.cluster.observe_pods(name).await.ok().flatten();
+    let mut pods = seen
+        .iter()
+        .flat_map(|it| it.members.values())
+        .flat_map(|it| &it.pod);
+    if !pods.any(|it| it.security.has_sasl) {
+        return Vec::new();
+    }
+    context
+        .cluster
+        .known_users(name)
+        .await
+        .unwrap_or_default()
+        .substitutes
 }
 
 /// Prints a line for each znode that was added or removed, or whose data or ACL changed. Like
 /// `kubectl diff`, exits with a failure if there is a difference.
 pub(super) fn diff(ui: &Ui, before: &BackupSource, after: &BackupSource) -> Result<Exit, Error> {
-    let (diff, summaries) = TreeDiff::new(ui, before, after)?;
+    compare(ui, before, after, &[])
+}
+
+fn compare(
+    ui: &Ui,
+    before: &BackupSource,
+    after: &BackupSource,
+    substitutes: &[String],
+) -> Result<Exit, Error> {
+    let (diff, summaries) = TreeDiff::ignoring(ui, before, after, substitutes)?;
     for summary in summaries.iter().rev() {
         summary.warn(ui);
     }

@@ -32,7 +32,7 @@ pub(super) async fn apply_objects(
 ) -> Result<Option<i64>, Error> {
     let (begin, found) = (&reservation.begin, &reservation.found);
     let name = &found.ensemble.name;
-    let secret = identity_to_create(&found.ensemble, begin)?;
+    let secret = identity_to_create(&found.ensemble, begin)?.map(|it| found.restored.added_to(it));
     let mut rest = apply_dependencies(
         context.cluster,
         found,

@@ -22,6 +22,7 @@ use crate::plan::restore;
 use crate::plan::restore::Data;
 use crate::plan::restore::Next;
 use crate::poll::Pace;
+use crate::workflow::restore::current_access::CurrentAccess;
 use crate::workflow::restore::helper_pod::DiskHelper;
 use crate::workflow::restore::newest_disk_selection::newest_survivor;
 use crate::workflow::restore::newest_disk_selection::stale_disks_error;
@@ -85,7 +86,15 @@ impl RestoreReconciler<'_> {
             // The pod of an earlier run may have been created late, and would keep its disk from being deleted or mounted.
             Next::Wait(_) => self.helper.delete_pod_and_wait().await?,
             Next::Read(ids) if change.aim.verb == Operation::Quorum => {
-                let newest = newest_survivor(self.helper, ids, self.folder).await?;
+                let mut newest = newest_survivor(self.helper, ids, self.folder).await?;
+                let repair = {
+                    let (context, name) = (self.helper.context, &self.helper.ensemble.name);
+                    let access =
+                        CurrentAccess::of_survivor(context, name, &newest.data.acls).await?;
+                    access.print();
+                    access.repair()
+                };
+                newest.data.repair_acls(&repair)?;
                 (self.source, self.epoch, self.data) =
                     (Some(newest.data), newest.epoch, Data::Read);
             }

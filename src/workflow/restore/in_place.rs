@@ -32,6 +32,7 @@ use crate::plan::restore::sizing::Severity;
 use crate::plan::restore::step::RestoreStep;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
+use crate::workflow::restore::current_access::CurrentAccess;
 use crate::workflow::restore::executor::RestoreReconciler;
 use crate::workflow::restore::executor::hand_over_to_create;
 use crate::workflow::restore::helper_pod::DiskHelper;
@@ -77,7 +78,7 @@ impl InPlaceRestore<'_> {
     async fn run(
         &self,
         goal: ChangeGoal,
-        backup: Option<PreparedSnapshot>,
+        mut backup: Option<PreparedSnapshot>,
         what: &str,
     ) -> Result<Exit, Error> {
         let context = self.context;
@@ -105,6 +106,11 @@ impl InPlaceRestore<'_> {
             preflight::check_refusal(context, restore::unreachable_refusal(&seen), &seen, what)?;
             preflight::resume_warning(self.backs_up(&seen))
         };
+        if let Some(backup) = &backup {
+            let access = Box::pin(self.compare_users(&seen, backup)).await?;
+            access.print_missing(intent(&seen)?);
+            access.print();
+        }
         if self.report.is_dry_run() {
             return self.preview(&goal, &seen, state, &consequences).await;
         }
@@ -125,10 +131,31 @@ impl InPlaceRestore<'_> {
                 return Err(Error::new(Kind::Refused, text)
                     .hint(context.in_namespace(&format!("kubectl zk status {}", self.name))));
             }
+            if let Some(backup) = &mut backup {
+                // The users may have changed during the prompt, but cannot under the lease.
+                let repair = {
+                    let access = Box::pin(self.compare_users(&now, backup)).await?;
+                    access.write_missing(intent(&now)?).await?;
+                    access.repair()
+                };
+                backup.repair_acls(&repair)?;
+            }
             self.seed(&lease, &now, backup).await
         };
         let uuid = lease.abandon_on_error(Box::pin(work)).await?;
         self.start_with_new_data(uuid).await
+    }
+
+    async fn compare_users<'a>(
+        &'a self,
+        seen: &'a Observed,
+        backup: &'a PreparedSnapshot,
+    ) -> Result<CurrentAccess<'a>, Error> {
+        let mut access =
+            CurrentAccess::of_backup(self.context, seen, &backup.acls, Some(&backup.manifest))
+                .await?;
+        access.add_missing(intent(seen)?, &backup.secrets).await?;
+        Ok(access)
     }
 
     /// Records the steps that a real run would take under the announcement that it would make.

@@ -1,11 +1,15 @@
 //! Restores data to a new ensemble, over an existing one (`in_place`), or in part (`subtree`).
 
+mod access_notes;
 pub(crate) mod batched_writes;
+mod current_access;
 pub(crate) mod discard_old_data;
 mod executor;
 pub(crate) mod existing_znodes;
+mod first_disk;
 mod helper_pod;
 pub(crate) mod in_place;
+mod new_credentials;
 pub(crate) mod new_ensemble;
 mod newest_disk_selection;
 pub(crate) mod permissions;
@@ -13,7 +17,9 @@ pub(super) mod preflight;
 pub(crate) mod prepared_snapshot;
 mod prompt_znode_counts;
 pub(crate) mod safety_backup;
+mod secret_choice;
 pub(crate) mod settings_for_data;
 pub(crate) mod step_report;
 pub(crate) mod subtree;
+mod subtree_access;
 mod volume_claim;

@@ -27,9 +27,12 @@ use crate::workflow::create::admission::check_admission;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::permissions::CREATE_NEEDS;
+use crate::workflow::restore::first_disk;
+use crate::workflow::restore::new_credentials::NewCredentials;
 use crate::workflow::restore::preflight::check_can_start;
 use crate::workflow::restore::preflight::require_permissions;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::workflow::restore::secret_choice::Origin;
 use crate::workflow::restore::settings_for_data;
 use crate::workflow::restore::settings_for_data::ExplicitSettings;
 use crate::workflow::restore::step_report::StepReport;
@@ -52,7 +55,9 @@ pub(crate) async fn from_file(
             "only one flag can read standard input",
         ));
     }
-    let given = BackupSource::new(ui, file, &reading.endpoint).await?;
+    let given = BackupSource::new(ui, file, &reading.endpoint)
+        .await?
+        .with_keys(&reading.keys)?;
     let prepared = PreparedSnapshot::new(ui, &given, reading.allow_inexact)?;
     // `create` prints its objects, not these steps.
     let report = StepReport::new(&StepFlags {
@@ -81,7 +86,7 @@ async fn restore_first_disk(
     report: &StepReport,
 ) -> Result<(Ensemble, String), Error> {
     let ui = context.ui;
-    let stored = prepared.stored_settings(ui, name)?;
+    let stored = prepared.stored_settings(context, name).await?;
     let omitted = OmittedFlags {
         policy: desired
             .change
@@ -92,17 +97,23 @@ async fn restore_first_disk(
     let explicit = ExplicitSettings::of(&desired.change);
     let ensemble = desired.over(stored)?.with_single_bootstrap_server();
     let ensemble = settings_for_data::adapt_settings(ui, &prepared.profile, &ensemble, &explicit)?;
-    let ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
+    let mut ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
     settings_for_data::require_references(context, &ensemble).await?;
-    Box::pin(required_secrets::check(context, &ensemble)).await?;
+    let mut credentials = Box::pin(NewCredentials::find(context, &mut ensemble, &prepared)).await?;
+    let reused = credentials.names(Origin::Existing);
+    Box::pin(required_secrets::check_reusing(context, &ensemble, &reused)).await?;
     ensemble.warnings().iter().for_each(|it| ui.warning(it));
-    let preflight = context
+    let mut preflight = context
         .cluster
         .preflight(name, |existing| {
             with_existing_defaults(&ensemble, omitted, existing)
         })
         .await?;
     let ensemble = preflight.ensemble;
+    preflight
+        .existing
+        .strangers
+        .retain(|it| it.kind != "Secret" || !reused.contains(&it.name));
     if let Some(refusal) = object_conflict(&ensemble, &preflight.existing) {
         return Err(create_refusal_error(context, &ensemble, false, refusal));
     }
@@ -112,10 +123,34 @@ async fn restore_first_disk(
         .await?
     {
         ui.status("an earlier run filled the disk of server 1: continuing with that disk");
+        credentials.write(context).await?;
+        if !credentials.repair(&prepared).is_empty() {
+            let audit =
+                context.in_namespace(&format!("kubectl zk znode acl audit {name} --superuser"));
+            ui.hint(&format!(
+                "if a user's Secret has changed since, check the ACLs: {audit}"
+            ));
+        }
         return Ok((ensemble, uuid));
     }
-    let uuid = prepared.write(context, &ensemble, timeout, report).await?;
+    credentials.generate_passwords(&ensemble)?;
+    let written = first_disk::write(context, &ensemble, prepared, &credentials, timeout, report);
+    let uuid = Box::pin(written).await?;
     Ok((ensemble, uuid))
+}
+
+/// Fills the first disk for `restore`. It generates no password, because the user may still restore
+/// the Secrets before `create`.
+pub(crate) async fn fill_disk(
+    context: &Context<'_>,
+    mut ensemble: Ensemble,
+    prepared: PreparedSnapshot,
+    timeout: Duration,
+    report: &StepReport,
+) -> Result<(), Error> {
+    let credentials = Box::pin(NewCredentials::find(context, &mut ensemble, &prepared)).await?;
+    let written = first_disk::write(context, &ensemble, prepared, &credentials, timeout, report);
+    Box::pin(written).await.map(drop)
 }
 
 /// Completes the settings for a `restore` that fills the first disk and starts no server.

@@ -1,8 +1,9 @@
-//! Prepares a full backup as a snapshot and writes it to an ensemble's first disk.
+//! Prepares a full backup as a snapshot for an ensemble's first disk.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::fs::File;
-use std::time::Duration;
+use std::io::Seek as _;
 
 use crate::backup::archive_writer::Backup;
 use crate::backup::checksum;
@@ -11,9 +12,9 @@ use crate::backup::manifest::Manifest;
 use crate::backup::read_error::ReadError;
 use crate::backup::reader::Dataset;
 use crate::backup::reader::Summary;
+use crate::backup::saved_secrets::SavedSecrets;
 use crate::backup::temp_file::TempFile;
 use crate::engine::Context;
-use crate::engine::id_generation::new_uuid;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::data_profile::DataProfile;
@@ -23,19 +24,12 @@ use crate::ensemble::intent::variable_defaults;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::restore_pods_and_claims::FillParams;
-use crate::plan::restore::step::RestoreStep;
-use crate::poll;
 use crate::ui::Ui;
 use crate::view::backup_summary::FileView;
 use crate::view::backup_summary::Source;
 use crate::workflow::restore::helper_pod::DiskHelper;
-use crate::workflow::restore::helper_pod::Ownership;
-use crate::workflow::restore::helper_pod::claim_lost_error;
-use crate::workflow::restore::helper_pod::with_rerun_hint;
-use crate::workflow::restore::preflight::check_can_fill;
-use crate::workflow::restore::step_report::StepReport;
-use crate::workflow::restore::volume_claim::prepare_claim;
-use crate::workflow::restore::volume_claim::require_name_free;
+use crate::zookeeper::snapshot::acl_repair::AclRepair;
+use crate::zookeeper::snapshot::acl_usage::AclUsage;
 use crate::zookeeper::snapshot::data_profiler::Profiler;
 use crate::zookeeper::snapshot::exact_from_fuzzy::SnapshotSummary;
 use crate::zookeeper::snapshot::strip_sessions::SessionStripper;
@@ -45,6 +39,9 @@ pub(crate) struct PreparedSnapshot {
     pub(super) manifest: Manifest,
     pub(super) summary: Summary,
     pub(super) profile: DataProfile,
+    pub(super) acls: AclUsage,
+    /// Empty unless the backup has Secrets.
+    pub(super) secrets: SavedSecrets,
     digest: u64,
     snapshot: File,
     pub(super) file: FileView,
@@ -74,10 +71,12 @@ impl PreparedSnapshot {
 
     pub(super) fn read(dataset: &Dataset<'_>) -> Result<Self, ReadError> {
         let mut profiler = Profiler::default();
-        let ((summary, digest), output) = checksum::write_hashed(TempFile::new()?, |output| {
+        let mut acls = AclUsage::default();
+        let ((mut summary, digest), output) = checksum::write_hashed(TempFile::new()?, |output| {
             let mut stripper = SessionStripper::new(output);
             let summary = dataset.try_scan(|part| {
                 profiler.add(&part);
+                acls.add(&part);
                 stripper.add(part)
             })?;
             Ok::<_, ReadError>((summary, stripper.finish()?))
@@ -94,6 +93,8 @@ impl PreparedSnapshot {
         });
         Ok(Self {
             manifest,
+            acls,
+            secrets: summary.secrets.take().unwrap_or_default(),
             profile: DataProfile {
                 largest_transaction: summary.diagnosis.largest_transaction,
                 ..profiler.finish()
@@ -108,7 +109,12 @@ impl PreparedSnapshot {
 
     /// Returns the settings stored in the backup. Drops the exposure and annotations, so that the
     /// original's clients do not reach the new ensemble under the same names and addresses.
-    pub(crate) fn stored_settings(&self, ui: &Ui, name: &EnsembleName) -> Result<Ensemble, Error> {
+    pub(crate) async fn stored_settings(
+        &self,
+        context: &Context<'_>,
+        name: &EnsembleName,
+    ) -> Result<Ensemble, Error> {
+        let ui = context.ui;
         let Some(known) = self.manifest.ensemble.clone() else {
             ui.warning("the settings of the former ensemble are not in the backup: those of `create` are taken");
             return Ok(Ensemble::recommended(name.clone()));
@@ -119,11 +125,22 @@ impl PreparedSnapshot {
                 .caused_by(why)
                 .hint("leave them out: `restore` with --default-settings")
         })?;
-        // The source's certificate and names do not fit another ensemble.
+        // The source's certificate and names fit only an ensemble that takes its place.
         let mut security = known.security.clone();
         *security = security.at_goal();
-        security.tls_names.clear();
-        if let Some(secret) = security.tls_secret.take() {
+        let is_successor = self.is_from(context, name);
+        if !is_successor {
+            security.tls_names.clear();
+        }
+        let keeps_certificate = match &security.tls_secret {
+            Some(secret) if is_successor => context
+                .cluster
+                .secret_if_allowed(secret, &mut BTreeSet::new())
+                .await?
+                .is_some(),
+            _ => false,
+        };
+        if let Some(secret) = security.tls_secret.take_if(|_| !keeps_certificate) {
             ui.warning(&format!("the source's --tls-secret {secret} is not taken over; without that flag, the new ensemble's own CA issues its certificate"));
         }
         Ok(Ensemble {
@@ -164,43 +181,31 @@ impl PreparedSnapshot {
         Box::pin(helper.upload(&params, &self.snapshot)).await
     }
 
-    /// Creates, fills and marks the first disk. Returns the new ensemble's UUID.
-    pub(crate) async fn write(
-        self,
-        context: &Context<'_>,
-        ensemble: &Ensemble,
-        timeout: Duration,
-        report: &StepReport,
-    ) -> Result<String, Error> {
-        let uuid = new_uuid()?;
-        let helper = DiskHelper::new(context, ensemble, Ownership::Claim(&uuid), timeout);
-        let claim = prepare_claim(&helper, &uuid, report.is_dry_run()).await?;
-        report.record([RestoreStep::CreateDisk]);
-        if report.is_dry_run() {
-            Box::pin(check_can_fill(context, ensemble)).await?;
-            report.record([RestoreStep::WriteData]);
-            return Ok(uuid);
+    /// Rewrites the ACLs. The mark stays that of the backup.
+    pub(super) fn repair_acls(&mut self, repair: &AclRepair) -> Result<(), Error> {
+        if repair.is_empty() {
+            return Ok(());
         }
-        self.send(&helper, &uuid, None).await?;
-        // A `create` that started before the disk existed has not seen it.
-        require_name_free(context, &ensemble.name, &claim).await?;
-        let mark = || async {
-            let marked = context
-                .cluster
-                .mark_filled(&claim, ensemble, &uuid, &self.mark);
-            Ok::<_, Error>(marked.await?)
-        };
-        if !poll::until(helper.time_left(), mark)
-            .await
-            .map_err(with_rerun_hint)?
-        {
-            return Err(claim_lost_error(&claim));
-        }
-        report.record([RestoreStep::WriteData]);
-        context.ui.status(&format!(
-            "the disk of server 1 has {} znodes of {}, as after transaction {}",
-            self.profile.znodes, self.manifest.name, self.manifest.zxid
-        ));
-        Ok(uuid)
+        self.rewrite(repair).map_err(|why| {
+            why.explain(
+                "cannot update the ACLs of the restored data".to_owned(),
+                self.manifest.name.as_ref(),
+            )
+        })
+    }
+
+    fn rewrite(&mut self, repair: &AclRepair) -> Result<(), ReadError> {
+        self.snapshot.rewind()?;
+        let ((), output) = checksum::write_hashed(TempFile::new()?, |output| {
+            repair.rewrite(&self.snapshot, output)
+        })?;
+        let (snapshot, file) = output.into_file(format!("snapshot.{:x}", self.summary.zxid));
+        (self.snapshot, self.file) = (snapshot.finish()?, file);
+        Ok(())
+    }
+
+    /// Whether the source had this name and namespace, and so the same DNS names.
+    pub(super) fn is_from(&self, context: &Context<'_>, name: &EnsembleName) -> bool {
+        self.manifest.name == name.as_str() && self.manifest.namespace == context.cluster.namespace
     }
 }

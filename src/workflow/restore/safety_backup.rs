@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
+use crate::backup::archive_writer::Backup;
 use crate::backup::capture::BackupCapture;
 use crate::backup::capture::require_exact;
 use crate::backup::capture::require_leaders_digest;
@@ -39,10 +40,20 @@ pub(crate) async fn take(
         now,
     };
     let mut backup = capture.copy_leader(timeout).await?;
+    record_users(context, name, &mut backup).await;
     // Only a backup that fails the checks below is ever left unwritten.
     if destination.write(&mut backup, now).await?.is_some() {
         destination.print_summary(&backup.manifest);
     }
     require_leaders_digest(&backup)?;
     require_exact(&backup)
+}
+
+/// Adds the users' names to a capture if they can be read. Otherwise, a restore names the logins
+/// in its ACLs.
+pub(crate) async fn record_users(context: &Context<'_>, name: &EnsembleName, backup: &mut Backup) {
+    let cluster = context.cluster;
+    if let Ok(identity) = cluster.identity_metadata(&cluster.namespace, name).await {
+        backup.manifest.record_users(name, &identity);
+    }
 }

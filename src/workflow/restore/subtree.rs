@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use crate::backup::input_source::BackupSource;
+use crate::backup::manifest::Manifest;
 use crate::backup::reader;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::LoginPolicy;
@@ -11,6 +12,7 @@ use crate::engine::client_session;
 use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::ensemble::Chroot;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::formatting;
 use crate::ensemble::observed::Intent;
@@ -31,6 +33,8 @@ use crate::workflow::restore::helper_pod::with_rerun_hint;
 use crate::workflow::restore::permissions::RESTORE_NEEDS;
 use crate::workflow::restore::settings_for_data;
 use crate::workflow::restore::step_report::StepReport;
+use crate::workflow::restore::subtree_access::SubtreeAccess;
+use crate::workflow::restore::subtree_access::require_no_conflict;
 use crate::workflow::write_limits;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
@@ -47,6 +51,9 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// The largest gap in a sequential znode counter that is filled. A larger one takes minutes and
 /// uses space on the servers' disks.
 const MAX_SEQUENCE_GAP: u32 = 1_000_000;
+
+const REFUSED: &str = "cannot restore znodes to";
+const OVERTAKEN: &str = "another change may have missed or discarded the restored znodes of";
 
 pub(crate) struct SubtreeOptions {
     pub(crate) name: EnsembleName,
@@ -65,8 +72,9 @@ pub(crate) async fn run(
     report: &StepReport,
 ) -> Result<Exit, Error> {
     let to = options.to.as_ref().unwrap_or(from);
-    let wanted = read_desired_znodes(context, options, backup, [from, to])?;
-    let mut session = open(context, options).await?;
+    let (mut wanted, manifest) = read_desired_znodes(context, options, backup, [from, to])?;
+    require_no_conflict(context, &options.name, REFUSED).await?;
+    let (mut session, seen) = open(context, options).await?;
     let ExistingZnodes {
         states: existing,
         ephemeral,
@@ -78,6 +86,16 @@ pub(crate) async fn run(
         return Err(scan_error(Code::NoAuth.into()));
     }
     require_parent(context, options, &mut session, &wanted[0], existing[0]).await?;
+    let source = |path: &str| source_path(path, [from, to]);
+    let repair = SubtreeAccess::repair(
+        context,
+        &seen,
+        manifest.as_ref(),
+        &mut wanted,
+        &existing,
+        source,
+    );
+    let access = Box::pin(repair).await?;
     let ops = skip_large_sequence_gaps(context, plan_ops(&wanted, &existing));
     write_limits::require_room(context, &options.name, &mut session, &ops).await?;
     // The session would expire while the user considers the prompt.
@@ -109,13 +127,17 @@ pub(crate) async fn run(
     }
     confirm_overwrite(context, options, others)?;
     let work = async {
-        let mut session = open(context, options).await?;
+        require_no_conflict(context, &options.name, REFUSED).await?;
+        access.require_current(&options.name).await?;
+        let (mut session, seen) = open(context, options).await?;
         batched_writes::apply(context.ui, &mut session, &ops)
             .await?
             .map_err(write_error)?;
         // A failure to close the session does not affect the result.
         let _ = session.close().await;
-        Ok::<_, Error>(())
+        let undisturbed = require_no_conflict(context, &options.name, OVERTAKEN).await;
+        let caught_up = access.catch_up(&seen).await;
+        undisturbed.and(caught_up)
     };
     let done = tokio::select! {
         done = tokio::time::timeout(options.timeout, work) => done,
@@ -134,6 +156,13 @@ pub(crate) async fn run(
     Ok(Exit::Success)
 }
 
+/// Returns the path that a restored znode has in the backup.
+fn source_path(path: &str, paths: [&Chroot; 2]) -> String {
+    let [from, to] = paths.map(|it| it.path().unwrap_or_default());
+    path.strip_prefix(to)
+        .map_or_else(|| path.to_owned(), |rest| format!("{from}{rest}"))
+}
+
 fn count(existing: &[ZnodeState], is: impl Fn(&ZnodeState) -> bool) -> usize {
     existing.iter().filter(|it| is(it)).count()
 }
@@ -144,7 +173,7 @@ fn read_desired_znodes(
     options: &SubtreeOptions,
     backup: &BackupSource,
     paths: [&Chroot; 2],
-) -> Result<Vec<DesiredZnode>, Error> {
+) -> Result<(Vec<DesiredZnode>, Option<Manifest>), Error> {
     let [from, to] = paths.map(|it| it.path().unwrap_or_default());
     if from != to && format!("{to}/").starts_with("/zookeeper/") {
         let text = format!("{to} is ZooKeeper's own: nothing is restored there");
@@ -186,7 +215,7 @@ fn read_desired_znodes(
             context.ui.warning(&text);
         }
     }
-    Ok(picker.nodes)
+    Ok((picker.nodes, summary.manifest))
 }
 
 /// Refuses before the first write if a request would exceed `jute.maxbuffer`. That is known only for the plugin's own ensembles.
@@ -214,7 +243,10 @@ async fn require_max_buffer(
 
 /// Opens a session, as the superuser if the password is readable, because ACLs may exclude everyone
 /// else.
-async fn open(context: &Context<'_>, options: &SubtreeOptions) -> Result<ServerSession, Error> {
+async fn open(
+    context: &Context<'_>,
+    options: &SubtreeOptions,
+) -> Result<(ServerSession, Observed), Error> {
     let seen = context.cluster.observe_pods(&options.name).await?;
     let Some(seen) = seen else {
         return Err(not_found_for_verb(context, &options.name, RESTORE_NEEDS).await);
@@ -228,7 +260,8 @@ async fn open(context: &Context<'_>, options: &SubtreeOptions) -> Result<ServerS
         let action = format!("restore znodes to ensemble {}", options.name);
         client_session::refuse_standalone(context, &seen, &action).await?;
     }
-    client_session::open_any_session(context, &seen, &login, REQUEST_TIMEOUT).await
+    let session = client_session::open_any_session(context, &seen, &login, REQUEST_TIMEOUT).await?;
+    Ok((session, seen))
 }
 
 /// With `--to`, the parent znode must already exist, because the backup does not define it.

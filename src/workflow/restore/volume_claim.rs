@@ -1,5 +1,6 @@
 //! Creates the claim that a backup is restored to, or takes over the claim of an interrupted run.
 
+use crate::cluster::change::delete;
 use crate::cluster::change::restore_disk::RestoreClaimState;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
@@ -15,6 +16,7 @@ use crate::workflow::restore::helper_pod::with_rerun_hint;
 pub(super) async fn prepare_claim(
     helper: &DiskHelper<'_>,
     uuid: &str,
+    has_identity: bool,
     is_dry_run: bool,
 ) -> Result<String, Error> {
     let (context, name) = (helper.context, &helper.ensemble.name);
@@ -23,7 +25,7 @@ pub(super) async fn prepare_claim(
         return Err(refused(name, why).hint("give it disks: --storage SIZE"));
     };
     let disk = claim.metadata.name.clone().unwrap_or_default();
-    require_name_free(context, name, &disk).await?;
+    require_name_free(context, name, &disk, has_identity).await?;
     let prepare = || async {
         if is_dry_run {
             return Ok(Some(context.cluster.preview_disk(&claim).await?));
@@ -41,7 +43,7 @@ pub(super) async fn prepare_claim(
     match prepared {
         RestoreClaimState::Acquired | RestoreClaimState::Changing => {
             // A concurrent `create` either sees the disk or is detected here.
-            require_name_free(context, name, &disk).await?;
+            require_name_free(context, name, &disk, has_identity).await?;
             Ok(disk)
         }
         RestoreClaimState::Filled => {
@@ -73,14 +75,17 @@ pub(super) async fn prepare_claim(
     }
 }
 
-/// Fails if the ensemble has any object other than `disk`.
+/// Fails if the ensemble has any object other than `disk` and, if the restore reuses an identity,
+/// its Secrets.
 pub(super) async fn require_name_free(
     context: &Context<'_>,
     name: &EnsembleName,
     disk: &str,
+    has_identity: bool,
 ) -> Result<(), Error> {
     let objects = context.cluster.owned_objects(name).await?;
-    let Some(other) = objects.iter().find(|object| object.name != disk) else {
+    let mut others = objects.iter().filter(|it| it.name != disk);
+    let Some(other) = others.find(|it| !has_identity || it.kind != delete::Kind::Identity) else {
         return Ok(());
     };
     let why = format!("{other} exists, and no existing data is replaced");

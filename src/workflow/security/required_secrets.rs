@@ -1,6 +1,7 @@
 //! Checks and creates the Secrets that an ensemble's TLS and SASL settings require.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use jiff::Timestamp;
@@ -33,7 +34,16 @@ const WRITE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Fails before anything is changed if a name is taken, or the Secret of `--tls-secret` is unusable.
 pub(crate) async fn check(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
-    check_names(context, ensemble)
+    check_reusing(context, ensemble, &BTreeSet::new()).await
+}
+
+/// Like `check`, but accepts the existing Secrets that a restore reuses.
+pub(crate) async fn check_reusing(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    reused: &BTreeSet<String>,
+) -> Result<(), Error> {
+    check_names(context, ensemble, reused)
         .await
         .map_err(with_tls_role)?;
     certificate_checks::check(context, ensemble)
@@ -41,14 +51,18 @@ pub(crate) async fn check(context: &Context<'_>, ensemble: &Ensemble) -> Result<
         .map_err(with_tls_role)
 }
 
-async fn check_names(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+async fn check_names(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    reused: &BTreeSet<String>,
+) -> Result<(), Error> {
     if !ensemble.security.needs_secrets() {
         return Ok(());
     }
     let (cluster, name) = (context.cluster, &ensemble.name);
     let new =
         &identity_secret::required_secrets(ensemble) - &cluster.registered_secrets(name).await?;
-    for (secret_name, secret) in cluster.secrets(&cluster.namespace, new).await? {
+    for (secret_name, secret) in cluster.secrets(&cluster.namespace, &new - reused).await? {
         let is_login = credential_secrets::text(&secret, USERNAME)
             .is_some_and(|it| name.user_secret(it) == secret_name);
         if !is_login && !object_facts::is_ours(&secret.metadata, name) {
@@ -102,7 +116,7 @@ pub(crate) async fn ensure(
         return Ok(());
     }
     let logins = async {
-        check_names(context, ensemble).await?;
+        check_names(context, ensemble, &BTreeSet::new()).await?;
         let (cluster, required) = (context.cluster, identity_secret::required_secrets(ensemble));
         cluster
             .register_secrets(&ensemble.name, |names| names.extend(required.clone()))

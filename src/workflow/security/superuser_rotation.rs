@@ -29,11 +29,11 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::manifest::credential_secrets;
-use crate::manifest::credential_secrets::PASSWORD_REVISION;
 use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
 use crate::manifest::credential_secrets::with_values;
 use crate::manifest::identity_secret;
 use crate::manifest::identity_secret::PASSWORD;
+use crate::manifest::user_records::IdentityRecords;
 use crate::plan::rolling::restart;
 use crate::plan::run_state::Run;
 use crate::poll::cancellation::interruptible;
@@ -162,17 +162,24 @@ async fn begin(context: &Context<'_>, name: &EnsembleName) -> Result<Secret, Err
     if credential_secrets::text(&identity, PREVIOUS_PASSWORD).is_some() {
         return Ok(identity);
     }
+    // A restore then knows that other hashes under this name may be revoked ones.
+    let records = IdentityRecords {
+        deleted_users: [SUPERUSER.to_owned()].into(),
+        ..IdentityRecords::default()
+    };
+    let identity = context
+        .cluster
+        .record_in_identity(name, &identity, &records)
+        .await?;
     let password = new_password()?;
     let digest = identity_secret::digest_id(SUPERUSER, &password);
     let previous = credential_secrets::text(&identity, PASSWORD);
-    let revision = credential_secrets::password_revision(&identity).saturating_add(1);
     let rotated = with_values(
         &identity,
         &[
             (PASSWORD, Some(&password)),
             (identity_secret::DIGEST, Some(&digest)),
             (PREVIOUS_PASSWORD, previous),
-            (PASSWORD_REVISION, Some(&revision.to_string())),
         ],
     );
     context.ui.status(&write_step(name));

@@ -14,6 +14,8 @@
 //! 10. `strip_sessions`: preparing a snapshot for another ensemble.
 //! 11. `subtree_restore`: restoring a subtree into a serving ensemble.
 
+pub(crate) mod acl_repair;
+pub(crate) mod acl_usage;
 pub(crate) mod child_lists;
 pub(crate) mod data_profiler;
 pub mod exact_from_fuzzy;

@@ -1,0 +1,319 @@
+//! Compares data that is restored to an existing ensemble with its users. The Secrets win.
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use k8s_openapi::api::core::v1::Secret;
+
+use crate::backup::manifest::Manifest;
+use crate::backup::saved_secrets::SavedSecrets;
+use crate::cluster::observe::known_users::UserSecrets;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::security::SUPERUSER;
+use crate::error::Error;
+use crate::manifest::credential_secrets;
+use crate::manifest::user_records::digest_ids;
+use crate::workflow::backup_schedule;
+use crate::workflow::restore::access_notes::AccessNotes;
+use crate::workflow::restore::secret_choice::copy_of;
+use crate::workflow::restore::secret_choice::is_login;
+use crate::workflow::restore::secret_choice::is_user_name;
+use crate::workflow::security::acl_rewrite::superuser_session;
+use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::snapshot::acl_repair::AclRepair;
+use crate::zookeeper::snapshot::acl_repair::Evidence;
+use crate::zookeeper::snapshot::acl_usage::AclUsage;
+use crate::zookeeper::user_acls::admitted_user;
+use crate::zookeeper::user_acls::revoked_user;
+
+/// The limit on the ACLs that are read from the servers.
+const MAX_LIVE_ACLS: usize = 200;
+
+pub(super) struct CurrentAccess<'a> {
+    notes: AccessNotes<'a>,
+    secrets: UserSecrets,
+    /// The ACL that the servers now have for the first znode of each id.
+    live: BTreeMap<&'a str, Vec<Acl>>,
+    /// Whether the data is from the ensemble's own disks.
+    is_survivor: bool,
+    /// The Secrets to create from the backup.
+    restored: Vec<Secret>,
+    /// The users that get their password back.
+    returning: Vec<String>,
+    /// Whether the servers reject the backup's client CA.
+    has_other_ca: bool,
+}
+
+impl<'a> CurrentAccess<'a> {
+    /// For the data of `repair --quorum`.
+    pub(super) async fn of_survivor(
+        context: &'a Context<'a>,
+        name: &'a EnsembleName,
+        usage: &'a AclUsage,
+    ) -> Result<Self, Error> {
+        let has_users = !usage.by_name.is_empty();
+        Ok(Self {
+            is_survivor: true,
+            ..Self::read(
+                AccessNotes {
+                    context,
+                    name,
+                    usage,
+                },
+                has_users,
+            )
+            .await?
+        })
+    }
+
+    pub(super) async fn of_backup(
+        context: &'a Context<'a>,
+        seen: &'a Observed,
+        usage: &'a AclUsage,
+        manifest: Option<&Manifest>,
+    ) -> Result<Self, Error> {
+        let name = &seen.name;
+        let mut former = manifest.map(Manifest::users).unwrap_or_default();
+        former.retain(|it| is_user_name(name, it));
+        let has_users = !usage.by_name.is_empty() || !former.is_empty();
+        let mut access = Self::read(
+            AccessNotes {
+                context,
+                name,
+                usage,
+            },
+            has_users,
+        )
+        .await?;
+        if access.secrets.users.digest_ids.is_empty() {
+            return Ok(access);
+        }
+        let users = &mut access.secrets.users;
+        former.retain(|it| !users.digest_ids.contains_key(it) && !users.deleted.contains(it));
+        // Earlier releases did not record the users that they deleted.
+        if !former.is_empty()
+            && let Ok((_, uid @ Some(_))) = context.cluster.intent(name).await
+            && manifest.is_some_and(|it| it.uid == uid)
+        {
+            users.deleted.append(&mut former);
+        }
+        Box::pin(access.read_live_acls(seen)).await;
+        access.learn_from_live_acls();
+        let users = &mut access.secrets.users;
+        for user in former.difference(&users.deleted) {
+            users.digest_ids.insert(user.clone(), Vec::new());
+        }
+        Ok(access)
+    }
+
+    async fn read(notes: AccessNotes<'a>, has_users: bool) -> Result<Self, Error> {
+        Ok(Self {
+            secrets: if has_users {
+                notes.context.cluster.known_users(notes.name).await?
+            } else {
+                UserSecrets::default()
+            },
+            notes,
+            live: BTreeMap::new(),
+            is_survivor: false,
+            restored: Vec::new(),
+            returning: Vec::new(),
+            has_other_ca: false,
+        })
+    }
+
+    /// A restore must work without servers, and then the Secrets alone decide.
+    async fn read_live_acls(&mut self, seen: &Observed) {
+        let mut entries = Vec::from_iter(self.notes.usage.entries());
+        entries.sort_by_key(|(_, it, _)| self.secrets.users.mismatch(it).is_none());
+        let paths: BTreeSet<&str> = entries.iter().take(MAX_LIVE_ACLS).map(|it| it.2).collect();
+        if paths.is_empty() {
+            return;
+        }
+        let Ok(mut session) = superuser_session(self.notes.context, seen).await else {
+            return;
+        };
+        for path in paths {
+            match session.get_acl(path).await {
+                Ok((acl, _)) => drop(self.live.insert(path, acl)),
+                Err(SessionError::Server(_)) => {}
+                Err(_) => return,
+            }
+        }
+        drop(session.close().await);
+    }
+
+    /// Adds the deletions that are not recorded, and the new passwords of users without a readable
+    /// Secret.
+    fn learn_from_live_acls(&mut self) {
+        for (user, entry, path) in self.notes.usage.entries() {
+            let evidence = self.live_evidence(user, entry, path);
+            let users = &mut self.secrets.users;
+            if evidence == Evidence::Revoked {
+                users.deleted.insert(user.to_owned());
+            } else if evidence == Evidence::Nothing
+                && entry.scheme == "digest"
+                && let Some(ids) = users.digest_ids.get_mut(user).filter(|it| it.is_empty())
+            {
+                let live = self.live.get(path).into_iter().flatten();
+                let own =
+                    live.filter(|it| it.scheme == "digest" && admitted_user(it) == Some(user));
+                ids.extend(own.map(|it| it.id.clone()));
+            }
+        }
+    }
+
+    fn live_evidence(&self, user: &str, entry: &Acl, path: &str) -> Evidence {
+        let live = || self.live.get(path).into_iter().flatten();
+        if live().any(|it| it.scheme == entry.scheme && it.id == entry.id) {
+            Evidence::InUse
+        } else if live().any(|it| revoked_user(it) == Some(user)) {
+            Evidence::Revoked
+        } else {
+            Evidence::Nothing
+        }
+    }
+
+    pub(super) fn repair(&self) -> AclRepair {
+        let UserSecrets {
+            users, revisions, ..
+        } = &self.secrets;
+        AclRepair::new(users, self.notes.usage, |user, entry, path| {
+            // Another hash then belongs to an application that uses the same name.
+            let has_first_password = !users.deleted.contains(user)
+                && (user == SUPERUSER || self.is_survivor && revisions.get(user) == Some(&1));
+            if has_first_password {
+                Evidence::InUse
+            } else {
+                self.live_evidence(user, entry, path)
+            }
+        })
+    }
+
+    /// The users whose Secret is known to lack a password.
+    fn without_password(&self) -> Vec<String> {
+        let UserSecrets {
+            users, forbidden, ..
+        } = &self.secrets;
+        let is_readable = |it: &str| !forbidden.contains(&self.notes.name.user_secret(it));
+        let all = users.digest_ids.iter();
+        all.filter(|(user, ids)| ids.is_empty() && *user != SUPERUSER && is_readable(user))
+            .map(|(user, _)| user.clone())
+            .collect()
+    }
+
+    /// Plans to bring back the users and CAs that the ensemble lacks although nobody revoked them.
+    pub(super) async fn add_missing(
+        &mut self,
+        ensemble: &Ensemble,
+        saved: &SavedSecrets,
+    ) -> Result<(), Error> {
+        let (cluster, name) = (self.notes.context.cluster, &ensemble.name);
+        for user in self.without_password() {
+            let (secret, forbidden) = (name.user_secret(&user), &mut self.secrets.forbidden);
+            let existing = cluster.secret_if_allowed(&secret, forbidden).await?;
+            let loaded = ensemble.security.sasl_users.get(&user);
+            let copy = saved.users.get(&user).filter(|it| {
+                loaded.is_none_or(|loaded| *loaded == credential_secrets::password_revision(it))
+            });
+            let ids = match (&existing, copy) {
+                (Some(it), _) if is_login(it, name, &user) => digest_ids(&user, it),
+                (None, Some(it)) if !forbidden.contains(&secret) => {
+                    self.restored.push(copy_of(it, ensemble, secret));
+                    digest_ids(&user, it)
+                }
+                _ => continue,
+            };
+            self.secrets.users.digest_ids.insert(user.clone(), ids);
+            self.returning.push(user);
+        }
+        for domain in TrustDomain::ALL {
+            let Some(copy) = saved.ca(domain).filter(|_| ensemble.security.tls.is_on()) else {
+                continue;
+            };
+            let Some(server) = cluster.get(&domain.server_secret(name)).await? else {
+                continue;
+            };
+            let trusted = credential_secrets::certificates(&server).trusted;
+            let ca = credential_secrets::ca_certificates(copy);
+            let is_trusted = ca.certificate().is_some_and(|it| trusted.contains(it));
+            self.has_other_ca |= domain == TrustDomain::Client && !is_trusted;
+            let is_current = trusted.len() == ca.trusted.len()
+                && trusted.iter().all(|it| ca.trusted.contains(it));
+            let secret = domain.ca_secret(name);
+            if is_current && cluster.get::<Secret>(&secret).await?.is_none() {
+                self.restored.push(copy_of(copy, ensemble, secret));
+            }
+        }
+        Ok(())
+    }
+
+    /// Writes what `add_missing` planned.
+    pub(super) async fn write_missing(&self, ensemble: &Ensemble) -> Result<(), Error> {
+        let (cluster, name) = (self.notes.context.cluster, self.notes.name);
+        if !self.returning.is_empty() {
+            let secrets = || self.returning.iter().map(|it| name.user_secret(it));
+            cluster
+                .register_secrets(name, |all| all.extend(secrets()))
+                .await?;
+            backup_schedule::keep_working(self.notes.context, Some(ensemble), ensemble).await;
+        }
+        for secret in &self.restored {
+            cluster.write_secret(None, secret).await?;
+        }
+        Ok(())
+    }
+
+    /// Prints what `add_missing` planned.
+    pub(super) fn print_missing(&self, ensemble: &Ensemble) {
+        let (notes, name, security) = (&self.notes, &ensemble.name, &ensemble.security);
+        let ui = notes.context.ui;
+        for secret in self.restored.iter().flat_map(|it| &it.metadata.name) {
+            ui.status(&format!(
+                "the missing Secret {secret} is restored from the backup"
+            ));
+        }
+        for user in &self.returning {
+            let secret = name.user_secret(user);
+            ui.warning(&format!(
+                "user {user} comes back, with the password in Secret {secret}"
+            ));
+            if security.has_sasl() && !security.sasl_users.contains_key(user) {
+                notes.hint(
+                    "afterwards, enable its SASL login",
+                    &format!("user create {name} {user}"),
+                );
+            }
+        }
+        if self.has_other_ca {
+            ui.warning(
+                "the ensemble keeps its client CA, so clients with files from the backup's CA are \
+                 locked out",
+            );
+            notes.hint(
+                "to issue new files",
+                &format!("tls client {name} USER --secret"),
+            );
+        }
+    }
+
+    /// Prints how the ACLs compare with the Secrets.
+    pub(super) fn print(&self) {
+        let notes = &self.notes;
+        notes.repair(&self.repair());
+        for user in self.without_password() {
+            notes.missing_password(&user);
+        }
+        for secret in &self.secrets.forbidden {
+            notes.forbidden(secret);
+        }
+        if !self.is_survivor && !self.secrets.users.digest_ids.is_empty() {
+            notes.other_logins(&self.secrets.users);
+        }
+    }
+}
