@@ -116,7 +116,7 @@ fn log(zxid: i64) -> Vec<u8> {
     log_of(zxid, "/late")
 }
 
-fn log_of(zxid: i64, path: &str) -> Vec<u8> {
+pub(crate) fn log_of(zxid: i64, path: &str) -> Vec<u8> {
     let mut bytes = Encoder::default();
     bytes.long(7).int(0).long(zxid).long(0).int(1);
     bytes

@@ -1,12 +1,15 @@
 //! `restore` to a new ensemble: the objects that it creates and leaves, and its refusals.
 
+mod access_fixture;
 mod create_from;
+mod credentials;
 mod damaged_disks;
 mod data_limits;
 mod dry_run;
 mod in_place;
 mod preempted;
 mod repair_quorum;
+mod revoked_access;
 mod subtree;
 
 use std::path::PathBuf;

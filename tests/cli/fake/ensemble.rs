@@ -278,7 +278,7 @@ impl FakeServers {
             tokio::time::sleep(delay).await;
         }
         if port == 2888 {
-            let copied = self.tree(|it| it.copied.clone());
+            let copied = self.tree(|it| it.clone());
             return leader_sync::serve(&mut stream, &self.question(&pod, "copy"), &copied).await;
         }
         if port == 9000 {

@@ -11,6 +11,7 @@ use tokio::io::AsyncWriteExt as _;
 use tokio::io::DuplexStream;
 
 use crate::fake::server::Server;
+use crate::fake::tree::Tree;
 
 /// The last transaction in the tree.
 const ZXID: i64 = 0x1_0000_0004;
@@ -36,7 +37,7 @@ pub(crate) enum SnapshotSupport {
 
 /// The AdminServer's response to `snapshot`, if it supports the command.
 pub(crate) fn snapshot(server: &Server) -> Option<Vec<u8>> {
-    let mut tree = written(&[]);
+    let mut tree = written(&Tree::default());
     if let Some((path, zxid)) = server.own_znode {
         let node = StoredZnode {
             path: path.to_owned(),
@@ -66,7 +67,7 @@ pub(crate) fn snapshot(server: &Server) -> Option<Vec<u8>> {
 }
 
 /// Serves an observer whose first bytes have already been read.
-pub(crate) async fn serve(stream: &mut DuplexStream, server: &Server, more: &[StoredZnode]) {
+pub(crate) async fn serve(stream: &mut DuplexStream, server: &Server, more: &Tree) {
     let mut words = [0; 256];
     let _ = stream.read(&mut words).await;
     let _ = stream.write_all(&packet(17, 1 << 32, &[0, 1, 0, 0])).await;
@@ -106,15 +107,24 @@ fn packet(kind: i32, zxid: i64, data: &[u8]) -> Vec<u8> {
 }
 
 /// The serialized tree and its digest.
-fn tree(more: &[StoredZnode]) -> (Vec<u8>, u64) {
+fn tree(more: &Tree) -> (Vec<u8>, u64) {
     let (file, digest) = written(more).end().unwrap();
     (file[BEFORE..file.len() - BEHIND].to_vec(), digest)
 }
 
-fn written(more: &[StoredZnode]) -> Writer<Vec<u8>> {
+/// Writes four fixed znodes, and the other top-level znodes of `more` that have a digest entry.
+fn written(more: &Tree) -> Writer<Vec<u8>> {
+    let protected = (1..).zip(&more.nodes).filter(|(_, (path, znode))| {
+        path.rfind('/') == Some(0)
+            && !["/", "/app", "/b"].contains(&path.as_str())
+            && znode.acl.iter().any(|it| it.scheme == "digest")
+    });
     let head = Head {
         sessions: vec![(7, 4000)],
-        ..Head::default()
+        acls: protected
+            .clone()
+            .map(|(id, (_, it))| (id, it.acl.clone()))
+            .collect(),
     };
     let mut tree = Writer::new(Vec::new(), &head).unwrap();
     for (path, data) in [("", ""), ("/app", "hello"), ("/app/a", "you"), ("/b", "")] {
@@ -126,7 +136,16 @@ fn written(more: &[StoredZnode]) -> Writer<Vec<u8>> {
         };
         tree.node(&node).unwrap();
     }
-    for node in more {
+    for (acl, (path, znode)) in protected {
+        let node = StoredZnode {
+            path: path.clone(),
+            data: znode.data.clone(),
+            acl,
+            stat: StatPersisted::new(3, 1000, 0),
+        };
+        tree.node(&node).unwrap();
+    }
+    for node in &more.copied {
         tree.node(node).unwrap();
     }
     tree

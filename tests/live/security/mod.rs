@@ -12,4 +12,5 @@ mod logins;
 mod manual_sasl;
 mod operations;
 mod quorum_ports;
+mod recovery;
 mod unusable_secrets;

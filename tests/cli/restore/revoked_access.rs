@@ -1,0 +1,324 @@
+//! A restore to an existing ensemble keeps current passwords working, and revoked ones revoked.
+
+use serde_json::json;
+
+use crate::backup::disk_archives::packed;
+use crate::backup::log_of;
+use crate::backup::unpacked;
+use crate::clone::ready;
+use crate::fake::World;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
+use crate::restore::access_fixture::Source;
+use crate::restore::access_fixture::data;
+use crate::restore::access_fixture::digest;
+use crate::restore::access_fixture::live_acl;
+use crate::restore::access_fixture::run;
+use crate::restore::access_fixture::sent_acl;
+use crate::restore::in_place::changes;
+
+const IN_PLACE: &str = "restore zk --no-backup --confirm zk --timeout 20s";
+
+/// Returns an ensemble whose users have changed since its backup.
+async fn changed(flags: &str) -> (Source, String) {
+    let source = Source::new(flags).await;
+    let from = source.backup().await;
+    source.revoke().await;
+    source.world.api.reset();
+    (source, from)
+}
+
+fn remove_znodes(world: &World) {
+    for path in ["/own", "/gone", "/solr"] {
+        world.servers.tree(|it| it.remove(path));
+    }
+}
+
+#[track_caller]
+fn assert_matches_secrets(world: &World, acl: fn(&World, &str) -> Vec<String>) {
+    let mut own = acl(world, "/own");
+    own.retain(|it| it.starts_with("digest"));
+    assert_eq!(own, [digest(world, "app", "zk-user-app")]);
+    assert_eq!(acl(world, "/gone"), ["digest:gone:revoked"]);
+    assert_eq!(acl(world, "/solr"), ["digest:solr:hash"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_users_are_named_first_and_the_secrets_win() {
+    let source = Source::new("--tls=both --sasl").await;
+    let (world, from) = (&source.world, source.encrypted_backup("old").await);
+    assert_eq!(live_acl(world, "/gone").len(), 3);
+    source.revoke().await;
+    remove_znodes(world);
+    let before = data(world, "zk-user-app");
+    for flag in ["--dry-run", ""] {
+        let said = world
+            .zk_answering("no", &format!("restore zk {from} {flag}"))
+            .await;
+        let (notes, _) = said.stderr.split_once("Warning: this ").unwrap();
+        for text in [
+            "user app has another password",
+            "user gone was deleted",
+            "admit: solr\n",
+        ] {
+            assert!(notes.contains(text), "{said}");
+        }
+    }
+    run(world, &format!("{IN_PLACE} {from}")).await;
+    assert_matches_secrets(world, sent_acl);
+    assert_eq!(sent_acl(world, "/own")[1..], ["sasl:app", "x509:CN=app"]);
+    assert_eq!(data(world, "zk-user-app"), before);
+    assert!(data(world, "zk-user-gone").is_null());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_resumed_restore_sends_the_same_acls() {
+    let (whole, from) = changed("").await;
+    run(&whole.world, &format!("{IN_PLACE} {from}")).await;
+    for at in changes(&whole.world).into_iter().step_by(3) {
+        let (source, from) = changed("").await;
+        let (world, line) = (&source.world, format!("{IN_PLACE} {from}"));
+        world.api.fault(Trigger::After(at), ApiFault::Drop);
+        assert_ne!(world.zk(&line).await.exit as u8, 0);
+        world.api.reset();
+        run(world, &line).await;
+        assert_matches_secrets(world, sent_acl);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn both_passwords_work_during_a_rotation() {
+    let source = Source::new("").await;
+    let (world, from) = (&source.world, source.backup().await);
+    let old = digest(world, "app", "zk-user-app");
+    run(world, "user passwd zk app").await;
+    run(world, &format!("{IN_PLACE} {from}")).await;
+    assert_eq!(
+        sent_acl(world, "/own"),
+        [old, digest(world, "app", "zk-user-app")]
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_application_with_a_users_name_keeps_its_password() {
+    let source = Source::new("").await;
+    let world = &source.world;
+    run(world, "user create zk solr").await;
+    world
+        .servers
+        .tree(|it| it.protect("/admin", "digest:super:theirs:rwcda"));
+    let from = source.backup().await;
+    world.servers.tree(|it| it.remove("/admin"));
+    let said = run(world, &format!("{IN_PLACE} {from}")).await;
+    assert!(said.contains("user create zk solr --path /solr"), "{said}");
+    assert_eq!(sent_acl(world, "/solr"), ["digest:solr:hash"]);
+    assert_eq!(sent_acl(world, "/admin"), ["digest:super:theirs"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_new_user_of_the_same_name_revives_no_certificate() {
+    let (source, from) = changed("--tls=both").await;
+    let world = &source.world;
+    run(world, "user create zk gone").await;
+    run(world, &format!("{IN_PLACE} {from}")).await;
+    let current = digest(world, "gone", "zk-user-gone");
+    assert_eq!(sent_acl(world, "/gone"), [&current, "digest:gone:revoked"]);
+}
+
+/// The backup's list of users shows the deletion, and for a bare snapshot the current ACLs do.
+#[tokio::test(start_paused = true)]
+async fn a_deletion_by_an_earlier_release_holds() {
+    for is_bare in [false, true] {
+        let (source, from) = changed("").await;
+        let world = &source.world;
+        world.api.store(|store| {
+            store.change("secrets", "zk-identity", |it| {
+                it["metadata"]["annotations"]["kubectl-zk/deleted-users"] = json!("");
+            });
+        });
+        if is_bare {
+            std::fs::write(source.file("zk.tgz"), disk(&source)).unwrap();
+        } else {
+            remove_znodes(world);
+        }
+        run(world, &format!("{IN_PLACE} {from}")).await;
+        assert_matches_secrets(world, sent_acl);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn revocations_include_the_superuser_and_outlive_the_namespace() {
+    let source = Source::new("").await;
+    let entry = digest(&source.world, "super", "zk-identity") + ":rwcda";
+    source.world.servers.tree(|it| it.protect("/admin", &entry));
+    let old = source.encrypted_backup("old").await;
+    source.revoke().await;
+    run(&source.world, "user passwd zk --superuser").await;
+    remove_znodes(&source.world);
+    let (successor, new) = (World::default(), source.encrypted_backup("new").await);
+    ready(&successor);
+    run(&successor, &format!("create zk {new}")).await;
+    for world in [&source.world, &successor] {
+        run(world, &format!("{IN_PLACE} {old}")).await;
+        assert_matches_secrets(world, sent_acl);
+        assert_eq!(
+            sent_acl(world, "/admin"),
+            [digest(world, "super", "zk-identity")]
+        );
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_ensemble_that_never_had_the_users_gets_them() {
+    let source = Source::new("--tls=both").await;
+    let (world, from) = (&source.world, source.encrypted_backup("old").await);
+    let (password, acl) = (data(world, "zk-user-app"), live_acl(world, "/own"));
+    run(world, "delete zk --delete-data").await;
+    remove_znodes(world);
+    run(world, "create zk --tls=both").await;
+    let ca = data(world, "zk-client-ca");
+    let said = run(world, &format!("{IN_PLACE} {from}")).await;
+    assert!(
+        said.contains("user app comes back") && said.contains("keeps its client CA"),
+        "{said}"
+    );
+    assert_eq!(
+        (data(world, "zk-user-app"), data(world, "zk-client-ca")),
+        (password, ca)
+    );
+    assert_eq!(sent_acl(world, "/own"), acl);
+    assert!(
+        world
+            .zk("user list zk")
+            .await
+            .stdout
+            .contains("zk-user-app")
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_forbidden_secret_is_named_and_the_current_acl_decides() {
+    let (source, from) = changed("").await;
+    let world = &source.world;
+    world.api.fault(
+        Trigger::Always("get secrets/zk-user-app"),
+        ApiFault::Forbidden,
+    );
+    let said = run(world, &format!("{IN_PLACE} {from}")).await;
+    assert!(
+        said.contains("not compared with Secret zk-user-app"),
+        "{said}"
+    );
+    assert_matches_secrets(world, sent_acl);
+}
+
+/// A server's disk with the data of the backup.
+fn disk(source: &Source) -> Vec<u8> {
+    let mut files = unpacked(&std::fs::read(source.file("zk.tgz")).unwrap());
+    files.remove("manifest.json");
+    files.insert("currentEpoch".to_owned(), b"1".to_vec());
+    files.insert("log.100000006".to_owned(), log_of(0x1_0000_0006, "/late"));
+    let within = |(name, bytes)| (format!("version-2/{name}"), bytes);
+    packed(&files.into_iter().map(within).collect::<Vec<_>>())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_quorum_repair_from_older_disks_revives_nobody() {
+    let (source, _) = changed("").await;
+    let world = &source.world;
+    run(world, "user create zk solr").await;
+    for id in 1..=3 {
+        world
+            .servers
+            .helper_pod(|it| it.disks.insert(id, disk(&source)));
+        world
+            .servers
+            .set_behaviour(id, Behaviour::Electing(usize::MAX));
+    }
+    run(
+        world,
+        &format!(
+            "repair zk --quorum --confirm zk --save-to {}",
+            source.file("")
+        ),
+    )
+    .await;
+    assert_matches_secrets(world, sent_acl);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_subtree_gets_the_current_acls() {
+    let (source, from) = changed("--tls=both --sasl").await;
+    let (world, line) = (&source.world, format!("restore zk {from} --path /"));
+    remove_znodes(world);
+    let said = run(world, &format!("{line} --dry-run")).await;
+    assert!(
+        said.contains("user app has another") && said.contains("user gone was deleted"),
+        "{said}"
+    );
+    run(world, &line).await;
+    assert_matches_secrets(world, live_acl);
+    run(world, &format!("{line}own --to /copy")).await;
+    assert_eq!(live_acl(world, "/copy"), live_acl(world, "/own"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_subtree_follows_a_password_that_changes_during_its_writes() {
+    let (source, from) = changed("").await;
+    let (world, line) = (&source.world, format!("restore zk {from} --path /"));
+    remove_znodes(world);
+    run(world, &line).await;
+    let requests = world.api.count();
+    for at in 1..=requests {
+        let (source, from) = changed("").await;
+        let (world, line) = (&source.world, format!("restore zk {from} --path /"));
+        remove_znodes(world);
+        let passwd = ApiFault::Meanwhile(|store| {
+            store.change("secrets", "zk-user-app", |it| {
+                it["data"]["password"] = json!("bmV3")
+            });
+        });
+        world.api.fault(Trigger::At(at), passwd);
+        if world.zk(&line).await.stderr.contains("have just changed") {
+            run(world, &line).await;
+        }
+        assert_matches_secrets(world, live_acl);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_subtree_is_refused_only_beside_a_change_that_would_harm_it() {
+    for (change, request, is_refused) in [
+        (
+            "restore zk --no-backup --confirm zk FROM",
+            "delete statefulsets",
+            true,
+        ),
+        ("delete zk", "delete statefulsets", true),
+        ("user passwd zk app", "patch secrets/zk-user-app", true),
+        (
+            "scale zk --replicas 5",
+            "apply statefulsets/zk-server-4",
+            false,
+        ),
+    ] {
+        let (source, from) = changed("").await;
+        let world = &source.world;
+        world.api.fault(Trigger::Always(request), ApiFault::Hangs);
+        let change = change.replace("FROM", &from) + " --yes";
+        let stalled = tokio::time::timeout(std::time::Duration::from_secs(5), world.zk(&change));
+        assert!(stalled.await.is_err(), "{change}");
+        let said = world.zk(&format!("restore zk {from} --path /app")).await;
+        assert_eq!(
+            said.stderr.contains("wait for that change"),
+            is_refused,
+            "{said}"
+        );
+        assert_eq!(
+            world.servers.tree(|it| it.nodes.contains_key("/app")),
+            !is_refused,
+            "{said}"
+        );
+    }
+}
