@@ -247,10 +247,9 @@ async fn an_update_that_broke_the_only_server_can_be_undone() {
             .store(|it| it.controllers.set_outcome("zk-server-1", fate))
     };
     decide(PodOutcome::Ended(1, "Unrecognized option"));
-    world
-        .zk(&format!("update zk {TTL_ON} --jvm-flags=-Xwrong"))
-        .await
-        .failed();
+    let line = format!("update zk {TTL_ON} --jvm-flags=-Xwrong --timeout 20s");
+    let broken = world.zk(&line).await;
+    assert!(broken.stderr.contains("server 1: crashed"), "{broken}");
     decide(PodOutcome::Runs);
     world.zk("update zk --undo").await.succeeded();
 }

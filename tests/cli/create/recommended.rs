@@ -120,11 +120,11 @@ async fn without_the_right_to_read_limit_ranges_a_hint_adds_the_request() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn flags_that_drop_the_request_of_retained_disks_get_the_default() {
+async fn flags_that_omit_the_request_of_retained_disks_keep_it() {
     let world = created("--cpu 1").await;
     world.zk("delete zk --yes").await.succeeded();
     world.zk("create zk --memory 2Gi").await.succeeded();
-    assert_eq!(cpu(&world, "zk"), json!(["250m", null]));
+    assert_eq!(cpu(&world, "zk"), json!(["1", null]));
 }
 
 async fn type_hint(world: &World, stderr: &str, purpose: &str) {

@@ -13,7 +13,7 @@ fn of_create() {
     Safe to run again: it completes a partial ensemble and leaves a complete one unchanged. If the flags
     differ from the ensemble's settings, it fails and lists the differences. With only a name, it keeps
     the current settings. Disks retained from a deleted ensemble of the same name are reused with their
-    data.
+    data, and with the settings that the flags omit.
 
     Usage: kubectl zk create [OPTIONS] <NAME>
 

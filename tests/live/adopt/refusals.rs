@@ -65,3 +65,18 @@ fn stackable() {
         "TLS among themselves",
     );
 }
+
+#[live_test(tier = full, area = adopt, minutes = 1)]
+fn a_limit_that_the_data_exceeds() {
+    let (namespace, name) = (Namespace::new("adopt-limit"), "pinot-zookeeper");
+    deploy(&namespace, include_str!("layouts/pinot.yaml"));
+    await_serving(&namespace.ensemble(name), 3);
+    namespace
+        .zk(&["znode", "create", name, "/big", &"x".repeat(30_000)])
+        .ok();
+    namespace
+        .zk(&["adopt", name, "--yes", "--jvm-flags=-Djute.maxbuffer=8192"])
+        .exits_with(1)
+        .stderr_contains("znode /big has 30000 bytes");
+    assert!(namespace.objects().is_empty());
+}
