@@ -1,6 +1,7 @@
 //! The driver: previews and runs the planners that change a running ensemble, and prints the reason
 //! for each wait. `control_loop` is the part that a restore shares.
 
+mod client_trial;
 pub(crate) mod control_loop;
 pub(crate) mod endpoint_removal;
 mod observation;
@@ -10,12 +11,14 @@ use std::cell::Cell;
 use std::cell::RefCell;
 use std::time::Duration;
 
+use futures::future::join_all;
 use tokio::time::Instant;
 
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::observe::poller::Decided;
 use crate::engine::Context;
+use crate::engine::driver::client_trial::ClientTrial;
 use crate::engine::driver::control_loop::Decision;
 use crate::engine::driver::control_loop::Reconciler;
 use crate::engine::driver::control_loop::reconcile;
@@ -35,12 +38,16 @@ use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::engine::refusal_hints::refusal_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::members::scale::PERSIST_DELAY;
+use crate::plan::refusal::Refusal;
+use crate::plan::rolling::client_checks::ClientChecks;
+use crate::plan::rolling::client_checks::Verdict;
 use crate::plan::run_state::Run;
 use crate::plan::simulate;
 use crate::plan::simulate::Plan;
@@ -55,6 +62,9 @@ use crate::view::steps::StepsView;
 
 /// How long a transient refusal is retried, for example during an election or a server's restart.
 const TRANSIENT_GRACE: Duration = Duration::from_secs(10);
+
+/// The pause after a client's attempt has failed.
+const CLIENT_RETRY_DELAY: Duration = Duration::from_secs(2);
 
 /// The maximum age of an observation on which a reconfig is based. It is shorter than the time for
 /// which the member list must be stable before a server is stopped, so by then any reconfig decided
@@ -147,6 +157,8 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
             lease,
             pace: &pace,
             state: &state,
+            trial: ClientTrial::new(self.context),
+            client_checks: ClientChecks::default(),
             poller: DriverPoller::new(self.context, self.name),
             progress: RefCell::new(Progress::new(self.context.ui)),
             began: Instant::now(),
@@ -258,9 +270,71 @@ struct EnsembleReconciler<'a, N, C> {
     lease: &'a ChangeLease<'a>,
     pace: &'a Pace,
     state: &'a RefCell<DriverState>,
+    trial: ClientTrial<'a>,
+    client_checks: ClientChecks,
     poller: DriverPoller<'a>,
     progress: RefCell<Progress<'a>>,
     began: Instant,
+}
+
+impl<N, C> EnsembleReconciler<'_, N, C> {
+    /// Returns whether `next` may take effect. After an attempt it may not, because a server can
+    /// have failed meanwhile.
+    async fn check_clients(&mut self, seen: &Observed, next: &Next) -> Result<bool, Error> {
+        let context = self.drive.context;
+        loop {
+            let verdict = self
+                .client_checks
+                .judge(seen, next, &self.state.borrow().steps);
+            match verdict {
+                Verdict::Proceed => return Ok(true),
+                Verdict::Try(members) => {
+                    self.try_as_client(seen, members).await;
+                    return Ok(false);
+                }
+                Verdict::Warn(id, why) => context.ui.warning(&format!(
+                    "server {id}: {why}; continuing, because clients failed before this change too"
+                )),
+                Verdict::Stop(id, why) => {
+                    let refusal = Refusal::Stuck(vec![(id, why)]);
+                    let mut error =
+                        refusal_error(context, seen, &refusal, &self.drive.attempt).await;
+                    let logs = format!("kubectl zk logs {} --id {id}", seen.name);
+                    error.hints.insert(0, context.in_namespace(&logs));
+                    return Err(error);
+                }
+            }
+        }
+    }
+
+    async fn try_as_client(&mut self, seen: &Observed, members: Vec<&Member>) {
+        let trial = &self.trial;
+        let attempts = members.into_iter().map(|it| async move {
+            let pod = it.pod.as_ref()?;
+            Some((
+                it.id,
+                pod,
+                trial.run(seen, pod, it.has_outdated_pod()).await,
+            ))
+        });
+        let mut reason = None;
+        for (id, pod, result) in join_all(attempts).await.into_iter().flatten() {
+            match result {
+                Ok(failure) => {
+                    reason = reason.or(failure
+                        .as_ref()
+                        .map(|it| format!("server {id}: {}", it.why)));
+                    self.client_checks.record(pod, failure);
+                }
+                Err(fault) => reason = Some(fault.to_string()),
+            }
+        }
+        if let Some(reason) = reason {
+            show_wait_reason(self.state, &self.progress, seen, reason);
+            tokio::time::sleep(CLIENT_RETRY_DELAY).await;
+        }
+        self.pace.skip_wait();
+    }
 }
 
 impl<N, C> Reconciler for EnsembleReconciler<'_, N, C>
@@ -288,6 +362,9 @@ where
         };
         pace.record_state(stage_fingerprint(&seen));
         let next = drive.check_lease(self.lease, &seen, next).await;
+        if !Box::pin(self.check_clients(&seen, &next)).await? {
+            return Ok(Decision::Wait);
+        }
         if !matches!(next, Next::Refuse(_)) {
             state.borrow_mut().refused_since = None;
         }

@@ -4,6 +4,7 @@
 //! Down servers go first, then followers and observers, and the leader last. A serving server is
 //! restarted only while all others are in sync, starting with any that is losing its disk.
 
+pub(crate) mod client_checks;
 pub(crate) mod move_disks;
 pub mod replace;
 pub mod restart;

@@ -3,7 +3,6 @@
 //! a full observation.
 
 mod probe_cache;
-mod tls_warm_up;
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -17,7 +16,6 @@ use crate::cluster::observe::lists::ObjectLists;
 use crate::cluster::observe::object_summary::Pod;
 use crate::cluster::observe::object_summary::Summary;
 use crate::cluster::observe::poller::probe_cache::ProbeCache;
-use crate::cluster::observe::poller::tls_warm_up::TlsWarmUp;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -36,7 +34,6 @@ pub struct Poller<'a> {
     name: &'a EnsembleName,
     probe_options: ProbeOptions,
     cache: RefCell<Option<Cache>>,
-    warm_up: TlsWarmUp,
 }
 
 /// A decision and the observation that it is based on.
@@ -65,7 +62,6 @@ impl<'a> Poller<'a> {
             name,
             probe_options,
             cache: RefCell::default(),
-            warm_up: TlsWarmUp::default(),
         }
     }
 
@@ -98,16 +94,8 @@ impl<'a> Poller<'a> {
         if let Some(light) = light.filter(|light| waits(&light.next)) {
             return Ok(Some(light));
         }
-        let mut looked = Instant::now();
-        let mut whole = self.observe_fully().await?;
-        if let Some(seen) = &whole
-            && Box::pin(self.warm_up.run(self.cluster, seen)).await
-        {
-            // A server may have failed during the handshake.
-            looked = Instant::now();
-            whole = self.observe_fully().await?;
-        }
-        let whole = whole.map(|seen| of(seen, looked));
+        let looked = Instant::now();
+        let whole = self.observe_fully().await?.map(|seen| of(seen, looked));
         let lasts = |decided: &Decided<T>| waits(&decided.next) || shows(&decided.next);
         if !whole.as_ref().is_some_and(lasts) {
             self.cache.replace(None);

@@ -21,7 +21,7 @@ pub(crate) type Passwords = BTreeMap<String, String>;
 pub(crate) struct SaslState(BTreeMap<String, (Value, Passwords)>);
 
 impl SaslState {
-    /// Loads the passwords if the pod is new.
+    /// Loads the passwords if the pod is new, or none if it has the annotation `fault=login`.
     pub(crate) fn start(&mut self, name: &str, pod: &Value, secrets: &BTreeMap<String, Value>) {
         let uid = &pod["metadata"]["uid"];
         if self.0.get(name).is_some_and(|(known, _)| known == uid) {
@@ -34,6 +34,7 @@ impl SaslState {
             .find(|it| it["name"] == "ZK_SASL_USERS");
         let users = users
             .and_then(|it| it["value"].as_str())
+            .filter(|_| pod["metadata"]["annotations"]["fault"] != "login")
             .unwrap_or_default();
         let ensemble = name.split("-server-").next().unwrap();
         let load = |entry: &str| {

@@ -28,7 +28,8 @@ pub(crate) struct TlsState {
     pub(crate) stale: Option<(u8, BTreeMap<String, Value>)>,
     /// The Secret of `--tls-secret` that each server's latest pod mounts.
     external: BTreeMap<u8, Option<String>>,
-    /// The servers that close every connection to their TLS client port.
+    /// The servers that close every connection to their TLS client port. A pod's annotation
+    /// `fault=handshake` adds its server, and `fault=none` removes it.
     pub(crate) resetting: BTreeSet<u8>,
     /// The pod of each handshake that a client began, and the stages at that time.
     pub(crate) handshakes: Vec<String>,
@@ -47,6 +48,11 @@ impl TlsState {
             .find(|it| it["name"] == "ZK_TLS")
             .map_or("off", |it| it["value"].as_str().unwrap());
         self.stages.insert(id, stage.to_owned());
+        if pod["metadata"]["annotations"]["fault"] == "handshake" {
+            self.resetting.insert(id);
+        } else if pod["metadata"]["annotations"]["fault"] == "none" {
+            self.resetting.remove(&id);
+        }
         let mut volumes = pod["spec"]["volumes"].as_array().into_iter().flatten();
         let external = volumes.find(|it| it["name"] == "kubectl-zk-external");
         let external = external.and_then(|it| it["secret"]["secretName"].as_str());

@@ -1,6 +1,7 @@
 //! TLS and logins: flags, objects, migrations, and the verbs `tls` and `user`.
 
 mod certificates;
+mod client_checks;
 mod client_secrets;
 mod external_secret;
 mod migration;
@@ -9,7 +10,6 @@ mod real_clients;
 mod refusals;
 mod request_counts;
 mod users;
-mod warm_up;
 
 use std::collections::BTreeMap;
 

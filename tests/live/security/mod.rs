@@ -1,6 +1,7 @@
 //! TLS and logins on real servers: who is refused, how certificates are repaired, and that every
 //! verb works on a secure ensemble.
 
+mod broken_rollout;
 mod certificate_faults;
 mod certificates;
 pub(crate) mod client;
