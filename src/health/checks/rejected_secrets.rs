@@ -76,7 +76,7 @@ fn has_visible_problem(seen: &Observed, domain: Option<TrustDomain>) -> bool {
         return false;
     };
     let secret = domain.map_or(&stored.external, |it| &stored.of(it).server);
-    secret.as_ref().is_none_or(|it| it.certificate().is_none())
+    secret.as_ref().is_none_or(|it| it.load_problem.is_some())
 }
 
 #[cfg(test)]
