@@ -106,7 +106,7 @@ pub(super) async fn check(account: &Account<'_>, steps: &[UserStep]) -> Result<S
                 return check_path(account, path).await;
             }
         }
-        UserAction::NewPassword => check_new_password(account, steps)?,
+        UserAction::NewPassword => check_new_password(account, steps).await?,
         UserAction::DropOldPassword if steps.is_empty() => {}
         UserAction::DropOldPassword => check_old_password(account).await?,
         UserAction::Delete => check_deletion(account).await?,
@@ -179,13 +179,23 @@ async fn check_path(account: &Account<'_>, path: &str) -> Result<Survey, Error> 
     Ok(survey)
 }
 
-fn check_new_password(account: &Account<'_>, steps: &[UserStep]) -> Result<(), Error> {
+async fn check_new_password(account: &Account<'_>, steps: &[UserStep]) -> Result<(), Error> {
     let Account {
         user,
         state,
         secret_name,
         ..
     } = account;
+    // A walk that cannot begin must not displace the record of the change that stopped the servers.
+    let mut before_restart = steps.iter().take_while(|it| !it.restarts_servers());
+    if before_restart.any(|it| *it == UserStep::ExtendAcls) {
+        let session = Box::pin(acl_rewrite::superuser_session(
+            account.context,
+            &account.seen,
+        ))
+        .await?;
+        drop(session.close().await);
+    }
     if !steps.contains(&UserStep::Promote) && !steps.contains(&UserStep::StorePassword) {
         account.context.ui.warning(&format!(
             "user {user} has a new password already, and gets no other before --drop-old"

@@ -196,7 +196,7 @@ fn all_users() {
     let (pairs, strides) = match env::var("SEARCH").as_deref() {
         Ok("all") => (user_pairs(), FEW),
         Ok("more") => (user_pairs(), MANY),
-        _ => (with_one_more(&few, user_pairs(), seed()), SPARSE),
+        _ => (with_one_more(&few, user_pairs(), seed()), FEW),
     };
     search("users", &pairs, seed(), |_| strides);
 }

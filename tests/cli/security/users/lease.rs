@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use crate::fake::World;
+use crate::fake::ensemble::Behaviour;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
@@ -171,4 +172,22 @@ async fn an_abandoned_change_of_a_user_who_is_gone_is_cleared_by_its_command() {
     assert_eq!(findings(&world, "status zk").await, ["change-left"]);
     world.zk("user passwd zk app").await.failed();
     assert_eq!(findings(&world, "status zk").await, [""; 0]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn without_a_server_no_change_of_acls_begins() {
+    let world = created("").await;
+    world.zk("user create zk app").await.succeeded();
+    for id in 1..=3 {
+        world.servers.set_behaviour(id, Behaviour::Refuses);
+    }
+    for line in ["create zk b --path /b", "passwd zk app", "delete zk app"] {
+        let said = refusal(&world, &format!("user {line} --yes")).await;
+        assert!(said.contains("no server of ensemble zk serves"), "{said}");
+    }
+    let outcome = world.zk("user create zk b").await;
+    assert!(
+        outcome.succeeded().stderr.contains("can log in is unknown"),
+        "{outcome}"
+    );
 }
