@@ -257,14 +257,14 @@ impl FakeServers {
         server
     }
 
-    async fn talk_tls(self, pod: String, acceptor: TlsAcceptor, stream: DuplexStream) {
+    async fn talk_tls(self, pod: String, port: u16, acceptor: TlsAcceptor, stream: DuplexStream) {
         let delay = self.0.lock().unwrap().tls.begin_handshake(&pod);
         if let Some(delay) = delay {
             tokio::time::sleep(delay).await;
         }
         if let Ok(mut secured) = acceptor.accept(stream).await {
             let (mut near, far) = tokio::io::duplex(1 << 20);
-            tokio::spawn(self.talk(pod, 2181, far));
+            tokio::spawn(self.talk(pod, if port == 2888 { port } else { 2181 }, far));
             let _ = tokio::io::copy_bidirectional(&mut secured, &mut near).await;
         }
     }
@@ -410,7 +410,9 @@ impl FakeServers {
                     return ready(Ok(Box::new(near)));
                 }
                 match id(pod).parse().ok().and_then(acceptor) {
-                    Some(tls) => tokio::spawn(self.clone().talk_tls(pod.to_owned(), tls, far)),
+                    Some(tls) => {
+                        tokio::spawn(self.clone().talk_tls(pod.to_owned(), port, tls, far))
+                    }
                     None => tokio::spawn(self.clone().talk(pod.to_owned(), port, far)),
                 };
                 Ok(Box::new(near))

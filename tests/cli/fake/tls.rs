@@ -84,6 +84,7 @@ impl TlsState {
         let secrets = stale.map_or(&self.secrets, |it| &it.1);
         let secret = secrets.get(match port {
             2182 => "zk-client-tls",
+            2888 if ["both", "only"].contains(&self.stages[&id].as_str()) => "zk-quorum-tls",
             3888 => "zk-quorum-tls",
             _ => return None,
         })?;

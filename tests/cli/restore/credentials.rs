@@ -62,7 +62,12 @@ async fn users(world: &World, name: &str) -> String {
 async fn an_encrypted_backup_brings_everything_back() {
     let source = Source::new(&format!("{SECURE} --tls-name zk.example.com")).await;
     let (world, from) = (empty(), source.encrypted_backup("zk").await);
-    insta::assert_snapshot!(run(&world, &format!("restore zk {from} --dry-run")).await, @"");
+    insta::assert_snapshot!(run(&world, &format!("restore zk {from} --dry-run")).await, @"
+    these Secrets are restored: zk-client-ca, zk-quorum-ca, zk-tls-app, zk-user-app, zk-user-gone, zk-user-kubectl-zk
+    these logins are no users of ensemble zk, and keep the passwords that the restored ACLs admit: solr
+    hint: this only fills the first disk; `create` then starts the servers
+    ensemble/zk restored (dry run)
+    ");
     assert_eq!(world.api.names(), [""; 0]);
     run(&world, &format!("create zk {from}")).await;
     assert_same(&source, &world, "zk", &SAVED);
@@ -158,7 +163,18 @@ async fn without_secrets_it_says_what_clients_must_change() {
     let source = Source::new(SECURE).await;
     let (world, from) = (empty(), source.backup().await);
     let said = run(&world, &format!("create zk {from}")).await;
-    insta::assert_snapshot!(said.split_once("the disk of server 1 has").unwrap().0, @"");
+    insta::assert_snapshot!(said.split_once("the disk of server 1 has").unwrap().0, @"
+    Warning: the ensemble gets another client CA than its source: TLS clients are locked out until they have its ca.crt, and a new certificate if they present one
+    hint: to issue both: kubectl zk tls client zk USER --secret -n default
+    Warning: user app gets a new password in Secret zk-user-app: its SASL clients are locked out until they have it
+    hint: to make its ACLs admit only the new password: kubectl zk user create zk app --path /own -n default
+    Warning: user gone gets a new password in Secret zk-user-gone: its SASL clients are locked out until they have it
+    hint: to make its ACLs admit only the new password: kubectl zk user create zk gone --path /gone -n default
+    the restored ACLs of user app also admit each password in Secret zk-user-app
+    the restored ACLs of user gone also admit each password in Secret zk-user-gone
+    these logins are no users of ensemble zk, and keep the passwords that the restored ACLs admit: solr
+    hint: clients keep their passwords and certificates if you restore the Secrets first, or use `backup --encrypt-to` or `clone --with-credentials`
+    ");
     let passwords = [&source.world, &world].map(|it| digest(it, "app", "zk-user-app"));
     assert_eq!(sent_acl(&world, "/own")[..2], passwords);
 
