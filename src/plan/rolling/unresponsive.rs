@@ -18,6 +18,10 @@ use crate::plan::step::Reason;
 /// abandon a frozen leader after 10 s.
 const ELECTION_TIMEOUT_SECONDS: i64 = 30;
 
+/// The seconds at the start of a run in which a hung server counts as left by an earlier run. One
+/// that falls silent later may just have finished a long load.
+const RESUME_WINDOW_SECONDS: i64 = 15;
+
 impl Rollout<'_> {
     /// Decides on the next outdated server that is down or unreachable. Returns `None` if all are
     /// serving.
@@ -55,7 +59,11 @@ impl Rollout<'_> {
     pub(super) fn left_hung(&self) -> Option<ServerId> {
         let has_begun = self.seen.updating || !self.changes_settings;
         let hung = self.target_members().find(|it| self.is_hung(it))?;
-        (has_begun && !self.run.marked).then_some(hung.id)
+        let election = self.run.leaderless().min(ELECTION_TIMEOUT_SECONDS);
+        let is_early = self.run.elapsed - election <= RESUME_WINDOW_SECONDS;
+        let was_serving = hung.pod.as_ref().is_some_and(Pod::was_ready);
+        let is_left = is_early || was_serving;
+        (has_begun && is_left && !self.run.marked).then_some(hung.id)
     }
 
     /// Refuses to wait any longer for a server that is hung with the latest template.

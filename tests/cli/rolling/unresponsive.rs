@@ -117,3 +117,27 @@ async fn a_silent_leader_stays_while_a_serving_follower_needs_its_vote() {
     assert_eq!(outcome.exit, Exit::Deadline, "{outcome}");
     assert_eq!(pods(&world), before);
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_tls_server_that_is_silent_after_a_long_load_stops_the_update_but_stays() {
+    let world = ensemble(3, 0).await;
+    world.zk("update zk --tls --yes").await.succeeded();
+    cannot_be_pulled(&world, "zookeeper:3.9.55");
+    world
+        .zk("update zk --image zookeeper:3.9.55")
+        .await
+        .failed();
+    silence(&world, 2, [200, 201]);
+    world.servers.set_behaviour(2, Behaviour::Refuses);
+    let before = pods(&world);
+    let opens_its_port = async {
+        tokio::time::sleep(std::time::Duration::from_secs(60)).await;
+        world.servers.set_behaviour(2, Behaviour::KubeletDown);
+    };
+    let (outcome, ()) = tokio::join!(world.zk("update zk"), opens_its_port);
+    assert_eq!(pods(&world), before, "{outcome}");
+    assert!(
+        outcome.failed().stderr.contains("but answers nobody"),
+        "{outcome}"
+    );
+}
