@@ -238,6 +238,7 @@ mod tests {
     use super::*;
     use crate::ensemble::Ensemble;
     use crate::ensemble::observed::Claim;
+    use crate::ensemble::observed::data_comparison::Comparison;
     use crate::ensemble::observed::fixture;
     use crate::ensemble::observed::identity::Identity;
     use crate::ensemble::observed::server_metrics::ServerMetrics;
@@ -281,6 +282,9 @@ mod tests {
             .keys()
             .map(|id| (*id, ServerMetrics::default()))
             .collect();
+        seen.extension_mut().data = [2, 3]
+            .map(|id| (ServerId::any(id), Comparison::Same))
+            .into();
         *fixture::intent_mut(&mut seen) = Ensemble::recommended(seen.name.clone());
         seen
     }

@@ -24,7 +24,11 @@ async fn run_hint(world: &World, text: &str, label: &str, flags: &str) -> (Outco
     let line = text.lines().find(|it| it.contains(label)).expect(text);
     let (_, command) = line.split_once("kubectl zk ").unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let line = format!("{command} --save-to {} {flags}", folder.path().display());
+    let line = if command.contains("--no-backup") {
+        format!("{command} {flags}")
+    } else {
+        format!("{command} --save-to {} {flags}", folder.path().display())
+    };
     (world.zk(&line).await, folder)
 }
 
