@@ -8,6 +8,7 @@ use k8s_openapi::api::core::v1::Secret;
 use crate::backup::manifest::Manifest;
 use crate::backup::saved_secrets::SavedSecrets;
 use crate::cluster::observe::known_users::UserSecrets;
+use crate::cluster::observe::object_facts;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -100,7 +101,17 @@ impl<'a> CurrentAccess<'a> {
             && let Ok((_, uid @ Some(_))) = context.cluster.intent(name).await
             && manifest.is_some_and(|it| it.uid == uid)
         {
-            users.deleted.append(&mut former);
+            for user in &former {
+                let (secret, forbidden) = (name.user_secret(user), &mut access.secrets.forbidden);
+                let secret = context
+                    .cluster
+                    .secret_if_allowed(&secret, forbidden)
+                    .await?;
+                // A deletion would have removed the plugin's Secret, so only the list was lost.
+                if !secret.is_some_and(|it| object_facts::is_ours(&it.metadata, name)) {
+                    users.deleted.insert(user.clone());
+                }
+            }
         }
         Box::pin(access.read_live_acls(seen)).await;
         access.learn_from_live_acls();

@@ -22,7 +22,10 @@ pub(super) struct Source {
 
 impl Source {
     pub(super) async fn new(flags: &str) -> Self {
-        let world = World::default();
+        Self::on(World::default(), flags).await
+    }
+
+    pub(super) async fn on(world: World, flags: &str) -> Self {
         run(&world, &format!("create zk {flags}")).await;
         run(&world, "user create zk app --path /own").await;
         run(&world, "user create zk gone --path /gone").await;

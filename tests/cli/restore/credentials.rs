@@ -237,7 +237,7 @@ async fn an_unusable_secret_or_a_missing_right_stops_it_first() {
 
 #[tokio::test(start_paused = true)]
 async fn a_clone_carries_them_only_if_told() {
-    let source = Source::new("--tls=both --sasl").await;
+    let source = Source::on(crate::preflight::world(3), "--tls=both --sasl").await;
     let world = &source.world;
     ready(world);
     let said = run(world, "clone zk new --dry-run").await;

@@ -322,3 +322,14 @@ async fn a_subtree_is_refused_only_beside_a_change_that_would_harm_it() {
         );
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_lost_identity_deletes_no_user() {
+    let (source, from) = changed("").await;
+    let world = &source.world;
+    remove_znodes(world);
+    world.api.store(|it| it.remove("secrets", "zk-identity"));
+    run(world, "create zk").await;
+    run(world, &format!("{IN_PLACE} {from}")).await;
+    assert_matches_secrets(world, sent_acl);
+}
