@@ -58,7 +58,7 @@ pub(super) async fn apply_objects(
             ),
             ensured => ensured?,
         }
-        if ensemble.security.needs_secrets() {
+        if ensemble.security.needs_secrets() || !found.restored.secrets.is_empty() {
             backup_schedule::keep_working(context, (!is_new).then_some(&ensemble), &ensemble).await;
         }
     }

@@ -419,10 +419,12 @@ fn input_beyond_a_limit_is_refused_before_it_is_read() {
 
 #[tokio::test(start_paused = true)]
 async fn backups_of_2efd1db_restore_whole() {
-    for (name, znodes) in [
-        ("backup.tgz", 22),
-        ("backup.tar.zst", 22),
-        ("of-disk.tgz", 11),
+    let ada = "these logins are no users of ensemble new, and keep the passwords that the restored \
+               ACLs admit: ada\n";
+    for (name, znodes, logins) in [
+        ("backup.tgz", 22, ada),
+        ("backup.tar.zst", 22, ada),
+        ("of-disk.tgz", 11, ""),
     ] {
         let line = format!("restore new --from tests/releases/2efd1db/{name}");
         let restored = World::default().zk(&line).await;
@@ -430,7 +432,7 @@ async fn backups_of_2efd1db_restore_whole() {
             restored
                 .succeeded()
                 .stderr
-                .starts_with(&format!("the disk of server 1 has {znodes} znodes")),
+                .starts_with(&format!("{logins}the disk of server 1 has {znodes} znodes")),
             "{restored}"
         );
     }
