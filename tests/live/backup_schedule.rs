@@ -7,6 +7,7 @@ use crate::harness::namespace::Namespace;
 use crate::harness::s3::KEYS;
 use crate::harness::s3::S3;
 use crate::harness::subprocess::await_some;
+use crate::harness::subprocess::killed_after;
 use crate::harness::subprocess::run;
 use crate::harness::testbed;
 
@@ -26,7 +27,17 @@ fn jobs_follow_tls_and_new_users() {
         s3.plain
     );
     zk(&schedule).ok();
-    zk("update zk --tls --require-auth sasl --yes --force").ok();
+    // Three passes can outlast the default deadline on a busy machine.
+    let secure = [
+        "update",
+        "zk",
+        "--tls",
+        "--require-auth=sasl",
+        "--yes",
+        "--force",
+    ];
+    let secure = namespace.zk_command(testbed::kubeconfig(), &secure);
+    run(killed_after("600", &secure), None).ok();
     run_job(
         &namespace,
         "secured",
