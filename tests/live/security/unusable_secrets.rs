@@ -91,7 +91,7 @@ fn take_no_server_down() {
     fixture::patch_secret(zk, "zk-user-kubectl-zk", &json!({"password": PASSWORD}));
     zk.delete_pods();
     await_logged(zk, "Secret pub is not loaded: it does not exist");
-    zk.await_state(1, "leader");
+    zk.await_state(1, "serving");
     fixture::await_served(zk, "client", "subject", "CN=zk servers");
     Client::new(zk)
         .sasl("kubectl-zk", PASSWORD)
