@@ -13,7 +13,6 @@ use k8s_openapi::api::networking::v1::NetworkPolicySpec;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 use kube::ResourceExt as _;
-use kube::api::ListParams;
 use kube::core::Selector;
 use kube::core::SelectorExt as _;
 use tokio::sync::OnceCell;
@@ -78,7 +77,7 @@ impl Cluster {
 
     /// Lists the policies of a scope, if they can be read.
     pub(crate) async fn policies(&self, scope: &Scope) -> Option<Vec<NetworkPolicy>> {
-        lists::list(&scope.api(&self.client), &ListParams::default())
+        lists::list(&scope.api(&self.client), &scope.params())
             .await
             .ok()
     }
