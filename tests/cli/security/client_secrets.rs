@@ -141,9 +141,10 @@ async fn one_of_an_earlier_release_is_renewed_only_if_its_user_exists() {
 #[tokio::test(start_paused = true)]
 async fn a_rotation_does_not_bring_back_a_deleted_one() {
     let world = with_client("").await;
-    world
-        .api
-        .fault(Trigger::Once("patch secrets/zk-tls-app"), ApiFault::Gone);
+    world.api.fault(
+        Trigger::Once("patch secrets/zk-tls-app"),
+        ApiFault::Meanwhile(|store| store.remove("secrets", "zk-tls-app")),
+    );
     for _ in 0..2 {
         world.zk("tls rotate zk").await.succeeded();
         assert_eq!(world.api.object("secrets", "zk-tls-app"), None);

@@ -188,7 +188,7 @@ async fn untidy_pem_is_accepted_unless_the_pods_are_of_an_earlier_release() {
     ] {
         company.store(&world, &[(key, &text)]);
         let created = world
-            .zk("create other --tls --tls-secret own --dry-run=server")
+            .zk("create other --tls --tls-secret own --ephemeral --dry-run=server")
             .await;
         assert!(
             !created.succeeded().stderr.contains("Secret own"),
@@ -205,8 +205,13 @@ async fn untidy_pem_is_accepted_unless_the_pods_are_of_an_earlier_release() {
 async fn keys_and_names_of_openssl_are_accepted_or_refused_with_the_reason() {
     let (world, directory) = (World::default(), tempfile::tempdir().unwrap());
     for (generate, subject, exit, text) in [
-        ("genrsa -traditional 2048", "/CN=a", 0, "dry run"),
-        ("ecparam -genkey -name prime256v1", "/CN=a", 0, "dry run"),
+        ("genrsa -traditional 2048", "/CN=a", 0, "does not name"),
+        (
+            "ecparam -genkey -name prime256v1",
+            "/CN=a",
+            0,
+            "does not name",
+        ),
         (
             "ecparam -genkey -name secp521r1",
             "/CN=a",
@@ -231,7 +236,7 @@ async fn keys_and_names_of_openssl_are_accepted_or_refused_with_the_reason() {
         );
         let outcome = says(
             &world,
-            "create zk --tls --tls-secret own --dry-run=server",
+            "create zk --tls --tls-secret own --ephemeral --dry-run=server",
             text,
         )
         .await;

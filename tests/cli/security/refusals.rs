@@ -197,33 +197,29 @@ async fn unusable_external_secrets() {
         assert_eq!(update.replacen("update", "create", 1), create);
         said += &create;
     }
-    insta::assert_snapshot!(said, @r#"
+    insta::assert_snapshot!(said, @"
     $ create zk --tls --tls-secret missing (exit 1)
     error: Secret missing of --tls-secret does not exist in namespace default
-    hint: kubectl create secret tls missing --cert FILE --key FILE -n default
+    hint: kubectl create secret generic missing --type kubernetes.io/tls --from-file tls.crt,tls.key,ca.crt -n default
     $ create zk --tls --tls-secret garbage (exit 1)
     error: Secret garbage has no certificate in tls.crt
-    hint: correct the Secret, and run the same command again
-    $ create zk --tls --tls-secret pkcs1 (exit 1)
-    error: Secret pkcs1 has a key in PKCS #1 or SEC 1 format, but ZooKeeper reads only PKCS #8
-    hint: with cert-manager, set spec.privateKey.encoding to PKCS8 in the Certificate
-    hint: or convert the key: kubectl get secret pkcs1 -n default -o jsonpath='{.data.tls\.key}' | base64 -d | openssl pkcs8 -topk8 -nocrypt | openssl base64 -A | sed 's/.*/{"data":{"tls.key":"&"}}/' | kubectl patch secret pkcs1 -n default --patch-file /dev/stdin
+    hint: store the certificate, its issuers and its unencrypted key in Secret garbage as PEM: kubectl create secret generic garbage --from-file tls.crt,tls.key,ca.crt --dry-run=client -o json | kubectl patch secret garbage --patch-file /dev/stdin -n default
     $ create zk --tls --tls-secret encrypted (exit 1)
     error: Secret encrypted has no unencrypted RSA or ECDSA key in tls.key
-    hint: correct the Secret, and run the same command again
+    hint: store the certificate, its issuers and its unencrypted key in Secret encrypted as PEM: kubectl create secret generic encrypted --from-file tls.crt,tls.key,ca.crt --dry-run=client -o json | kubectl patch secret encrypted --patch-file /dev/stdin -n default
     $ create zk --tls --tls-secret mismatch (exit 1)
     error: Secret mismatch has a key that does not belong to its certificate
-    hint: correct the Secret, and run the same command again
+    hint: store the certificate, its issuers and its unencrypted key in Secret mismatch as PEM: kubectl create secret generic mismatch --from-file tls.crt,tls.key,ca.crt --dry-run=client -o json | kubectl patch secret mismatch --patch-file /dev/stdin -n default
     $ create zk --tls --tls-secret expired (exit 1)
     error: Secret expired has a certificate that expired on 2020-01-02
-    hint: correct the Secret, and run the same command again
+    hint: store a valid certificate and its issuers in Secret expired: kubectl create secret generic expired --from-file tls.crt,tls.key,ca.crt --dry-run=client -o json | kubectl patch secret expired --patch-file /dev/stdin -n default
     $ create zk --tls --tls-secret early (exit 1)
     error: Secret early has a certificate that is not valid before 3000-01-02
-    hint: correct the Secret, and run the same command again
+    hint: store a valid certificate and its issuers in Secret early: kubectl create secret generic early --from-file tls.crt,tls.key,ca.crt --dry-run=client -o json | kubectl patch secret early --patch-file /dev/stdin -n default
     $ create zk --tls --tls-secret client (exit 1)
-    error: Secret client has a certificate without the usage `server auth`
-    hint: correct the Secret, and run the same command again
-    "#);
+    error: Secret client has a certificate that lacks the usage `server auth`
+    hint: store a valid certificate and its issuers in Secret client: kubectl create secret generic client --from-file tls.crt,tls.key,ca.crt --dry-run=client -o json | kubectl patch secret client --patch-file /dev/stdin -n default
+    ");
 }
 
 #[tokio::test(start_paused = true)]

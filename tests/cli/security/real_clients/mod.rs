@@ -49,7 +49,7 @@ async fn verdict(directory: &Path) -> (&'static str, String) {
         &files.each_ref().map(|(key, text)| (*key, &**text)),
     );
     let outcome = world
-        .zk("create zk --replicas 1 --tls --tls-secret own --dry-run=server")
+        .zk("create zk --tls --tls-secret own --ephemeral --dry-run=server")
         .await;
     let clients = if outcome.stderr.contains("error: Secret own") {
         ""
