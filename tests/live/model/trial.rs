@@ -38,7 +38,7 @@ pub(super) struct Trial<'a> {
 
 impl<'a> Trial<'a> {
     pub(super) fn new(zk: Ensemble<'a>, random: Rng) -> Self {
-        let key = age::x25519::Identity::generate();
+        let key = age::pq::Identity::generate();
         let mut trial = Self {
             zk,
             model: Model::default(),
