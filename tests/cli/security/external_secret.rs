@@ -9,6 +9,7 @@ use rcgen::KeyPair;
 
 use crate::fake::World;
 use crate::fake::members::Members;
+use crate::preflight;
 use crate::security::findings;
 use crate::security::put_secret;
 use crate::security::real_clients::run;
@@ -187,8 +188,10 @@ async fn untidy_pem_is_accepted_unless_the_pods_are_of_an_earlier_release() {
         ),
     ] {
         company.store(&world, &[(key, &text)]);
-        let created = world
-            .zk("create other --tls --tls-secret own --ephemeral --dry-run=server")
+        let empty = preflight::world(3);
+        company.store(&empty, &[(key, &text)]);
+        let created = empty
+            .zk("create zk --tls --tls-secret own --dry-run=server")
             .await;
         assert!(
             !created.succeeded().stderr.contains("Secret own"),
@@ -203,7 +206,7 @@ async fn untidy_pem_is_accepted_unless_the_pods_are_of_an_earlier_release() {
 
 #[tokio::test(start_paused = true)]
 async fn keys_and_names_of_openssl_are_accepted_or_refused_with_the_reason() {
-    let (world, directory) = (World::default(), tempfile::tempdir().unwrap());
+    let (world, directory) = (preflight::world(3), tempfile::tempdir().unwrap());
     for (generate, subject, exit, text) in [
         ("genrsa -traditional 2048", "/CN=a", 0, "does not name"),
         (
@@ -236,7 +239,7 @@ async fn keys_and_names_of_openssl_are_accepted_or_refused_with_the_reason() {
         );
         let outcome = says(
             &world,
-            "create zk --tls --tls-secret own --ephemeral --dry-run=server",
+            "create zk --tls --tls-secret own --dry-run=server",
             text,
         )
         .await;

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use crate::fake::World;
+use crate::preflight;
 use crate::security::put_secret;
 
 const HERE: &str = concat!(
@@ -40,7 +40,7 @@ pub(super) fn run(directory: &Path, program: &str, args: &[&str]) -> String {
 
 /// Returns the clients that can connect according to the plugin, and its messages.
 async fn verdict(directory: &Path) -> (&'static str, String) {
-    let world = World::default();
+    let world = preflight::world(3);
     let files = ["tls.crt", "tls.key", "ca.crt"]
         .map(|it| (it, fs::read_to_string(directory.join(it)).unwrap()));
     put_secret(
@@ -49,7 +49,7 @@ async fn verdict(directory: &Path) -> (&'static str, String) {
         &files.each_ref().map(|(key, text)| (*key, &**text)),
     );
     let outcome = world
-        .zk("create zk --tls --tls-secret own --ephemeral --dry-run=server")
+        .zk("create zk --tls --tls-secret own --dry-run=server")
         .await;
     let clients = if outcome.stderr.contains("error: Secret own") {
         ""
