@@ -23,6 +23,7 @@ use crate::health::checks::load::HEAP_PER_DATA;
 use crate::health::checks::load::ZNODE_OVERHEAD;
 use crate::health::checks::quotas::raise_command;
 use crate::ui::format::units;
+use crate::workflow::restore::batched_writes::MAX_BATCH_BYTES;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::Request;
 use crate::zookeeper::message::reply;
@@ -32,8 +33,11 @@ use crate::zookeeper::snapshot::subtree_requests::Op;
 /// Writes that add less than this are not compared with the heap.
 const NOTABLE_BYTES: u64 = 16 << 20;
 
-/// With data of this share of its heap, a server has no room left for its requests and caches.
+/// Beyond this share of its heap, a server has no room left to work.
 const FULL_HEAP_PERCENT: u64 = 90;
+
+/// The number of recent transactions that a server keeps in its heap (`commitLogCount`).
+const CACHED_TRANSACTIONS: u64 = 500;
 
 /// An operation, and the size of the data that it replaces.
 type Write<'a> = (&'a Op<'a>, u64);
@@ -78,7 +82,8 @@ pub(crate) async fn require_room(
         Box::pin(refuse_if_enforced(context, &seen, &quota, needed)).await?;
     }
     if NOTABLE_BYTES <= growth {
-        Box::pin(require_heap(context, &seen, growth)).await?;
+        let cached = cached_bytes(ops.iter().map(|it| it.size() as u64));
+        Box::pin(require_heap(context, &seen, growth, cached)).await?;
     }
     Ok(())
 }
@@ -141,6 +146,18 @@ fn heap_growth(writes: &[Write<'_>]) -> u64 {
         .saturating_sub(writes.iter().map(|(_, old)| old).sum())
 }
 
+/// Estimates what a server caches after writes of these sizes: about two more copies of the latest batches.
+/// A server with a heap of 444 MiB died after 105 MiB of large znodes were written and partly read.
+fn cached_bytes(sizes: impl DoubleEndedIterator<Item = u64>) -> u64 {
+    let batch = MAX_BATCH_BYTES as u64;
+    let mut filled: u64 = 0;
+    let latest = sizes.rev().take_while(|size| {
+        filled += batch.min(*size);
+        filled <= CACHED_TRANSACTIONS * batch
+    });
+    2 * latest.sum::<u64>()
+}
+
 async fn refuse_if_enforced(
     context: &Context<'_>,
     seen: &Observed,
@@ -168,7 +185,12 @@ async fn refuse_if_enforced(
     )
 }
 
-async fn require_heap(context: &Context<'_>, seen: &Observed, growth: u64) -> Result<(), Error> {
+async fn require_heap(
+    context: &Context<'_>,
+    seen: &Observed,
+    growth: u64,
+    cached: u64,
+) -> Result<(), Error> {
     let sizes = ask_any_server(context, seen, async |server| {
         let sample = LoadSampler::new()
             .sample(server, Breakdown::Server)
@@ -191,19 +213,22 @@ async fn require_heap(context: &Context<'_>, seen: &Observed, growth: u64) -> Re
         return Ok(());
     };
     let total = data.saturating_add(growth);
+    let needed = total.saturating_add(cached);
     let text = format!(
-        "the data would grow to about {}, and each server keeps all of it in a heap of {}",
+        "the data would grow to about {}, and with its caches take {} of a heap of {}, so the servers can run out of memory",
         units::size(total),
+        units::size(needed),
         units::size(heap)
     );
-    if heap / 100 * FULL_HEAP_PERCENT <= total {
+    if heap / 100 * FULL_HEAP_PERCENT <= needed {
         return Err(
             Error::new(Kind::Refused, format!("nothing was changed: {text}")).hint(format!(
-                "write less, or first give the servers a heap of {HEAP_PER_DATA} times the data"
+                "write less, or first give the servers a heap of {}",
+                units::size(needed.saturating_mul(2))
             )),
         );
     }
-    if i128::from(heap) <= HEAP_PER_DATA * i128::from(total) {
+    if i128::from(heap) <= HEAP_PER_DATA * i128::from(needed) {
         context.ui.warning(&text);
     }
     Ok(())
@@ -226,4 +251,18 @@ async fn ask_any_server<T>(
         }
     }
     None
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_latest_batches_are_cached() {
+        let mebibytes =
+            |count: usize, size: u64| cached_bytes(std::iter::repeat_n(size, count)) >> 20;
+        assert_eq!(mebibytes(100, 1 << 20), 200);
+        assert_eq!(mebibytes(3000, 1 << 20), 1000);
+        assert_eq!(mebibytes(9000, 64 << 10), 250);
+    }
 }
