@@ -63,12 +63,13 @@ impl Cluster {
                 Some(result) if domain == TrustDomain::Client => result.clone(),
                 _ => server.handshake(domain).await,
             };
+            let is_reset =
+                |why: &Unreachable| seen.ensemble().is_some_and(|it| tls::is_reset(why, it));
             // A server that starts or stops, or a broken port-forward, also ends a handshake.
-            let mut resets =
-                serves_clients(domain, id) && result.as_ref().is_err_and(tls::is_reset);
+            let mut resets = serves_clients(domain, id) && result.as_ref().is_err_and(is_reset);
             if resets {
                 result = server.handshake(domain).await;
-                resets = result.as_ref().is_err_and(tls::is_reset) && answers(&server).await;
+                resets = result.as_ref().is_err_and(is_reset) && answers(&server).await;
             }
             (
                 ((domain, id), result.map_err(|it| it.to_string())),

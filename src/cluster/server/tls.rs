@@ -35,6 +35,7 @@ use tokio_rustls::client::TlsStream;
 use crate::cluster::api_client::x509_v1_client_tls::identity;
 use crate::cluster::server::stream::Stream;
 use crate::cluster::server::stream::Unreachable;
+use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::Certificate;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::certificate::distinguished_name;
@@ -111,19 +112,26 @@ pub(super) async fn present(
     closed.map(drop)
 }
 
-/// Whether a failed handshake would fail for other clients too. A server that has no cipher suite or
-/// version in common with the plugin says so.
-pub(crate) fn is_reset(why: &Unreachable) -> bool {
-    let incompatible = [
-        "HandshakeFailure",
-        "ProtocolVersion",
-        "incompatible",
-        "Unsupported",
-    ];
+/// Whether a failed handshake would fail for other clients too.
+pub(crate) fn is_reset(why: &Unreachable, ensemble: &Ensemble) -> bool {
+    let unsupported = ["ProtocolVersion", "incompatible", "Unsupported"];
     match why {
-        Unreachable::Closed(text) => !incompatible.iter().any(|it| text.contains(it)),
+        Unreachable::Closed(text) if text.contains("HandshakeFailure") => {
+            shares_cipher_suite(ensemble)
+        }
+        Unreachable::Closed(text) => !unsupported.iter().any(|it| text.contains(it)),
         other => *other == Unreachable::Refused,
     }
+}
+
+/// rustls has only the AEAD suites of TLS 1.3 and ECDHE, while other clients may have more.
+pub(crate) fn shares_cipher_suite(ensemble: &Ensemble) -> bool {
+    let is_shared = |suite: &str| {
+        let is_legacy = suite.contains("_WITH_") && !suite.contains("_ECDHE_");
+        !is_legacy && !suite.contains("_CBC_")
+    };
+    let suites = ensemble.config.get("ssl.ciphersuites");
+    suites.is_none_or(|all| all.split(',').any(is_shared))
 }
 
 async fn handshake(

@@ -12,8 +12,8 @@ use crate::cluster::Fault;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::logins::Login;
 use crate::cluster::server::stream::Stream;
+use crate::cluster::server::tls::shares_cipher_suite;
 use crate::engine::Context;
-use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::Pod;
@@ -161,14 +161,4 @@ fn login_failure(why: impl Display) -> Failure {
         stage: Stage::Login,
         why: format!("a login with the plugin's own credentials fails: {why}"),
     }
-}
-
-/// rustls has only the AEAD suites of TLS 1.3 and ECDHE, while other clients may have more.
-fn shares_cipher_suite(ensemble: &Ensemble) -> bool {
-    let is_shared = |suite: &str| {
-        let is_legacy = suite.contains("_WITH_") && !suite.contains("_ECDHE_");
-        !is_legacy && !suite.contains("_CBC_")
-    };
-    let suites = ensemble.config.get("ssl.ciphersuites");
-    suites.is_none_or(|all| all.split(',').any(is_shared))
 }

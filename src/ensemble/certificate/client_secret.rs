@@ -12,6 +12,7 @@ use crate::ensemble::certificate::x509::DAY_SECONDS;
 pub(crate) const WITHOUT_USER: &str = "kubectl-zk/client-without-user";
 
 const DEFAULT_DAYS: u32 = 365;
+const MAX_DAYS: u32 = 3650;
 
 #[derive(Clone, Debug)]
 pub(crate) struct ClientSecret {
@@ -73,7 +74,10 @@ impl ClientSecret {
             return DEFAULT_DAYS;
         };
         // Certificates are backdated by one day.
-        let days = u32::try_from((own.not_after - own.not_before) / DAY_SECONDS - 1).unwrap_or(0);
+        let days = u32::try_from((own.not_after - own.not_before) / DAY_SECONDS - 1)
+            .ok()
+            .filter(|it| *it <= MAX_DAYS)
+            .unwrap_or(0);
         if days == 0
             || self
                 .contents
@@ -89,7 +93,11 @@ impl ClientSecret {
 
     /// The command that writes the Secret again.
     pub(crate) fn renewal(&self, ensemble: &EnsembleName) -> String {
-        format!("kubectl zk tls client {ensemble} {} --secret", self.user)
+        let command = format!("kubectl zk tls client {ensemble} {} --secret", self.user);
+        match self.days() {
+            DEFAULT_DAYS => command,
+            days => format!("{command} --days {days}"),
+        }
     }
 }
 

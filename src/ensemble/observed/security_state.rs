@@ -97,16 +97,24 @@ impl StoredCertificates {
 
     /// Whether a server presents and trusts what the Secrets contain.
     pub(crate) fn is_loaded(&self, domain: TrustDomain, handshake: &Handshake) -> bool {
-        let Some(own) = &self.of(domain).server else {
-            return false;
-        };
         let external = self
             .external
             .as_ref()
             .filter(|_| domain == TrustDomain::Client);
+        let expected = external.or(self.of(domain).server.as_ref());
+        self.is_own_loaded(domain, handshake)
+            && expected.and_then(TlsSecret::certificate) == Some(&handshake.certificate)
+    }
 
+    /// Like `is_loaded`, for the plugin's own Secret. With `--tls-secret`, the client ports use only
+    /// its CAs.
+    pub(crate) fn is_own_loaded(&self, domain: TrustDomain, handshake: &Handshake) -> bool {
+        let Some(own) = &self.of(domain).server else {
+            return false;
+        };
+        let is_external = self.has_external && domain == TrustDomain::Client;
         handshake.trusted == own.trusted.iter().map(|it| it.subject.clone()).collect()
-            && external.unwrap_or(own).certificate() == Some(&handshake.certificate)
+            && (is_external || own.certificate() == Some(&handshake.certificate))
     }
 
     /// Returns the Secret that the client ports should present.

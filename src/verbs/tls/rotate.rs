@@ -165,6 +165,9 @@ fn report(
     ));
     if let Some(external) = &ensemble.security.tls_secret {
         ui.status(&format!("the client port presents the certificate in Secret {external}, which the plugin does not renew"));
+        if !is_dry_run {
+            certificate_checks::require_loadable(context, external, after.presented())?;
+        }
         if let Some(why) = after
             .presented()
             .and_then(|it| it.rejection(cluster.api_time()))

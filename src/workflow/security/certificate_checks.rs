@@ -41,13 +41,23 @@ async fn is_in_use(context: &Context<'_>, wanted: &Ensemble) -> bool {
     else {
         return false;
     };
+    // The intent of an unfinished update is not in effect yet.
+    let effective = if seen.updating {
+        context
+            .cluster
+            .previous_intent(&wanted.name)
+            .await
+            .ok()
+            .flatten()
+    } else {
+        seen.ensemble().cloned()
+    };
     let wanted = &wanted.security;
-    !seen.updating
-        && seen.ensemble().map(|it| &it.security).is_some_and(|it| {
-            it.tls_secret == wanted.tls_secret
-                && wanted.tls <= it.tls
-                && [None, it.require_auth].contains(&wanted.require_auth)
-        })
+    effective.as_ref().map(|it| &it.security).is_some_and(|it| {
+        it.tls_secret == wanted.tls_secret
+            && wanted.tls <= it.tls
+            && [None, it.require_auth].contains(&wanted.require_auth)
+    })
 }
 
 /// Warns of the names that the servers of `ensemble` need, and of a chain that clients reject.
@@ -74,7 +84,7 @@ pub(super) async fn read(context: &Context<'_>, name: &str) -> Result<Option<Tls
     Ok(secret.as_ref().map(credential_secrets::certificates))
 }
 
-pub(super) fn require_loadable<'a>(
+pub(crate) fn require_loadable<'a>(
     context: &Context<'_>,
     name: &str,
     secret: Option<&'a TlsSecret>,

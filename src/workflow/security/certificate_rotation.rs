@@ -190,7 +190,7 @@ impl Reconciler for CertificateReconciler<'_> {
         let pending = |domain: TrustDomain| {
             seen.tls_servers()
                 .find_map(|(id, _)| match handshakes.get(&(domain, id)) {
-                    Some(Ok(handshake)) if stored.is_loaded(domain, handshake) => None,
+                    Some(Ok(handshake)) if stored.is_own_loaded(domain, handshake) => None,
                     Some(Err(why)) => Some(format!(
                         "server {id} completes no TLS handshake at its {} port ({why})",
                         domain.as_str()
@@ -225,7 +225,9 @@ impl Reconciler for CertificateReconciler<'_> {
         if !waits {
             return Ok(Decision::Done(self.done.clone()));
         }
-        if let (TrustDomain::Client, Some(name)) = (domain, &ensemble.security.tls_secret) {
+        if let (TrustDomain::Client, Some(name)) = (domain, &ensemble.security.tls_secret)
+            && handshakes.values().any(Result::is_err)
+        {
             let secret =
                 certificate_checks::require_loadable(context, name, stored.external.as_ref())?;
             certificate_checks::require_tidy(context, &seen, name, secret)?;

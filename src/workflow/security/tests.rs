@@ -218,7 +218,7 @@ impl World {
 
     fn is_loaded(&self, domain: TrustDomain) -> bool {
         self.servers(domain)
-            .all(|it| handshake(it).is_some_and(|it| self.stored.is_loaded(domain, &it)))
+            .all(|it| handshake(it).is_some_and(|it| self.stored.is_own_loaded(domain, &it)))
     }
 
     /// Makes the run's next move, and returns the domain that it waits for, if any.

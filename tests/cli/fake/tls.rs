@@ -9,6 +9,7 @@ use std::time::Duration;
 use base64::prelude::*;
 use rustls::RootCertStore;
 use rustls::ServerConfig;
+use rustls::crypto::ring::cipher_suite::TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256;
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::PrivateKeyDer;
 use rustls::pki_types::pem::PemObject as _;
@@ -31,6 +32,8 @@ pub(crate) struct TlsState {
     /// The servers that close every connection to their TLS client port. A pod's annotation
     /// `fault=handshake` adds its server, and `fault=none` removes it.
     pub(crate) resetting: BTreeSet<u8>,
+    /// Whether the servers offer only a cipher suite that needs an RSA key.
+    pub(crate) needs_rsa: bool,
     /// The pod of each handshake that a client began, and the stages at that time.
     pub(crate) handshakes: Vec<String>,
     /// How long a server waits before it answers a handshake.
@@ -93,7 +96,11 @@ impl TlsState {
                 .flatten()
                 .collect::<Vec<_>>()
         };
-        let provider = Arc::new(rustls::crypto::ring::default_provider());
+        let mut provider = rustls::crypto::ring::default_provider();
+        if self.needs_rsa {
+            provider.cipher_suites = vec![TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256];
+        }
+        let provider = Arc::new(provider);
         let mut roots = RootCertStore::empty();
         roots.add_parsable_certificates(certificates(secret, "ca.crt"));
         let mut verifier =

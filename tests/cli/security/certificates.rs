@@ -152,12 +152,27 @@ async fn a_serving_server_that_resets_handshakes_is_critical() {
         let outcome = says(
             &world,
             line,
-            "handshakes are reset at the TLS client port of server 2",
+            "handshakes fail at the TLS client port of server 2",
         )
         .await;
         assert!(outcome.stdout.contains("critical"), "{outcome}");
     }
     assert_ne!(world.zk("status zk --exit-code").await.exit, Exit::Success);
+}
+
+#[tokio::test(start_paused = true)]
+async fn unusable_cipher_suites_are_critical_unless_only_the_plugin_lacks_them() {
+    for (suite, expected) in [
+        (
+            "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+            &["served-certificate"][..],
+        ),
+        ("TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA256", &[]),
+    ] {
+        let world = created(&format!("--tls --config ssl.ciphersuites={suite}")).await;
+        world.servers.tls(|tls| tls.needs_rsa = true);
+        assert_eq!(findings(&world, "status zk").await, expected);
+    }
 }
 
 #[cfg(unix)]

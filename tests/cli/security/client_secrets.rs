@@ -45,7 +45,10 @@ async fn an_expired_one_is_reported_with_the_command_that_renews_it() {
             "Secret zk-tls-app has a certificate that expired",
         )
         .await;
-        assert!(outcome.to_string().contains(RENEW), "{outcome}");
+        assert!(
+            outcome.to_string().contains(&format!("{RENEW} --days 1")),
+            "{outcome}"
+        );
     }
     world.zk(verify).await.failed();
     world.zk(RENEW).await.succeeded();
@@ -130,6 +133,8 @@ async fn one_of_an_earlier_release_is_renewed_only_if_its_user_exists() {
         }
         if !has_user {
             says(&world, "status zk", "which the servers do not trust").await;
+            let fix = world.zk("status zk -o jsonpath={.findings[0].fix}").await;
+            assert!(!fix.succeeded().stdout.contains("kubectl"), "{fix}");
             world
                 .api
                 .store(|store| store.remove("secrets", "zk-tls-app"));

@@ -8,6 +8,8 @@ use rcgen::IsCa;
 use rcgen::KeyPair;
 
 use crate::fake::World;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 use crate::preflight;
 use crate::security::findings;
@@ -344,4 +346,29 @@ async fn the_plugins_expired_certificate_affects_only_the_plugin() {
     says(&x509, "restart zk --yes", "the plugin could not log in")
         .await
         .failed();
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_rotation_does_not_wait_for_a_certificate_that_it_does_not_issue() {
+    let world = Company::new(ALL_NAMES).ensemble("").await;
+    world.servers.tls(|tls| drop(tls.secrets.remove("own")));
+    world
+        .zk("tls rotate zk --ca --timeout 5s")
+        .await
+        .succeeded();
+    says(&world, "status zk", "instead of that in Secret own").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_bad_chain_does_not_block_the_undo_of_another_change() {
+    let company = Company::new(ALL_NAMES);
+    let world = company.ensemble("").await;
+    let stop = Trigger::Always("create pods/zk-server-2-0/eviction");
+    world.api.fault(stop, ApiFault::Forbidden);
+    world.zk("update zk --sasl --yes").await.failed();
+    world.api.reset();
+    company.store(&world, &[("tls.crt", &company.leaf)]);
+    says(&world, "update zk --undo --dry-run", "Warning: Secret own")
+        .await
+        .succeeded();
 }

@@ -277,7 +277,7 @@ fn served_certificate(seen: &Observed) -> Vec<Case> {
         && let Some(first) = ids.first()
     {
         let what = format!(
-            "handshakes are reset at the TLS client port of {}: {}",
+            "handshakes fail at the TLS client port of {}: {}",
             servers(ids.iter().copied()),
             consequence(TrustDomain::Client)
         );
@@ -405,7 +405,7 @@ fn expiring_certificate(seen: &Observed) -> Vec<Case> {
         let severity = if certificate.is_overdue(now) {
             Severity::Warning
         } else {
-            latent(seen)
+            Severity::Info
         };
         Some(client_case(seen, client, &what).with_severity(severity))
     });
@@ -433,14 +433,16 @@ fn client_secret(seen: &Observed) -> Vec<Case> {
 }
 
 fn client_case(seen: &Observed, client: &ClientSecret, what: &str) -> Case {
-    let caveat = client.is_orphan.then(|| {
-        format!(
-            "; if user {} was deleted, delete the Secret instead of renewing it",
-            client.user
-        )
-    });
-    Case::new(what.to_owned() + &caveat.unwrap_or_default())
-        .with_fix(in_namespace(seen, &client.renewal(&seen.name)))
+    let renew = in_namespace(seen, &client.renewal(&seen.name));
+    if !client.is_orphan {
+        return Case::new(what).with_fix(renew);
+    }
+    // A renewal would give a deleted user a valid certificate.
+    let delete = in_namespace(seen, &format!("kubectl delete secret {}", client.name));
+    Case::new(format!(
+        "{what}; run `{delete}` if user {} was deleted, and otherwise `{renew}`",
+        client.user
+    ))
 }
 
 const CERTIFICATE_NAMES: Rule = Rule {

@@ -286,7 +286,7 @@ fn an_expired_client_secret() {
     assert_eq!(
         lines(&seen),
         [
-            "client-secret: Secret zk-tls-app has a certificate that expired on 2027-01-14: clients cannot connect with it [kubectl zk tls client zk app --secret -n default]"
+            "client-secret: Secret zk-tls-app has a certificate that expired on 2027-01-14: clients cannot connect with it [kubectl zk tls client zk app --secret --days 1 -n default]"
         ]
     );
 }
