@@ -28,6 +28,8 @@ use crate::ensemble::announcement::ChangeDetail;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::LEASE_DURATION_SECS;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::observed::change_state::ChangeState;
+use crate::ensemble::observed::change_state::classify_change;
 use crate::ensemble::observed::change_state::revert_command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -72,7 +74,18 @@ pub(crate) async fn acquire_within<'a>(
     let goes_on = before.as_ref().is_some_and(|it| it.id == change.id);
     // The state left by an unfinished seeding must stay covered by an announcement.
     let follows_seeding = before.as_ref().is_some_and(|it| it.aim.verb.reseeds_data());
-    let lease = ChangeLease::new(context, name, change, goes_on || follows_seeding);
+    let mut lease = ChangeLease::new(context, name, change, goes_on || follows_seeding);
+    if let Some(before) = &before
+        && !goes_on
+        && conflict::leaves_unfinished(goal, &before.aim)
+    {
+        // With its old id, a stalled command would hold the lease again.
+        lease.overtaken = Some(Box::new(Announcement {
+            id: change_id()?,
+            left: true,
+            ..before.clone()
+        }));
+    }
     // A finished change has no requests in flight, so it is enough to fence the disks, which is
     // cheapest.
     let scope = if before.is_some() && !goes_on {
@@ -271,6 +284,8 @@ pub(crate) struct ChangeLease<'a> {
     begun: Cell<bool>,
     /// The Unix time of the last renewal.
     renewed_at: Cell<i64>,
+    /// The abandoned change that is announced again after this one.
+    overtaken: Option<Box<Announcement>>,
 }
 
 impl<'a> ChangeLease<'a> {
@@ -287,6 +302,7 @@ impl<'a> ChangeLease<'a> {
             change: RefCell::new(change),
             begun: Cell::new(begun),
             renewed_at: Cell::new(0),
+            overtaken: None,
         }
     }
 
@@ -443,6 +459,18 @@ impl<'a> ChangeLease<'a> {
         retry_transient(|| self.replace(|_| None)).await
     }
 
+    /// Like `release`, but announces the overtaken change again unless it is complete by now.
+    pub(crate) async fn hand_back(&self) -> Result<(), Error> {
+        let mut next = self.overtaken.as_deref();
+        if let Some(change) = next
+            && let Ok(Some(mut seen)) = Box::pin(observe_change(self.context, self.name)).await
+        {
+            seen.change = Some(change.clone());
+            next = next.filter(|it| classify_change(it, &seen) != ChangeState::Over);
+        }
+        retry_transient(|| self.replace(move |_| next.cloned())).await
+    }
+
     /// Runs `work`, and abandons the lease if it fails.
     pub(crate) async fn abandon_on_error<T>(
         &self,
@@ -460,10 +488,11 @@ impl<'a> ChangeLease<'a> {
     pub(crate) async fn abandon(&self) {
         let left = |existing: Announcement| {
             let stays = self.begun.get() || existing.continued;
-            stays.then_some(Announcement {
+            let own = stays.then_some(Announcement {
                 left: self.begun.get() || existing.left,
                 ..existing
-            })
+            });
+            own.or_else(|| self.overtaken.as_deref().cloned())
         };
         // Best effort: other commands notice the missing renewals anyway.
         let farewell = poll::within(ABANDON_TIMEOUT, || async {

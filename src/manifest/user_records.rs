@@ -7,6 +7,7 @@ use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 
 use crate::ensemble::intent::labels;
+use crate::ensemble::observed::user_logins::AppliedPassword;
 use crate::manifest::credential_secrets;
 use crate::manifest::credential_secrets::NEXT_PASSWORD;
 use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
@@ -17,12 +18,47 @@ use crate::manifest::identity_secret::PASSWORD;
 /// reviving them.
 pub(crate) const DELETED_USERS: &str = "kubectl-zk/deleted-users";
 
+/// The identity's annotation with the users whose deletion has begun and not finished.
+pub(crate) const DELETING_USERS: &str = "kubectl-zk/deleting-users";
+
 /// The annotation of a user's Secret with the revision of a password that a restore generated.
 const SUBSTITUTE: &str = "kubectl-zk/substitute";
 
 /// Includes the superuser once it has had another password.
 pub(crate) fn deleted_users(identity: &Secret) -> BTreeSet<String> {
     names(&identity.metadata, DELETED_USERS)
+}
+
+pub(crate) fn deleting_users(identity: &Secret) -> BTreeSet<String> {
+    names(&identity.metadata, DELETING_USERS)
+}
+
+/// The identity's key with the digest ids, one per line, that a user's ACLs were last given. The
+/// user's own Secret cannot hold them, because another tool may replace it.
+pub(crate) fn applied_key(user: &str) -> String {
+    format!("applied.{user}")
+}
+
+pub(crate) fn applied_ids<'a>(identity: &'a Secret, user: &str) -> Vec<&'a str> {
+    let text = credential_secrets::text(identity, &applied_key(user));
+    text.unwrap_or_default().lines().collect()
+}
+
+pub(crate) fn current_id(user: &str, secret: &Secret) -> Option<String> {
+    credential_secrets::text(secret, PASSWORD).map(|it| identity_secret::digest_id(user, it))
+}
+
+pub(crate) fn applied_password(
+    identity: &Secret,
+    user: &str,
+    secret: Option<&Secret>,
+) -> AppliedPassword {
+    let current = secret.and_then(|it| current_id(user, it));
+    match applied_ids(identity, user)[..] {
+        [] => AppliedPassword::Unrecorded,
+        [id] if Some(id) == current.as_deref() => AppliedPassword::Current,
+        _ => AppliedPassword::Other,
+    }
 }
 
 /// Returns the digest ids of the valid passwords in a user's Secret or in the identity.

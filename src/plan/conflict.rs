@@ -6,8 +6,10 @@
 
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::ChangeDetail;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::announcement::user_goal::UserAction;
 use crate::ensemble::observed::change_state::ChangeState;
 use crate::ensemble::observed::change_state::classify_change;
 
@@ -60,6 +62,22 @@ pub(crate) fn can_wait_for_turn(seen: &Observed) -> bool {
         let replaces_data = goal.verb.reseeds_data() || goal.adopted_source().is_some();
         change.is_lease_held(seen.now) && !replaces_data && goal.verb != Operation::Delete
     })
+}
+
+/// Whether `theirs` must still be finished after `mine` has overtaken it. A change to one user
+/// replaces only a change to the same user.
+pub(crate) fn leaves_unfinished(mine: &ChangeGoal, theirs: &ChangeGoal) -> bool {
+    match (mine.detail(), theirs.detail()) {
+        (ChangeDetail::User(mine), ChangeDetail::User(theirs)) if mine.user == theirs.user => {
+            !matches!(
+                (&mine.action, &theirs.action),
+                (UserAction::Delete, _)
+                    | (_, UserAction::Delete | UserAction::Create(None))
+                    | (UserAction::DropOldPassword, UserAction::NewPassword)
+            )
+        }
+        (mine, _) => matches!(mine, ChangeDetail::User(_)),
+    }
 }
 
 /// The conflict rule for each pair of verbs.

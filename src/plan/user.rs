@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::user_goal::UserAction;
+use crate::ensemble::observed::user_logins::AppliedPassword;
 use crate::ensemble::observed::user_logins::PasswordProblem;
 use crate::ensemble::observed::user_logins::PasswordRotation;
 use crate::ensemble::observed::user_logins::UserSecret;
@@ -18,6 +19,9 @@ pub(crate) struct UserState {
     pub(crate) secret: Option<UserSecret>,
     /// Whether the identity lists the user's Secret.
     pub(crate) is_registered: bool,
+    /// Whether a deletion has begun and not finished.
+    pub(crate) is_deleting: bool,
+    pub(crate) applied: AppliedPassword,
     /// Whether the Secret exists that `tls client` wrote for the user.
     pub(crate) has_certificate: bool,
     /// `None` without SASL.
@@ -44,6 +48,10 @@ pub(crate) enum UserStep {
     StorePassword,
     #[error("give the user its znode")]
     GrantPath,
+    #[error("add the password to every ACL that has the one it replaced")]
+    AdmitPassword,
+    #[error("record which password the ACLs have")]
+    RecordPassword,
     #[error("store the next password beside the current one")]
     StageNext,
     #[error("give both passwords the same permissions in every ACL")]
@@ -60,6 +68,10 @@ pub(crate) enum UserStep {
     RestartServers,
     #[error("log in as the user")]
     LogIn,
+    #[error("record that the user is being deleted")]
+    MarkDeleting,
+    #[error("revoke the user's ACL entries before the servers restart")]
+    RevokeEarly,
     #[error("revoke the user's entries in every ACL")]
     RevokeAcls,
     #[error("delete the Secret with the user's client certificate")]
@@ -74,6 +86,7 @@ pub(crate) enum UserStep {
 pub(crate) enum UserRefusal {
     NoUser,
     NoSecret,
+    BeingDeleted,
     Unusable(PasswordProblem),
 }
 
@@ -138,6 +151,7 @@ pub(crate) fn next(
         UserAction::Create(path) => planner.create(path.is_some()),
         UserAction::Delete => Ok(planner.delete()),
         _ if state.secret.is_none() && !state.is_listed() => Err(UserRefusal::NoUser),
+        _ if state.is_deleting => Err(UserRefusal::BeingDeleted),
         UserAction::NewPassword => Ok(planner.new_password()),
         UserAction::DropOldPassword => planner.drop_old_password(),
     }
@@ -167,10 +181,15 @@ impl Planner<'_> {
             None => false,
         };
         Ok(self
-            .once(UserStep::Register, !state.is_registered)
+            .once(
+                UserStep::Register,
+                !state.is_registered || state.is_deleting,
+            )
             .or(self.once(UserStep::StorePassword, needs_password))
             .or(self.revive_servers())
             .or(self.once(UserStep::GrantPath, has_path))
+            .or(self.admit_password())
+            .or(self.record_password())
             .or(self.load_password())
             .or(self.once(UserStep::LogIn, true)))
     }
@@ -191,7 +210,9 @@ impl Planner<'_> {
                 .or(self.once(UserStep::Promote, true)),
         };
         self.once(UserStep::Register, !state.is_registered)
+            .or(self.admit_password())
             .or(replace)
+            .or(self.record_password())
             .or(self.load_password())
             .or(self.once(UserStep::ExtendAcls, rotation.has_previous))
             .or(self.once(UserStep::LogIn, state.sasl.is_some()))
@@ -204,19 +225,48 @@ impl Planner<'_> {
         }
         let step = self
             .load_password()
+            .or(self.admit_password())
+            .or(self.record_password())
             .or(self.once(UserStep::ReplaceInAcls, true))
             .or(self.once(UserStep::DiscardPrevious, true));
         Ok(step.filter(|_| secret.rotation.has_previous))
     }
 
-    /// The SASL login ends first, so that its clients create no znodes during the walk.
+    /// Access ends before the slow rollout. The last walk follows it, when the SASL clients can
+    /// create no more znodes.
     fn delete(&self) -> Option<UserStep> {
         let state = self.state;
-        self.once(UserStep::UpdateServers, state.needs_update(None))
-            .or(self.once(UserStep::RevokeAcls, true))
-            .or(self.once(UserStep::DeleteCertificate, state.has_certificate))
-            .or(self.once(UserStep::DeleteSecret, state.owns_secret()))
-            .or(self.once(UserStep::Unregister, true))
+        let restarts = state.needs_update(None) && !self.done.contains(&UserStep::UpdateServers);
+        let is_serving = state.sasl.as_ref().is_some_and(|it| it.is_serving);
+        self.once(
+            UserStep::MarkDeleting,
+            state.is_listed() && !state.is_deleting,
+        )
+        .or(self.once(UserStep::RevokeEarly, restarts && is_serving))
+        .or(self.once(UserStep::UpdateServers, restarts))
+        .or(self.once(UserStep::RevokeAcls, true))
+        .or(self.once(UserStep::DeleteCertificate, state.has_certificate))
+        .or(self.once(UserStep::DeleteSecret, state.owns_secret()))
+        .or(self.once(UserStep::Unregister, true))
+    }
+
+    /// Makes the ACLs follow a password that was stored without them.
+    fn admit_password(&self) -> Option<UserStep> {
+        let has_text = !matches!(
+            self.state.problem(),
+            Some(PasswordProblem::Missing | PasswordProblem::NotText)
+        );
+        let is_behind =
+            self.state.applied == AppliedPassword::Other && !self.done.contains(&UserStep::Promote);
+        let step = self.once(UserStep::AdmitPassword, has_text && is_behind)?;
+        self.revive_servers().or(Some(step))
+    }
+
+    fn record_password(&self) -> Option<UserStep> {
+        self.once(
+            UserStep::RecordPassword,
+            self.state.applied != AppliedPassword::Current,
+        )
     }
 
     /// ACLs need a server. An update replaces those that this user's password keeps from starting.
@@ -257,9 +307,16 @@ pub(crate) fn predict(
 
 fn simulate(action: &UserAction, state: &mut UserState, step: UserStep) {
     let revision = state.next_revision();
+    if matches!(step, UserStep::StorePassword | UserStep::Promote)
+        && state.applied == AppliedPassword::Current
+    {
+        state.applied = AppliedPassword::Other;
+    }
     match (step, &mut state.secret) {
-        (UserStep::Register, _) => state.is_registered = true,
-        (UserStep::Unregister, _) => state.is_registered = false,
+        (UserStep::Register, _) => (state.is_registered, state.is_deleting) = (true, false),
+        (UserStep::Unregister, _) => (state.is_registered, state.is_deleting) = (false, false),
+        (UserStep::MarkDeleting, _) => state.is_deleting = true,
+        (UserStep::RecordPassword, _) => state.applied = AppliedPassword::Current,
         (UserStep::DeleteCertificate, _) => state.has_certificate = false,
         (UserStep::DeleteSecret, secret) => *secret = None,
         (UserStep::StorePassword, secret) => {

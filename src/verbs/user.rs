@@ -314,6 +314,7 @@ fn view(seen: &Observed, user: &str, login: &UserLogin) -> UserView {
             Fact::Known(Some(secret)) => match secret.problem {
                 Some(PasswordProblem::Missing) => "missing",
                 Some(_) => "unusable",
+                None if matches!(login.lockout, Fact::Known(Some(_))) => "changed",
                 None if secret.rotation.has_next || secret.rotation.has_previous => "rotating",
                 None => "set",
             },

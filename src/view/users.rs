@@ -33,7 +33,7 @@ pub(crate) struct UserView {
     pub(crate) secret: String,
     /// The schemes with which the user can log in: `digest`, and `sasl` unless a server refuses it.
     pub(crate) schemes: Vec<&'static str>,
-    /// `set`, `rotating` while ACLs also match another password, `missing`, `unusable` or `unknown`.
+    /// `set`, `rotating` while ACLs also match another password, `changed` if ACLs have not followed, `missing`, `unusable` or `unknown`.
     pub(crate) password: &'static str,
     /// Why the user cannot log in, or could not after a restart.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use jiff::Timestamp;
+use k8s_openapi::ByteString;
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::Secret;
 use kube::ResourceExt as _;
@@ -25,6 +26,7 @@ use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
 use crate::manifest::identity_secret;
 use crate::manifest::user_records;
 use crate::manifest::user_records::DELETED_USERS;
+use crate::manifest::user_records::DELETING_USERS;
 
 /// The attempts at a write that races with other commands.
 const ATTEMPTS: usize = 5;
@@ -127,8 +129,44 @@ impl Cluster {
             annotations[DELETED_USERS] = joined(deleted);
         }
         annotations[labels::SECRETS] = joined(names);
-        let patch = json!({"metadata": {"annotations": annotations}});
+        let mut deleting = user_records::deleting_users(identity);
+        if deleting.remove(user) {
+            annotations[DELETING_USERS] = joined(deleting);
+        }
+        let mut patch = json!({"metadata": {"annotations": annotations}});
+        if !is_listed {
+            patch["data"][user_records::applied_key(user)] = Value::Null;
+        }
         self.patch_secret(identity, patch).await.map(drop)
+    }
+
+    /// Records that a deletion has begun, in the version of the identity that was read.
+    pub(crate) async fn mark_user_deleting(
+        &self,
+        identity: &Secret,
+        user: &str,
+    ) -> Result<(), Fault> {
+        let mut names = user_records::deleting_users(identity);
+        names.insert(user.to_owned());
+        let names = Vec::from_iter(names).join(",");
+        let patch = json!({"metadata": {"annotations": {DELETING_USERS: names}}});
+        self.patch_secret(identity, patch).await.map(drop)
+    }
+
+    /// Records the digest ids of a user's ACLs, in the version of the identity that was read.
+    pub(crate) async fn record_applied_ids(
+        &self,
+        identity: &Secret,
+        user: &str,
+        ids: &[String],
+    ) -> Result<(), Fault> {
+        let (key, ids) = (
+            user_records::applied_key(user),
+            ByteString(ids.join("\n").into_bytes()),
+        );
+        self.patch_secret(identity, json!({"data": {key: ids}}))
+            .await
+            .map(drop)
     }
 
     /// Annotates the servers' pods, which makes their kubelets update mounted Secrets at once

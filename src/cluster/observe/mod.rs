@@ -35,6 +35,7 @@ pub(crate) mod security_state;
 pub(crate) mod service_routes;
 pub(crate) mod stalled_leader;
 pub(crate) mod third_party;
+mod user_lockout;
 pub(crate) mod user_logins;
 pub(crate) mod watch;
 

@@ -14,6 +14,7 @@ use crate::cluster::server::access::Access;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
+use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::user_logins::LoginResults;
@@ -27,6 +28,7 @@ use crate::manifest::credential_secrets::PASSWORD_REVISION;
 use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
 use crate::manifest::credential_secrets::USERNAME;
 use crate::manifest::identity_secret::PASSWORD;
+use crate::manifest::user_records;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 
@@ -64,7 +66,14 @@ impl Cluster {
             .filter_map(|it| seen.name.user_of_secret(it))
             .collect();
         names.extend(ensemble.security.sasl_users.keys().cloned());
-        let each = stream::iter(names).map(|user| self.observe_user(seen, ensemble, user, logins));
+        let needed = names
+            .iter()
+            .any(|it| it != PLUGIN_USER)
+            .then(|| seen.name.identity());
+        let identity = self.secrets(&seen.namespace, needed).await;
+        let identity = identity.ok().and_then(|it| it.into_values().next());
+        let each = stream::iter(names)
+            .map(|user| self.observe_user(seen, ensemble, identity.as_ref(), user, logins));
         let users = each.buffered(CONCURRENCY).collect().await;
         seen.extension_mut().users = users;
     }
@@ -73,6 +82,7 @@ impl Cluster {
         &self,
         seen: &Observed,
         ensemble: &Ensemble,
+        identity: Option<&Secret>,
         user: String,
         logins: Logins,
     ) -> (String, UserLogin) {
@@ -84,9 +94,26 @@ impl Cluster {
             Ok(Some(secret)) => self.try_sasl_logins(seen, &user, secret, logins).await,
             _ => LoginResults::new(),
         };
+        let lockout = match (identity, &found) {
+            (Some(identity), Ok(Some(secret))) => {
+                Fact::Known(Box::pin(self.lockout(seen, identity, &user, secret)).await)
+            }
+            (None, _) if user != PLUGIN_USER => Fact::Unknown,
+            _ => Fact::Known(None),
+        };
+        let is_deleting =
+            identity.is_some_and(|it| user_records::deleting_users(it).contains(&user));
         let summary = found.map(|it| it.map(|secret| summarize(&secret, ensemble)));
         let secret = summary.map_or(Fact::Unknown, Fact::Known);
-        (user, UserLogin { secret, results })
+        (
+            user,
+            UserLogin {
+                secret,
+                results,
+                is_deleting,
+                lockout,
+            },
+        )
     }
 
     /// Logs in at the serving servers whose pods list the user.

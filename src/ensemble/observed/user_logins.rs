@@ -21,6 +21,28 @@ pub(crate) struct UserLogin {
     pub(crate) secret: Fact<Option<UserSecret>>,
     /// The SASL logins that were tried.
     pub(crate) results: LoginResults,
+    /// Whether a deletion has begun and not finished.
+    pub(crate) is_deleting: bool,
+    /// Unknown if the identity could not be read.
+    pub(crate) lockout: Fact<Option<Lockout>>,
+}
+
+/// The effect of a password that was replaced without a change of the ACLs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Lockout {
+    /// The ACL of this znode gives the earlier password a permission that the current one lacks.
+    At(String),
+    /// Not all ACLs could be read.
+    Possible,
+}
+
+/// Which password the user's ACLs were last given, according to the identity.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum AppliedPassword {
+    #[default]
+    Unrecorded,
+    Current,
+    Other,
 }
 
 /// The Secret of a user.

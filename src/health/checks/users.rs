@@ -11,6 +11,7 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::loaded_users::differing;
+use crate::ensemble::observed::user_logins::Lockout;
 use crate::ensemble::observed::user_logins::PasswordProblem;
 use crate::ensemble::observed::user_logins::UserLogin;
 use crate::ensemble::observed::user_logins::UserSecret;
@@ -25,7 +26,7 @@ use crate::health::rule::Source;
 pub(super) const NO_LOGIN: Rule = Rule {
     id: "no-login",
     severity: Severity::Critical,
-    fine: "every user has a password that no server refuses",
+    fine: "every user's Secret has a usable password, and no login or ACL that was tested refuses it",
     sees: &[Source::Intent],
     check: |seen| {
         users(seen)
@@ -87,7 +88,9 @@ fn is_being_written(seen: &Observed, user: &str) -> bool {
 
 /// Explains why a user could not be examined completely.
 pub(crate) fn unknown_reason(seen: &Observed, user: &str) -> Option<String> {
-    let Some(login) = login(seen, user).filter(|it| it.secret != Fact::Unknown) else {
+    let Some(login) =
+        login(seen, user).filter(|it| it.secret != Fact::Unknown && it.lockout != Fact::Unknown)
+    else {
         return Some("the Secrets could not be read (get secrets)".to_owned());
     };
     if is_being_written(seen, user) || has_sasl(seen) && is_changing(seen) {
@@ -108,9 +111,29 @@ pub(crate) fn problem(seen: &Observed, user: &str) -> Option<Case> {
     if is_being_written(seen, user) {
         return None;
     }
+    if login(seen, user).is_some_and(|it| it.is_deleting) {
+        let what = format!("the deletion of user {user} is unfinished: it may still have access");
+        let fix = in_namespace(
+            seen,
+            &format!("kubectl zk user delete {} {user}", seen.name),
+        );
+        return Some(
+            Case::new(what)
+                .with_fix(fix)
+                .with_severity(Severity::Warning),
+        );
+    }
     let case = match login(seen, user).map(|it| &it.secret) {
         Some(Fact::Known(Some(secret))) if secret.problem.is_none() => {
-            not_loaded(seen, user, Some(secret))?
+            let cases = [locked_out(seen, user), not_loaded(seen, user, Some(secret))];
+            // A password that can crash a server is the graver problem.
+            let is_dangerous = secret.has_property && seen.expands_passwords();
+            let mut cases = cases.into_iter().flatten();
+            if is_dangerous {
+                cases.next_back()?
+            } else {
+                cases.next()?
+            }
         }
         Some(Fact::Known(secret)) => unusable(seen, user, secret.as_ref()),
         _ => not_loaded(seen, user, None)?,
@@ -123,6 +146,37 @@ pub(crate) fn problem(seen: &Observed, user: &str) -> Option<Case> {
     Some(case.with_fix(fix.map(|it| in_namespace(seen, &it))))
 }
 
+/// `user create` does not accept every name that an adoption does.
+fn create_command(seen: &Observed, user: &str) -> String {
+    let verb = if labels::is_namespace(user) {
+        "create"
+    } else {
+        "passwd"
+    };
+    format!("kubectl zk user {verb} {} {user}", seen.name)
+}
+
+fn locked_out(seen: &Observed, user: &str) -> Option<Case> {
+    let effect = match &login(seen, user)?.lockout {
+        Fact::Known(Some(Lockout::At(path))) => {
+            format!("are locked out of znodes such as {path:?}")
+        }
+        Fact::Known(Some(Lockout::Possible)) if !is_changing(seen) => {
+            "may be locked out".to_owned()
+        }
+        _ => return None,
+    };
+    let secret = seen.name.user_secret(user);
+    let what = format!(
+        "the password in Secret {secret} is not the one that the ACLs were given: digest clients that use it {effect}"
+    );
+    Some(
+        Case::new(what)
+            .with_fix(create_command(seen, user))
+            .with_severity(Severity::Warning),
+    )
+}
+
 fn unusable(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Case {
     let name = &seen.name;
     let is_blank =
@@ -133,11 +187,14 @@ fn unusable(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Case {
             format!("kubectl zk update {name}")
         }
         _ if user == PLUGIN_USER => format!("kubectl delete secret {}", name.user_secret(user)),
-        // `user create` does not accept every name that an adoption does.
-        None if labels::is_namespace(user) => format!("kubectl zk user create {name} {user}"),
+        None => create_command(seen, user),
         _ => format!("kubectl zk user passwd {name} {user}"),
     };
     let (consequence, severity) = match (has_sasl(seen), secret) {
+        (true, _) if user != PLUGIN_USER => (
+            "a server that restarts refuses that user; restore the Secret if you can, because a new password locks out its clients",
+            Severity::Critical,
+        ),
         (true, _) => (
             "a server that restarts refuses that user",
             Severity::Critical,

@@ -3,7 +3,7 @@
 use super::*;
 
 fn states() -> impl Iterator<Item = UserState> {
-    (0..1_usize << 14).map(|bits| {
+    (0..3_usize << 15).map(|bits| {
         let bit = |at: usize| (bits >> at) & 1 == 1;
         let problems = [
             PasswordProblem::Missing,
@@ -21,6 +21,12 @@ fn states() -> impl Iterator<Item = UserState> {
                 ..UserSecret::default()
             }),
             is_registered: bit(6),
+            is_deleting: bit(14),
+            applied: [
+                AppliedPassword::Unrecorded,
+                AppliedPassword::Current,
+                AppliedPassword::Other,
+            ][bits >> 15],
             has_certificate: bit(7),
             sasl: bit(8).then(|| SaslState {
                 revision: bit(9).then_some(bit(10).into()),
@@ -54,6 +60,7 @@ fn a_new_user_or_password_ends_usable_and_loaded() {
     for action in [UserAction::Create(None), UserAction::NewPassword] {
         for (first, steps, last) in runs(&action) {
             assert!(last.is_registered && last.problem().is_none(), "{first:?}");
+            assert_eq!(last.applied, AppliedPassword::Current, "{first:?}");
             if let Some(sasl) = &last.sasl {
                 assert_eq!(sasl.revision, last.stored_revision(), "{first:?}");
                 assert!(sasl.is_rolled_out && sasl.refusing.is_empty(), "{first:?}");
@@ -104,6 +111,8 @@ fn servers_that_a_password_has_stopped_are_updated_before_the_walk() {
     let state = UserState {
         secret: Some(UserSecret::default()),
         is_registered: true,
+        is_deleting: false,
+        applied: AppliedPassword::Current,
         has_certificate: false,
         sasl: Some(SaslState {
             revision: Some(0),
@@ -112,7 +121,7 @@ fn servers_that_a_password_has_stopped_are_updated_before_the_walk() {
     };
     for action in [UserAction::NewPassword, UserAction::Delete] {
         assert_eq!(
-            next(&action, &state, &[]),
+            next(&action, &state, &[UserStep::MarkDeleting]),
             Ok(Some(UserStep::UpdateServers))
         );
     }

@@ -24,6 +24,7 @@ use crate::manifest::credential_secrets;
 use crate::manifest::credential_secrets::USERNAME;
 use crate::manifest::identity_secret;
 use crate::manifest::identity_secret::PASSWORD;
+use crate::manifest::user_records;
 use crate::plan::certificates::Rotation;
 use crate::workflow::security::certificate_checks;
 use crate::workflow::security::certificate_rotation;
@@ -200,10 +201,14 @@ pub(crate) async fn with_current_users(
         .sasl_users
         .entry(PLUGIN_USER.to_owned())
         .or_insert(0);
-    let found = match context.cluster.users(&desired).await {
+    let mut found = match context.cluster.users(&desired).await {
         Err(fault) if fault.is_forbidden() && current.security.has_sasl() => return Ok(desired),
         found => found.map_err(|it| with_tls_role(it.into()))?,
     };
+    if let Some(identity) = context.cluster.get(&current.name.identity()).await? {
+        let deleting = user_records::deleting_users(&identity);
+        found.retain(|user, _| !deleting.contains(user));
+    }
     let users = &mut desired.security.sasl_users;
     for (user, secret) in found {
         if let Some(secret) = secret.filter(has_password) {

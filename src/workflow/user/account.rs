@@ -96,6 +96,8 @@ impl<'a> Account<'a> {
         let state = UserState {
             secret: secret.as_ref().map(|it| summarize(it, &ensemble)),
             is_registered: registered.contains(&secret_name),
+            is_deleting: user_records::deleting_users(&identity).contains(user),
+            applied: user_records::applied_password(&identity, user, secret.as_ref()),
             has_certificate: certificate.is_some(),
             sasl: None,
         };
@@ -221,6 +223,13 @@ impl<'a> Account<'a> {
         let problem = match refusal {
             UserRefusal::NoUser => return not_found("user"),
             UserRefusal::NoSecret => return not_found("password for user"),
+            UserRefusal::BeingDeleted => {
+                let [delete, create] =
+                    [UserAction::Delete, UserAction::Create(None)].map(|it| self.command(it));
+                return Error::new(Kind::Refused, format!("user {user} is being deleted"))
+                    .hint(format!("to finish that: {delete}"))
+                    .hint(format!("to keep the user: {create}"));
+            }
             UserRefusal::Unusable(problem) => problem,
         };
         let others = match &self.state.secret {

@@ -6,9 +6,11 @@ use std::time::Duration;
 use crate::cluster::server::access::ServerSession;
 use crate::ensemble::Chroot;
 use crate::error::Error;
+use crate::error::Kind;
 use crate::manifest::credential_secrets::NEXT_PASSWORD;
 use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
 use crate::manifest::identity_secret::PASSWORD;
+use crate::manifest::user_records;
 use crate::workflow::security::acl_rewrite::rewrite_in;
 use crate::workflow::security::acl_rewrite::znode_error;
 use crate::workflow::user::account::Account;
@@ -101,9 +103,26 @@ pub(super) async fn extend(account: &Account<'_>, session: ServerSession) -> Res
         [Some(old), Some(new), _] | [None, Some(old), Some(new)] => both(old, new).into(),
         _ => Vec::new(),
     };
+    apply_everywhere(account, session, &edits).await
+}
+
+/// Gives the current password the permissions of the recorded one, whose clients keep working.
+pub(super) async fn admit(account: &Account<'_>, session: ServerSession) -> Result<(), Error> {
+    let new = account.digest_id(PASSWORD);
+    let applied = user_records::applied_ids(&account.identity, account.user);
+    let add = |old| new.as_deref().map(|new| AclEdit::Add { old, new });
+    let edits: Vec<_> = applied.into_iter().filter_map(add).collect();
+    apply_everywhere(account, session, &edits).await
+}
+
+async fn apply_everywhere(
+    account: &Account<'_>,
+    session: ServerSession,
+    edits: &[AclEdit<'_>],
+) -> Result<(), Error> {
     let edit = |acl: &[Acl]| {
         let mut edited: Option<Vec<Acl>> = None;
-        for edit in &edits {
+        for edit in edits {
             edited = edit.apply(edited.as_deref().unwrap_or(acl)).or(edited);
         }
         edited
@@ -129,4 +148,15 @@ pub(super) async fn replace_old(
 pub(super) async fn revoke(account: &Account<'_>, session: ServerSession) -> Result<(), Error> {
     let edit = |acl: &[Acl]| AclEdit::Revoke { user: account.user }.apply(acl);
     rewrite_in(account.context, session, "/", REVOCATION_PAUSE, &edit).await
+}
+
+/// A client that keeps creating znodes must not hold up the rollout that ends its login.
+pub(super) async fn revoke_early(
+    account: &Account<'_>,
+    session: ServerSession,
+) -> Result<(), Error> {
+    match apply_everywhere(account, session, &[AclEdit::Revoke { user: account.user }]).await {
+        Err(error) if error.kind == Kind::Refused => Ok(()),
+        result => result,
+    }
 }

@@ -16,12 +16,14 @@ use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::user_goal::UserAction;
+use crate::ensemble::observed::user_logins::AppliedPassword;
 use crate::ensemble::shell::quote;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::plan::conflict;
 use crate::plan::user::UserRefusal;
+use crate::plan::user::UserState;
 use crate::plan::user::UserStep;
 use crate::plan::user::predict;
 use crate::poll::Pace;
@@ -37,7 +39,7 @@ const WALK_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);
 
 pub(crate) async fn run(context: &Context<'_>, change: &UserChange) -> Result<(), Error> {
     let account = Box::pin(Account::observe(context, change)).await?;
-    let steps = match predict(&change.goal.action, account.state.clone()) {
+    let mut steps = match predict(&change.goal.action, account.state.clone()) {
         Ok(steps) => steps,
         Err(refusal) => {
             withdraw_if_void(&account, refusal).await?;
@@ -55,6 +57,13 @@ pub(crate) async fn run(context: &Context<'_>, change: &UserChange) -> Result<()
         Box::pin(servers::require_restartable(&account, &steps)).await?;
     }
     let survey = Box::pin(preflight::check(&account, &steps)).await?;
+    if !survey.lost.is_empty() {
+        let state = UserState {
+            applied: AppliedPassword::Other,
+            ..account.state.clone()
+        };
+        steps = predict(&change.goal.action, state).map_err(|it| account.refusal_error(it))?;
+    }
     if change.dry_run != DryRun::None {
         for step in &steps {
             context.ui.data(&format!("{step}\n"))?;
@@ -74,6 +83,18 @@ pub(crate) async fn run(context: &Context<'_>, change: &UserChange) -> Result<()
         Box::pin(servers::log_in(&account, None)).await?;
     }
     report(&account, &steps);
+    if change.goal.action == UserAction::DropOldPassword || steps.contains(&UserStep::AdmitPassword)
+    {
+        let warn = async {
+            let after = Account::observe(context, change).await?;
+            preflight::warn_of_other_passwords(&after).await
+        };
+        if let Err(error) = Box::pin(warn).await {
+            context
+                .ui
+                .warning(&format!("whether other passwords work is unknown: {error}"));
+        }
+    }
     if matches!(change.goal.action, UserAction::Create(_)) || steps.contains(&UserStep::Register) {
         Box::pin(keep_working(
             context,
@@ -146,7 +167,7 @@ async fn run_with_lease(
             reconciler,
         )
         .await?;
-        lease.release().await
+        lease.hand_back().await
     };
     let result = lease.abandon_on_error(Box::pin(work)).await;
     result.map_err(|error| match error.kind {
@@ -175,6 +196,8 @@ fn report(account: &Account<'_>, steps: &[UserStep]) {
         && state.is_listed()
         && !account.is_resumed()
         && goal.path().is_none()
+        && account.seen.serving().next().is_none()
+        && !steps.contains(&UserStep::AdmitPassword)
         && !steps.contains(&UserStep::ExtendAcls)
     {
         ui.warning("existing ACLs of the digest scheme do not match the new password; `user create` with --path updates those of a subtree");

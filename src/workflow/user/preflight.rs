@@ -3,8 +3,11 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use crate::ensemble::Chroot;
 use crate::ensemble::announcement::user_goal::UserAction;
 use crate::ensemble::formatting::count;
+use crate::ensemble::intent::labels;
+use crate::ensemble::observed::user_logins::AppliedPassword;
 use crate::ensemble::observed::user_logins::PasswordProblem;
 use crate::error::Error;
 use crate::error::Kind;
@@ -23,6 +26,9 @@ use crate::zookeeper::message::stat_and_acl::Acl;
 /// How long `--drop-old` watches for new znodes with only the old password, if there are any.
 const WATCH_TIME: Duration = Duration::from_secs(5);
 
+/// The limit on the subtrees for which a command is printed.
+const MAX_HINTS: usize = 10;
+
 /// The user's entries in the ACLs of a subtree.
 #[derive(Default)]
 pub(super) struct Survey {
@@ -30,8 +36,10 @@ pub(super) struct Survey {
     root: Option<Vec<i32>>,
     /// The digest ids that match no password in the Secret.
     pub(super) unexplained: BTreeSet<String>,
-    /// The first znode with such an id.
-    example: Option<String>,
+    /// The znodes with such an id, except those below another.
+    subtrees: BTreeSet<String>,
+    /// The digest ids of a lost password of which the identity has no record.
+    pub(super) lost: Vec<String>,
     has_revoked: bool,
     has_valid: bool,
 }
@@ -50,7 +58,10 @@ impl Survey {
                 survey.has_valid |= !is_revoked;
                 if is_unexplained(entry, user, &known) {
                     survey.unexplained.insert(entry.id.clone());
-                    survey.example.get_or_insert_with(|| path.to_owned());
+                    let mut parents = path.match_indices('/').filter_map(|(at, _)| path.get(..at));
+                    if !parents.any(|it| survey.subtrees.contains(it)) {
+                        survey.subtrees.insert(path.to_owned());
+                    }
                 }
             }
         };
@@ -76,10 +87,10 @@ impl Survey {
         let Account {
             user, secret_name, ..
         } = account;
-        if let Some(path) = &self.example {
+        if let Some(path) = self.subtrees.first() {
             account.context.ui.warning(&format!("ACLs such as that of {path:?} admit user {user} with a password that is not in Secret {secret_name}; clients with that password would be locked out"));
         }
-        self.example.is_some()
+        !self.subtrees.is_empty()
     }
 }
 
@@ -99,11 +110,16 @@ pub(super) fn is_unexplained(entry: &Acl, user: &str, known: &[String]) -> bool 
 /// Changes nothing. The result has the hashes that `--path` may replace.
 pub(super) async fn check(account: &Account<'_>, steps: &[UserStep]) -> Result<Survey, Error> {
     let goal = &account.change.goal;
+    let mut survey = Survey::default();
+    let is_lost = steps.contains(&UserStep::StorePassword) && account.state.is_listed();
     match goal.action {
         UserAction::Create(_) => {
             warn_of_password(account);
+            if is_lost {
+                check_lost_password(account)?;
+            }
             if let Some(path) = goal.path() {
-                return check_path(account, path).await;
+                survey = check_path(account, path).await?;
             }
         }
         UserAction::NewPassword => check_new_password(account, steps).await?,
@@ -111,7 +127,51 @@ pub(super) async fn check(account: &Account<'_>, steps: &[UserStep]) -> Result<S
         UserAction::DropOldPassword => check_old_password(account).await?,
         UserAction::Delete => check_deletion(account).await?,
     }
-    Ok(Survey::default())
+    if is_lost
+        && account.state.applied == AppliedPassword::Unrecorded
+        && !account.is_resumed()
+        && account.seen.serving().next().is_some()
+    {
+        survey.lost = Vec::from_iter(Survey::of(account, "/").await?.unexplained);
+    }
+    Ok(survey)
+}
+
+/// The servers accept a lost SASL password until they restart.
+fn check_lost_password(account: &Account<'_>) -> Result<(), Error> {
+    let Account {
+        user,
+        secret_name,
+        state,
+        ..
+    } = account;
+    if state.sasl.as_ref().is_none_or(|it| it.revision.is_none()) {
+        return Ok(());
+    }
+    account.context.ui.warning(&format!("a new password restarts the servers and locks out the SASL clients of user {user}; to keep theirs, restore Secret {secret_name} instead"));
+    confirm(account, &format!("Give user {user} a new password?"))
+}
+
+/// Warns of the passwords that work although the Secret does not have them.
+pub(super) async fn warn_of_other_passwords(account: &Account<'_>) -> Result<(), Error> {
+    let (ui, user, secret) = (account.context.ui, account.user, &account.secret_name);
+    let subtrees = Survey::of(account, "/").await?.subtrees;
+    if !subtrees.is_empty() {
+        let places = count(subtrees.len(), "subtree");
+        ui.warning(&format!(
+            "a password of user {user} that is not in Secret {secret} still works in {places}"
+        ));
+    }
+    for path in subtrees.iter().take(MAX_HINTS) {
+        let is_accepted =
+            labels::is_namespace(user) && !matches!(path.split('/').nth(1), Some("" | "zookeeper"));
+        let how = match path.parse::<Chroot>() {
+            Ok(path) if is_accepted => account.command(UserAction::Create(Some(path))),
+            _ => format!("set the ACL of {path:?} again with --superuser"),
+        };
+        ui.hint(&format!("to replace it once no client uses it: {how}"));
+    }
+    Ok(())
 }
 
 fn confirm(account: &Account<'_>, question: &str) -> Result<(), Error> {

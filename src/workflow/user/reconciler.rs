@@ -12,6 +12,7 @@ use crate::engine::id_generation::new_password;
 use crate::engine::lease::ChangeLease;
 use crate::engine::lease::preempted_error;
 use crate::ensemble::announcement::user_goal::UserAction;
+use crate::ensemble::observed::user_logins::AppliedPassword;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::credential_secrets;
@@ -105,6 +106,16 @@ impl<'a> UserReconciler<'a> {
         }
     }
 
+    async fn record_lost_password(&self, account: &Account<'_>) -> Result<(), Fault> {
+        let (cluster, lost) = (self.context.cluster, &self.survey.lost);
+        if lost.is_empty() || account.state.applied != AppliedPassword::Unrecorded {
+            return Ok(());
+        }
+        cluster
+            .record_applied_ids(&account.identity, account.user, lost)
+            .await
+    }
+
     /// The inner result is that of a conditional write.
     async fn execute(
         &mut self,
@@ -121,7 +132,21 @@ impl<'a> UserReconciler<'a> {
                     .set_user_listed(&change.name, &account.identity, account.user, is_listed)
                     .await
             }
+            UserStep::MarkDeleting => {
+                cluster
+                    .mark_user_deleting(&account.identity, account.user)
+                    .await
+            }
+            UserStep::RecordPassword => {
+                let id = account.digest_id(PASSWORD);
+                cluster
+                    .record_applied_ids(&account.identity, account.user, id.as_slice())
+                    .await
+            }
             UserStep::StorePassword => {
+                if let Err(fault) = self.record_lost_password(account).await {
+                    return Ok(Err(fault));
+                }
                 self.write(account, &[(PASSWORD, Some(&new_password()?)), revision])
                     .await
             }
@@ -146,11 +171,13 @@ impl<'a> UserReconciler<'a> {
                 .await
                 .map(|()| self.secret = None),
             UserStep::GrantPath
+            | UserStep::AdmitPassword
+            | UserStep::RevokeEarly
             | UserStep::ExtendAcls
             | UserStep::ReplaceInAcls
             | UserStep::RevokeAcls => {
                 return lease
-                    .hold_during(Box::pin(self.change_acls(account)))
+                    .hold_during(Box::pin(self.change_acls(step, account)))
                     .await
                     .map(Ok);
             }
@@ -169,10 +196,11 @@ impl<'a> UserReconciler<'a> {
         })
     }
 
-    /// Each action has at most one step that changes ACLs.
-    async fn change_acls(&self, account: &Account<'_>) -> Result<(), Error> {
+    async fn change_acls(&self, step: UserStep, account: &Account<'_>) -> Result<(), Error> {
         let session = self.session(account).await?;
         match &self.change.goal.action {
+            _ if step == UserStep::AdmitPassword => acls::admit(account, session).await,
+            _ if step == UserStep::RevokeEarly => acls::revoke_early(account, session).await,
             UserAction::Create(None) => Ok(()),
             UserAction::Create(Some(path)) => {
                 acls::grant_path(account, session, path, &self.survey.unexplained).await

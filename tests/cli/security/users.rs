@@ -1,6 +1,7 @@
 //! `user`: the Secrets, the restarts and the messages. `tests/live` shows that logins and ACLs work.
 
 mod acls;
+mod changed_passwords;
 mod lease;
 mod logins;
 
@@ -47,7 +48,7 @@ async fn a_lost_password_is_reported_and_replaced() {
     let world = created("--sasl").await;
     world.zk("user create zk app").await.succeeded();
     for (secret, fix) in [
-        ("zk-user-app", "user create zk app"),
+        ("zk-user-app", "user create zk app --yes"),
         ("zk-user-kubectl-zk", "update zk"),
     ] {
         let before = restarts(&world);

@@ -72,13 +72,14 @@ fn users_whose_secrets_and_templates_others_write() {
     ));
     fixture::patch_secret(zk, "zk-user-app", &json!({"password": "second"}));
     assert_eq!(sasl_login(zk, "app").get("/app"), AUTH_FAILED);
-    assert_eq!(users(zk), ["app zk-user-app digest set"]);
+    assert_eq!(users(zk), ["app zk-user-app digest changed"]);
     run_hint(&fixture::await_fix(
         zk,
         "no-login",
-        "is refused by server 1",
+        "are locked out of znodes",
     ));
     assert_eq!(sasl_login(zk, "app").get("/app"), "value");
+    assert_eq!(Client::new(zk).digest("app", "second").get("/app"), "value");
     assert_eq!(fixture::secret(zk, "zk-user-app", "note"), "kept");
     zk.await_no_findings();
 }

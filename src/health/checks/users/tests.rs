@@ -26,6 +26,8 @@ fn with_sasl() -> Observed {
         (security.has_sasl, security.sasl_users) = (true, users.clone());
     }
     let login = UserLogin {
+        is_deleting: false,
+        lockout: Fact::Known(None),
         secret: Fact::Known(Some(UserSecret::default())),
         results: seen.members.keys().map(|id| (*id, Ok(true))).collect(),
     };
@@ -73,7 +75,7 @@ fn missing_logins() {
     assert_eq!(
         finding_lines(&NO_LOGIN, &seen),
         [
-            "no-login: Secret zk-user-kafka is missing or has no password: a server that restarts refuses that user [kubectl zk user create zk kafka -n default]",
+            "no-login: Secret zk-user-kafka is missing or has no password: a server that restarts refuses that user; restore the Secret if you can, because a new password locks out its clients [kubectl zk user create zk kafka -n default]",
             "no-login: Secret zk-user-kubectl-zk is missing or has no password: a server that restarts refuses that user [kubectl zk update zk -n default]",
         ]
     );

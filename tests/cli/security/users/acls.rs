@@ -12,23 +12,23 @@ use crate::security::refusal;
 use crate::security::secrets;
 use crate::security::value;
 
-fn entry(login: &str) -> String {
+pub(super) fn entry(login: &str) -> String {
     format!("digest:{}:rwcda", digest(login))
 }
 
-fn current_entry(world: &World) -> String {
+pub(super) fn current_entry(world: &World) -> String {
     entry(&format!("app:{}", value(world, "zk-user-app", "password")))
 }
 
-fn acl(world: &World, path: &str) -> String {
+pub(super) fn acl(world: &World, path: &str) -> String {
     world.servers.tree(|tree| tree.acl(path))
 }
 
-fn protect(world: &World, path: &str, acl: &str) {
+pub(super) fn protect(world: &World, path: &str, acl: &str) {
     world.servers.tree(|tree| tree.protect(path, acl));
 }
 
-async fn with_app(flags: &str) -> World {
+pub(super) async fn with_app(flags: &str) -> World {
     let world = created(flags).await;
     world.zk("user create zk app --path /app").await.succeeded();
     world

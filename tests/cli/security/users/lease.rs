@@ -27,10 +27,10 @@ async fn a_dry_run_changes_nothing_and_prints_the_steps_of_the_real_run() {
     let world = created("--sasl").await;
     let tree = || world.servers.tree(|tree| tree.nodes.clone());
     for (line, count) in [
-        ("create zk app --path /app", 5),
-        ("passwd zk app", 5),
+        ("create zk app --path /app", 6),
+        ("passwd zk app", 6),
         ("passwd zk app --drop-old", 2),
-        ("delete zk app", 4),
+        ("delete zk app", 6),
         ("passwd zk --superuser", 6),
     ] {
         world.api.reset();
@@ -190,4 +190,74 @@ async fn without_a_server_no_change_of_acls_begins() {
         outcome.succeeded().stderr.contains("can log in is unknown"),
         "{outcome}"
     );
+}
+
+async fn interrupt_rollout(world: &World, line: &str) {
+    world.api.fault(
+        Trigger::Once("create pods/zk-server-1-0/eviction"),
+        ApiFault::Forbidden,
+    );
+    world.zk(line).await.failed();
+}
+
+#[tokio::test(start_paused = true)]
+async fn another_change_does_not_reverse_an_interrupted_deletion() {
+    for (other, last) in [
+        ("update zk", "user delete zk app --yes"),
+        ("user create zk other", "user create zk app"),
+    ] {
+        let world = created("--sasl").await;
+        world.zk("user create zk app --path /app").await.succeeded();
+        interrupt_rollout(&world, "user delete zk app --yes").await;
+        assert_eq!(
+            world.servers.tree(|tree| tree.acl("/app")),
+            "digest:app:revoked:rwcda"
+        );
+        world.zk(other).await.succeeded();
+        let set = world.api.object("statefulsets", "zk-server-1").unwrap();
+        assert!(!set["spec"].to_string().contains("zk-user-app"), "{other}");
+        let status = world.zk("status zk -o json").await.stdout;
+        assert!(
+            status.contains("deletion of user app is unfinished")
+                && status.contains("user delete zk app"),
+            "{status}"
+        );
+        assert!(
+            refusal(&world, "user passwd zk app --yes")
+                .await
+                .contains("is being deleted")
+        );
+        world.zk(last).await.succeeded();
+        assert_eq!(findings(&world, "status zk").await, [""; 0]);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_change_of_a_user_keeps_the_record_of_an_unfinished_change() {
+    for (line, request) in [
+        (
+            "user passwd zk --superuser",
+            "create pods/zk-server-1-0/eviction",
+        ),
+        ("user delete zk a", "delete secrets/zk-user-a"),
+        ("user passwd zk a --drop-old", "patch secrets/zk-user-a"),
+        ("scale zk --replicas 5", "patch statefulsets/zk-server-5"),
+    ] {
+        let world = created("").await;
+        world.zk("user create zk a").await.succeeded();
+        world.zk("user passwd zk a").await.succeeded();
+        world.api.fault(Trigger::Once(request), ApiFault::Forbidden);
+        world.zk(&format!("{line} --yes")).await.failed();
+        let before = findings(&world, "status zk").await;
+        world.zk("user create zk b").await.succeeded();
+        assert_eq!(findings(&world, "status zk").await, before, "{line}");
+        let status = world.zk("status zk -o json").await.stdout;
+        assert!(status.contains(line), "{line}: {status}");
+        world.zk(&format!("{line} --yes")).await.succeeded();
+        assert!(
+            !findings(&world, "status zk")
+                .await
+                .contains(&"change-left".to_owned())
+        );
+    }
 }

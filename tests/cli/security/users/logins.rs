@@ -122,13 +122,19 @@ async fn passwords_are_checked_before_any_restart() {
 
 #[tokio::test(start_paused = true)]
 async fn a_password_that_another_tool_changed_is_reported_until_a_restart() {
-    let world = with_own_secret("--sasl").await;
+    // No ACL has this user's hash.
+    let world = created("--sasl").await;
+    put_password(&world, "first");
+    world.zk("user create zk app").await.succeeded();
     put_password(&world, "second");
     follow_fix(&world, "is refused by servers 1", "restart zk").await;
     put_password(&world, "third");
-    let before = (secrets(&world), restarts(&world) + 3);
+    let before = (secrets(&world).remove("zk-user-app"), restarts(&world) + 3);
     world.zk("user create zk app").await.succeeded();
-    assert_eq!((secrets(&world), restarts(&world)), before);
+    assert_eq!(
+        (secrets(&world).remove("zk-user-app"), restarts(&world)),
+        before
+    );
 }
 
 #[tokio::test(start_paused = true)]
@@ -142,7 +148,9 @@ async fn a_user_with_an_unusable_secret_gets_a_new_password_or_is_deleted() {
         put_password(&world, password);
         follow_fix(&world, text, "user passwd zk app").await;
         put_password(&world, password);
-        let before = secrets(&world);
+        let mut before = secrets(&world);
+        let identity = before.get_mut("zk-identity").unwrap();
+        identity.as_object_mut().unwrap().remove("applied.app");
         world.zk("user delete zk app --yes").await.succeeded();
         assert_eq!(secrets(&world), before);
         assert_eq!(findings(&world, "status zk").await, [""; 0]);
