@@ -14,12 +14,14 @@ use crate::ensemble::formatting::hex;
 const HASH_DIGITS: usize = 12;
 
 /// What the name of an encrypted backup says, so that `--keep` needs no key. Its form is
-/// `STEM.OWNER-CHECKSUM[-partial].tgz.age`.
+/// `STEM.OWNER-CHECKSUM[-partial|-missingN].tgz.age`.
 pub(crate) struct EncryptedName {
     pub(crate) taken_at: String,
     /// The start of the SHA-256 of the encrypted file.
     pub(crate) checksum: String,
     pub(crate) is_complete: bool,
+    /// The number of Secrets that did not exist.
+    pub(crate) missing_secrets: usize,
 }
 
 impl EncryptedName {
@@ -27,10 +29,10 @@ impl EncryptedName {
     pub(super) fn render(plain: &str, manifest: &Manifest, sha256: &str) -> String {
         // An ensemble of another tool may have a dot in its name.
         let time = plain.strip_prefix(&manifest.name).unwrap_or(plain);
-        let mark = if manifest.is_complete() {
-            ""
-        } else {
-            "-partial"
+        let mark = match manifest.missing_secrets.len() {
+            _ if !manifest.is_complete() => "-partial".to_owned(),
+            0 => String::new(),
+            count => format!("-missing{count}"),
         };
         let label = format!(".{}-{sha256:.HASH_DIGITS$}{mark}.", owner(manifest));
         format!("{}{}.age", manifest.name, time.replacen('.', &label, 1))
@@ -41,11 +43,13 @@ impl EncryptedName {
         let (stem, rest) = file.split_once(&format!(".{}-", owner(made)))?;
         let (label, extension) = rest.strip_suffix(".age")?.split_once('.')?;
         let (checksum, mark) = label.split_at_checked(HASH_DIGITS)?;
-        if !is_generated(&format!("{stem}.{extension}"), &made.name)
-            || !["", "-partial"].contains(&mark)
-        {
+        if !is_generated(&format!("{stem}.{extension}"), &made.name) {
             return None;
         }
+        let missing_secrets: usize = match mark {
+            "" | "-partial" => 0,
+            _ => mark.strip_prefix("-missing")?.parse().ok()?,
+        };
         let time = stem
             .rsplit_once("-backup-")?
             .1
@@ -54,7 +58,8 @@ impl EncryptedName {
         Some(Self {
             taken_at: format!("{time}Z"),
             checksum: checksum.to_owned(),
-            is_complete: mark.is_empty(),
+            is_complete: mark != "-partial",
+            missing_secrets,
         })
     }
 }

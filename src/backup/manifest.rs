@@ -80,6 +80,9 @@ pub(crate) struct Manifest {
     /// The Secrets that an encrypted backup lacks because they could not be read.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) unread_secrets: Vec<String>,
+    /// The Secrets that an encrypted backup lacks because they did not exist.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) missing_secrets: Vec<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) checksum: Option<String>,
 }
@@ -125,6 +128,7 @@ impl Manifest {
             deleted_users: BTreeSet::new(),
             secrets: None,
             unread_secrets: Vec::new(),
+            missing_secrets: Vec::new(),
             checksum: None,
         }
     }
@@ -154,7 +158,7 @@ impl Manifest {
         users
     }
 
-    /// Returns whether the backup is good, and has all Secrets that it was meant to have.
+    /// Returns whether the backup is good, and has every Secret that it tried to read and that existed.
     pub(crate) fn is_complete(&self) -> bool {
         self.is_good() && self.unread_secrets.is_empty()
     }
@@ -198,6 +202,7 @@ impl From<Manifest> for BackupView {
             deleted_users,
             secrets,
             unread_secrets,
+            missing_secrets,
             checksum,
         } = manifest;
         Self {
@@ -226,6 +231,7 @@ impl From<Manifest> for BackupView {
             deleted_users,
             secrets,
             unread_secrets,
+            missing_secrets,
             checksum,
         }
     }

@@ -159,6 +159,12 @@ impl<'a> Dataset<'a> {
             }
             (None, _) => None,
         };
+        if !manifest.missing_secrets.is_empty() {
+            diagnosis.warnings.push(format!(
+                "it lacks these Secrets, which an older backup may have: {}",
+                manifest.missing_secrets.join(", ")
+            ));
+        }
         if !manifest.unread_secrets.is_empty() {
             diagnosis.warnings.push(format!(
                 "it is incomplete, because these Secrets could not be read when it was taken: {}",

@@ -105,7 +105,42 @@ async fn expired_after_verifying(
             None => verified += 1,
         }
     }
-    Ok(expired(older, &made.into(), keep))
+    let last_copies = last_copies_of_secrets(ui, place, &older, made).await?;
+    let mut names = expired(older, &made.into(), keep);
+    for name in last_copies.iter().filter(|it| names.contains(it)) {
+        ui.warning(&format!(
+            "{name} is kept, because newer backups lack Secrets that it may have"
+        ));
+    }
+    names.retain(|it| !last_copies.contains(it));
+    Ok(names)
+}
+
+/// Returns each intact encrypted backup that misses fewer Secrets than all newer ones. That is at
+/// most one for each lost Secret. `older` is ranked.
+async fn last_copies_of_secrets(
+    ui: &Ui,
+    place: &BackupDestination<'_>,
+    older: &[(String, Candidate)],
+    made: &Manifest,
+) -> Result<Vec<String>, BucketError> {
+    let mut fewest = if made.is_complete() {
+        made.missing_secrets.len()
+    } else {
+        usize::MAX
+    };
+    let mut names = Vec::new();
+    for (name, _) in older {
+        if let Some(it) = EncryptedName::parse(name, made)
+            && it.is_complete
+            && it.missing_secrets < fewest
+            && damage(ui, place, name, made).await?.is_none()
+        {
+            fewest = it.missing_secrets;
+            names.push(name.clone());
+        }
+    }
+    Ok(names)
 }
 
 async fn damage(

@@ -46,6 +46,7 @@ pub(super) async fn include(
     let (manifest, readable) = (&mut backup.manifest, collected.require_readable());
     manifest.unread_secrets = collected.unreadable_names();
     manifest.record_users(name, &collected.identity);
+    manifest.missing_secrets = collected.missing;
     backup.secrets = Some(collected.secrets);
     readable
 }

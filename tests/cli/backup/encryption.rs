@@ -291,3 +291,36 @@ async fn retention_needs_no_key() {
         [false, false, true, true]
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn retention_spares_the_last_copy_of_each_lost_secret() {
+    let (world, (scratch, flag)) = (with_user().await, keys());
+    let line = format!(
+        "backup zk {} {flag} --keep 1",
+        scratch.path("out").display()
+    );
+    let files_after_two_backups = async || {
+        world.zk(&line).await.succeeded();
+        world.zk(&line).await.succeeded();
+        fs::read_dir(scratch.path("out")).unwrap().count()
+    };
+    assert_eq!(files_after_two_backups().await, 1);
+    world.api.store(|it| it.remove("secrets", "zk-user-app"));
+    world.zk("user create zk late").await.succeeded();
+    assert_eq!(files_after_two_backups().await, 2);
+    world.api.store(|it| it.remove("secrets", "zk-user-late"));
+    assert_eq!(files_after_two_backups().await, 3);
+    let (_, said) =
+        scratch.run("for it in out/*; do zk backup verify $it --decrypt-with key; done");
+    for user in ["app", "late"] {
+        assert!(
+            said.contains(&format!("includes these Secrets: zk-user-{user}")),
+            "{said}"
+        );
+        world
+            .zk(&format!("user delete zk {user} --yes"))
+            .await
+            .succeeded();
+    }
+    assert_eq!(files_after_two_backups().await, 1);
+}
