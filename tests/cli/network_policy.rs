@@ -482,3 +482,13 @@ async fn unread_policies_raise_no_alarm() {
         "{check}"
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn the_pods_of_a_helm_release_with_the_same_name_are_clients() {
+    let world = World::default();
+    world
+        .zk("create zk --network-policy=isolated --allow-from app.kubernetes.io/instance=zk")
+        .await
+        .succeeded();
+    assert_eq!(blocked(&world).await, None);
+}

@@ -25,7 +25,7 @@ use crate::cluster::observe::object_facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
-use crate::ensemble::intent::labels::INSTANCE;
+use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::observed::Fact;
@@ -192,11 +192,16 @@ fn ingress(policies: &[NetworkPolicy], ensemble: &Ensemble, labels: &Labels) -> 
 /// The kubelet's probes are no clients either.
 fn admits_only_members(peers: Option<&Vec<NetworkPolicyPeer>>, name: &EnsembleName) -> bool {
     let is_member = |peer: &NetworkPolicyPeer| {
-        let instance = peer
+        let required = peer
             .pod_selector
             .as_ref()
-            .and_then(|it| it.match_labels.as_ref()?.get(INSTANCE));
-        peer.namespace_selector.is_none() && instance.is_some_and(|it| it == name.as_str())
+            .and_then(|it| it.match_labels.as_ref());
+        let has_all = |it: &Labels| {
+            labels::selector(name)
+                .iter()
+                .all(|(key, value)| it.get(key) == Some(value))
+        };
+        peer.namespace_selector.is_none() && required.is_some_and(has_all)
     };
     let is_probe = |peer: &NetworkPolicyPeer| {
         peer.ip_block
