@@ -5,6 +5,7 @@ use std::fs;
 use std::process::Command;
 
 use crate::pod::Pod;
+use crate::script_process::eventually;
 use crate::secure::mount;
 use crate::secure::secured;
 use crate::secure::with_users;
@@ -66,6 +67,7 @@ fn untidy_files_and_pkcs1_keys_become_what_openssl_writes() {
         "cat ca.crt leaf >tls.crt",
         "cp expected tls.key; cp expected tls.crt",
         "head -c 100 /dev/zero >ca.crt",
+        "cp tls.key ca.key; cp leaf ca.crt; new $ec:P-256 -CA ca.crt -CAkey ca.key -subj / -addext subjectAltName=critical,DNS:zk",
         "new -newkey rsa:2048; key rsa -traditional",
     ] {
         let log = start_with(&pod, commands);
@@ -110,6 +112,10 @@ fn an_unusable_secret_is_named_and_the_plugins_certificate_is_used() {
         (
             "new $ec:P-256 -subj /",
             "tls.crt has a certificate with an empty issuer",
+        ),
+        (
+            "cp tls.key ca.key; cp leaf ca.crt; new $ec:P-256 -CA ca.crt -CAkey ca.key -subj / -addext subjectAltName=DNS:zk",
+            "tls.crt has a certificate with neither a subject",
         ),
         ("new -newkey ed25519", unsupported),
         ("new -newkey rsa:1024", unsupported),
@@ -176,6 +182,39 @@ fn a_renewal_is_loaded_if_the_test_server_does_not_work() {
 }
 
 #[test]
+fn a_restarted_container_tests_an_untested_store_and_can_go_back() {
+    let pod = with_external_secret();
+    start_with(&pod, "");
+    let tested = expected(&pod);
+    java_logs(&pod, "");
+    start_with(&pod, "");
+    assert_eq!(pod.read("stores/client.pem"), expected(&pod));
+    java_logs(&pod, REJECTION);
+    assert!(pod.run().said.contains("Secret pub is not loaded: Java"));
+    assert_eq!(pod.read("stores/client.pem"), tested);
+}
+
+#[test]
+fn a_rejected_secret_is_tested_again_and_loaded_only_once_it_passes() {
+    let mut pod = with_external_secret();
+    pod.set("ZK_RELOAD", "0.02");
+    pod.set("ZK_RETEST", "0");
+    pod.server("exec sleep 1000");
+    mount(&pod, "external", "e1", &[]);
+    java_logs(&pod, REJECTION);
+    let _running = pod.start(pod.command);
+    eventually("the stores exist", || pod.has("stores/client.pem"));
+    pod.mount("java.log", "");
+    let runs = java_runs(&pod);
+    eventually("a test gives no result", || runs + 2 <= java_runs(&pod));
+    assert_eq!(pod.read("stores/client.pem"), key_store("c1"));
+    pod.mount("java.log", "SSL handshake complete\n");
+    eventually("it is loaded", || {
+        pod.read("stores/client.pem") == key_store("e1")
+    });
+}
+
+#[test]
 fn java_starts_only_if_it_fits_into_the_memory_limit() {
     for (group, limit, usage) in [
         ("cgroup", "max", "current"),
@@ -186,7 +225,8 @@ fn java_starts_only_if_it_fits_into_the_memory_limit() {
         let write = |file: &str, text: String| pod.mount(&format!("{group}/memory.{file}"), &text);
         write(limit, format!("{}\n", 512 << 20));
         write(usage, format!("{}\n", 500 << 20));
-        for (cache, runs) in [(60, 0), (70, 1)] {
+        // With room, Java tests the earlier store too.
+        for (cache, runs) in [(60, 0), (70, 2)] {
             write(
                 "stat",
                 format!("inactive_file {}\nshmem 99999999\n", cache << 20),

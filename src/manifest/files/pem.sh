@@ -5,6 +5,8 @@
 
 # The contents of an AlgorithmIdentifier (RFC 3279 and RFC 5480).
 rsa=06092a864886f70d0101010500 ecdsa=06072a8648ce3d0201 p256=06082a8648ce3d030107 p384=06052b81040022
+# The start of a critical subjectAltName extension.
+critical_names=0603551d110101ff
 
 fail() { problem=$*; return 1; }
 
@@ -75,17 +77,18 @@ read_certificates() {
       fail "$1 has a truncated or damaged certificate" || return
     [[ $tags != a0* ]] || fields=("${fields[@]:1}")
     [[ -n ${fields[2]} ]] || fail "$1 has a certificate with an empty issuer name, which Java rejects" || return
+    [[ -n ${fields[4]} || ${fields[-1]} == *"$critical_names"* ]] ||
+      fail "$1 has a certificate with neither a subject nor critical alternative names, which Java rejects" || return
     certificates+=("$(encode CERTIFICATE "$der")"$'\n') issuers+=("${fields[2]}") public_keys+=("${fields[5]}")
   done < <(blocks CERTIFICATE "$2")
   ((${#certificates[@]})) || fail "$1 has no certificate in PEM format"
 }
 
-# build_key_store KEY CHAIN: sets `key_store`, and `leaf` to the key's own certificate, which must come first.
+# build_key_store KEY CHAIN: sets `key_store`, in which the key's own certificate must come first.
 build_key_store() {
-  local private_key public_key certificates public_keys index others=''
+  local private_key public_key certificates public_keys index leaf='' others=''
   read_key "$1" && read_certificates tls.crt "$2" || return
   ((${#certificates[@]} <= 10)) || fail 'tls.crt has more than the 10 certificates that Java accepts' || return
-  leaf=''
   for index in "${!certificates[@]}"; do
     if [[ -z $leaf && ${public_keys[index]} == *"$public_key"* ]]; then leaf=${certificates[index]}; else others+=${certificates[index]}; fi
   done

@@ -26,7 +26,9 @@ put() { has_text "$1" "$2" || { printf %s "$2" >"$1.new" && sync "$1.new" && mv 
 # The TLS Secrets by their volume: the name, the content that was last examined, and why that is unusable.
 declare -A secrets=([quorum]=$ZK_ENSEMBLE_NAME-quorum-tls [client]=$ZK_ENSEMBLE_NAME-client-tls) examined=() problems=()
 [[ -z ${ZK_TLS_SECRET:-} ]] || secrets[external]=$ZK_TLS_SECRET
-next_report=0
+# The stores that Java last rejected, and its reason.
+declare -A rejected=() rejections=()
+next_report=0 next_retest=0
 
 # read_secret VOLUME: sets `key`, `chain`, `trusted` and `problem`, and `content` to all of them.
 read_secret() {
@@ -46,22 +48,48 @@ is_from_plugin() {
   for issuer in "${issuers[@]}"; do [[ $issuer == *"$name"* ]] || return 1; done
 }
 
-# accept_secret VOLUME: saves what read_secret has read as the Secret's last usable stores, or sets `problem`.
-accept_secret() {
-  local key_store trust_store='' leaf issuers=() result usable=$stores/usable-$1
-  build_key_store "$key" "$chain" && { [[ $1 == external ]] || build_trust_store "$trusted"; } || return 0
-  if has_text "$usable" "$key_store" && has_text "$usable-ca" "$trust_store"; then return; fi
-  # A new pod with the plugin's own certificates does not wait for Java. The test trusts the leaf, and so ignores dates and issuers.
-  if [[ -s $usable ]] || ! is_from_plugin "$1"; then
-    result=$(try_handshake "$stores/test" "$key_store" "$trust_store$leaf")
-    case $? in
-      0) ;;
-      1) problem="Java cannot use it: $result"; return 0 ;;
-      # Refusing every renewal would let the certificate expire.
-      *) log "only the format of Secret ${secrets[$1]} was checked: $result" ;;
-    esac
+# Each Secret has its last `usable` stores, and newer `untested` ones if Java could not be asked. These functions take the name of
+# such a pair, and work on `key_store` and `trust_store`.
+is_saved() { has_text "$stores/$1" "$key_store" && has_text "$stores/$1-ca" "$trust_store"; }
+save() { put "$stores/$1-ca" "$trust_store" && put "$stores/$1" "$key_store"; }
+discard() { rm -f "$stores/$1" "$stores/$1-ca"; }
+
+# test_stores VOLUME: saves the stores, or sets `problem`. The test trusts the leaf, and so ignores dates and issuers.
+test_stores() {
+  local result code=0 end=$'-----END CERTIFICATE-----\n' leaf=${key_store#*END PRIVATE KEY-----}
+  result=$(try_handshake "$stores/test" "$key_store" "$trust_store${leaf%%"$end"*}$end") || code=$?
+  ((code != 1)) || rejected[$1]=$key_store$trust_store rejections[$1]=$result
+  if ((code == 0)); then
+    save "usable-$1" && discard "untested-$1"
+  elif [[ ${rejected[$1]:-} == "$key_store$trust_store" ]]; then
+    problem="Java cannot use it: ${rejections[$1]}"
+  else # refusing every renewal would let the certificate expire
+    log "only the format of Secret ${secrets[$1]} was checked: $result"
+    save "untested-$1"
   fi
-  put "$usable-ca" "$trust_store" && put "$usable" "$key_store"
+}
+
+# accept_secret VOLUME: saves what read_secret has read, or sets `problem`.
+accept_secret() {
+  local key_store trust_store='' issuers=()
+  build_key_store "$key" "$chain" && { [[ $1 == external ]] || build_trust_store "$trusted"; } || return 0
+  if is_saved "usable-$1"; then
+    discard "untested-$1"
+  elif [[ ! -s $stores/usable-$1 ]] && is_from_plugin "$1"; then # a new pod does not wait for Java
+    save "usable-$1" && discard "untested-$1"
+  else
+    is_saved "untested-$1" || test_stores "$1"
+  fi
+}
+
+# retest VOLUME: asks Java about untested stores, and has a Secret that it rejected examined again, in case the cause has passed.
+retest() {
+  local key_store trust_store problem=''
+  load key_store "$stores/untested-$1"
+  load trust_store "$stores/untested-$1-ca"
+  [[ -z $key_store ]] || test_stores "$1"
+  [[ -z $problem ]] || discard "untested-$1"
+  [[ $problem${problems[$1]:-} != Java* ]] || examined[$1]=outdated
 }
 
 # examine_secret VOLUME: does nothing unless the Secret has changed.
@@ -80,7 +108,8 @@ examine_secret() {
 install_store() {
   local name text
   for name in "${@:2}"; do
-    load text "$stores/usable-$name"
+    load text "$stores/untested-$name"
+    [[ -n $text ]] || load text "$stores/usable-$name"
     [[ -z $text ]] || { put "$stores/$1.pem" "$text"; return; }
   done
   return 1
@@ -90,6 +119,10 @@ install_store() {
 update_stores() {
   local -x LC_ALL=C
   local volume
+  if ((next_retest <= SECONDS)); then # also before the server starts, when the container has the most free memory
+    for volume in "${!secrets[@]}"; do retest "$volume"; done
+    next_retest=$((SECONDS + ${ZK_RETEST:-300}))
+  fi
   for volume in "${!secrets[@]}"; do examine_secret "$volume"; done
   if ((next_report <= SECONDS)); then # repeated, so that the end of the log has the reasons
     for volume in "${!problems[@]}"; do

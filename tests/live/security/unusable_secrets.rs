@@ -69,8 +69,8 @@ fn take_no_server_down() {
     for (commands, reason) in [
         ("new $ec -subj /", "empty issuer"),
         ("new -newkey ed25519 $ca -subj /CN=other", "not an RSA key"),
+        ("new $ec $ca -subj /", "neither a subject"),
         // Only Java can tell that the rest are unusable.
-        ("new $ec $ca -subj /", "CertificateParsingException"),
         (
             r"new $ec $ca -subj /CN=damaged; traditional; sed -Ei '2s/^(.{20}).{8}/\1AAAAAAAA/' tls.key",
             "SSLHandshakeException",
