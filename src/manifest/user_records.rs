@@ -70,6 +70,14 @@ pub(crate) fn digest_ids(user: &str, secret: &Secret) -> Vec<String> {
         .collect()
 }
 
+/// Whether `user passwd` has never changed this Secret. The plugin's own Secrets start at revision
+/// 1, and others have none.
+pub(crate) fn has_first_password(secret: &Secret) -> bool {
+    let mut all = secret.metadata.labels.iter().flatten();
+    let is_own = all.any(|(key, it)| key == labels::MANAGED_BY && it == labels::MANAGER);
+    credential_secrets::password_revision(secret) <= u32::from(is_own)
+}
+
 /// Marks a password that a restore generated because the user's own was lost. The restored ACLs
 /// admit both.
 pub(crate) fn marked_as_substitute(mut secret: Secret) -> Secret {

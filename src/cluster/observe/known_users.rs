@@ -1,6 +1,5 @@
 //! Reads what an ensemble's Secrets say about its users, for a comparison with ACLs.
 
-use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::Secret;
@@ -9,7 +8,6 @@ use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::security::SUPERUSER;
-use crate::manifest::credential_secrets::password_revision;
 use crate::manifest::identity_secret;
 use crate::manifest::user_records;
 use crate::zookeeper::user_acls::KnownUsers;
@@ -18,8 +16,8 @@ use crate::zookeeper::user_acls::KnownUsers;
 pub(crate) struct UserSecrets {
     /// The users, including the superuser.
     pub(crate) users: KnownUsers,
-    /// The revision of each user's password.
-    pub(crate) revisions: BTreeMap<String, u32>,
+    /// The users whose password was never changed.
+    pub(crate) unrotated: BTreeSet<String>,
     /// The digest ids of the passwords that a restore generated.
     pub(crate) substitutes: Vec<String>,
     /// The names of the Secrets that may not be read.
@@ -51,7 +49,9 @@ impl Cluster {
                 if user_records::is_substitute(&secret) {
                     found.substitutes.extend(ids.clone());
                 }
-                found.revisions.insert(user, password_revision(&secret));
+                if user_records::has_first_password(&secret) {
+                    found.unrotated.insert(user);
+                }
             }
         }
         Ok(found)

@@ -48,7 +48,7 @@ impl AccessNotes<'_> {
                     "user {user} was deleted, but the current ACLs admit that name, and so do the \
                      restored ones"
                 )),
-                Outcome::Kept(Mismatch::OtherPassword) => {
+                Outcome::Shared | Outcome::Kept(Mismatch::OtherPassword) => {
                     ui.warning(&format!(
                         "the restored ACLs admit {user} with a password that is not in Secret \
                          {secret}; it is kept, because an application may use it"

@@ -38,6 +38,9 @@ const MAX_LIVE_ACLS: usize = 200;
 pub(super) struct CurrentAccess<'a> {
     notes: AccessNotes<'a>,
     secrets: UserSecrets,
+    manifest: Option<&'a Manifest>,
+    /// The digest ids of the passwords in an encrypted backup.
+    saved_ids: Vec<String>,
     /// The ACL that the servers now have for the first znode of each id.
     live: BTreeMap<&'a str, Vec<Acl>>,
     /// Whether the data is from the ensemble's own disks.
@@ -76,7 +79,7 @@ impl<'a> CurrentAccess<'a> {
         context: &'a Context<'a>,
         seen: &'a Observed,
         usage: &'a AclUsage,
-        manifest: Option<&Manifest>,
+        manifest: Option<&'a Manifest>,
     ) -> Result<Self, Error> {
         let name = &seen.name;
         let mut former = manifest.map(Manifest::users).unwrap_or_default();
@@ -91,6 +94,7 @@ impl<'a> CurrentAccess<'a> {
             has_users,
         )
         .await?;
+        access.manifest = manifest;
         if access.secrets.users.digest_ids.is_empty() {
             return Ok(access);
         }
@@ -130,6 +134,8 @@ impl<'a> CurrentAccess<'a> {
                 UserSecrets::default()
             },
             notes,
+            manifest: None,
+            saved_ids: Vec::new(),
             live: BTreeMap::new(),
             is_survivor: false,
             restored: Vec::new(),
@@ -191,19 +197,41 @@ impl<'a> CurrentAccess<'a> {
     }
 
     pub(super) fn repair(&self) -> AclRepair {
+        AclRepair::new(
+            &self.secrets.users,
+            self.notes.usage,
+            |user, entry, path| self.evidence(user, entry, path),
+        )
+    }
+
+    fn evidence(&self, user: &str, entry: &Acl, path: &str) -> Evidence {
         let UserSecrets {
-            users, revisions, ..
+            users,
+            unrotated,
+            substitutes,
+            ..
         } = &self.secrets;
-        AclRepair::new(users, self.notes.usage, |user, entry, path| {
-            // Another hash then belongs to an application that uses the same name.
-            let has_first_password = !users.deleted.contains(user)
-                && (user == SUPERUSER || self.is_survivor && revisions.get(user) == Some(&1));
-            if has_first_password {
-                Evidence::InUse
-            } else {
-                self.live_evidence(user, entry, path)
+        let valid = users.digest_ids.get(user).map_or(&[][..], Vec::as_slice);
+        let (live, was_deleted) = (self.live.get(path), users.deleted.contains(user));
+        let admits_valid = live.into_iter().flatten().any(|it| valid.contains(&it.id));
+        // Another hash then belongs to an application that uses the same name.
+        let has_first_password =
+            !was_deleted && unrotated.contains(user) && !self.saved_ids.contains(&entry.id);
+        match self.live_evidence(user, entry, path) {
+            Evidence::InUse if admits_valid || valid.iter().any(|it| substitutes.contains(it)) => {
+                Evidence::Shared
             }
-        })
+            _ if user == SUPERUSER && !was_deleted => Evidence::InUse,
+            Evidence::Nothing
+                if was_deleted
+                    && predates_deletion(self.manifest, self.notes.usage, user, valid) =>
+            {
+                Evidence::Revoked
+            }
+            Evidence::Nothing if has_first_password && self.is_survivor => Evidence::InUse,
+            Evidence::Nothing if has_first_password && !admits_valid => Evidence::Shared,
+            evidence => evidence,
+        }
     }
 
     /// The users whose Secret is known to lack a password.
@@ -225,6 +253,11 @@ impl<'a> CurrentAccess<'a> {
         saved: &SavedSecrets,
     ) -> Result<(), Error> {
         let (cluster, name) = (self.notes.context.cluster, &ensemble.name);
+        self.saved_ids = saved
+            .users
+            .iter()
+            .flat_map(|(user, it)| digest_ids(user, it))
+            .collect();
         for user in self.without_password() {
             let (secret, forbidden) = (name.user_secret(&user), &mut self.secrets.forbidden);
             let existing = cluster.secret_if_allowed(&secret, forbidden).await?;
@@ -327,4 +360,21 @@ impl<'a> CurrentAccess<'a> {
             notes.other_logins(&self.secrets.users);
         }
     }
+}
+
+/// Whether the data is older than the deletion of a user, whose name now has the `valid` digest ids.
+pub(super) fn predates_deletion(
+    manifest: Option<&Manifest>,
+    usage: &AclUsage,
+    user: &str,
+    valid: &[String],
+) -> bool {
+    if let Some(manifest) = manifest.filter(|it| !it.user_names.is_empty()) {
+        return !manifest.deleted_users.contains(user);
+    }
+    let has_new_password = usage
+        .by_name
+        .get(user)
+        .is_some_and(|it| valid.iter().any(|id| it.entries.contains_key(id)));
+    !has_new_password && !usage.revoked.contains(user)
 }

@@ -45,6 +45,7 @@ use crate::workflow::restore::safety_backup;
 use crate::workflow::restore::settings_for_data;
 use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::security::required_secrets;
+use crate::zookeeper::snapshot::acl_repair::AclRepair;
 
 /// The cleanup timeout. It is short because the user who interrupted the command is waiting.
 const CLEANUP_TIMEOUT: Duration = Duration::from_secs(3);
@@ -106,10 +107,12 @@ impl InPlaceRestore<'_> {
             preflight::check_refusal(context, restore::unreachable_refusal(&seen), &seen, what)?;
             preflight::resume_warning(self.backs_up(&seen))
         };
+        let mut confirmed = AclRepair::default();
         if let Some(backup) = &backup {
             let access = Box::pin(self.compare_users(&seen, backup)).await?;
             access.print_missing(intent(&seen)?);
             access.print();
+            confirmed = access.repair();
         }
         if self.report.is_dry_run() {
             return self.preview(&goal, &seen, state, &consequences).await;
@@ -132,13 +135,8 @@ impl InPlaceRestore<'_> {
                     .hint(context.in_namespace(&format!("kubectl zk status {}", self.name))));
             }
             if let Some(backup) = &mut backup {
-                // The users may have changed during the prompt, but cannot under the lease.
-                let repair = {
-                    let access = Box::pin(self.compare_users(&now, backup)).await?;
-                    access.write_missing(intent(&now)?).await?;
-                    access.repair()
-                };
-                backup.repair_acls(&repair)?;
+                self.write_users(&now, backup, &confirmed).await?;
+                backup.repair_acls(&confirmed)?;
             }
             self.seed(&lease, &now, backup).await
         };
@@ -156,6 +154,24 @@ impl InPlaceRestore<'_> {
                 .await?;
         access.add_missing(intent(seen)?, &backup.secrets).await?;
         Ok(access)
+    }
+
+    /// The users may have changed during the prompt, but cannot under the lease.
+    async fn write_users(
+        &self,
+        now: &Observed,
+        backup: &PreparedSnapshot,
+        confirmed: &AclRepair,
+    ) -> Result<(), Error> {
+        let access = Box::pin(self.compare_users(now, backup)).await?;
+        if access.repair() != *confirmed {
+            let text = format!(
+                "nothing was restored: the users of ensemble {} have just changed",
+                self.name
+            );
+            return Err(Error::new(Kind::Refused, text).hint(RERUN_HINT));
+        }
+        access.write_missing(intent(now)?).await
     }
 
     /// Records the steps that a real run would take under the announcement that it would make.

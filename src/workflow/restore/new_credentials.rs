@@ -23,6 +23,7 @@ use crate::manifest::user_records;
 use crate::manifest::user_records::IdentityRecords;
 use crate::rights::requirement::required;
 use crate::workflow::restore::access_notes::AccessNotes;
+use crate::workflow::restore::current_access::predates_deletion;
 use crate::workflow::restore::helper_pod::with_rerun_hint;
 use crate::workflow::restore::preflight::require_permissions;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
@@ -189,16 +190,21 @@ impl NewCredentials {
             let Some(login) = self.login(user) else {
                 return Evidence::Nothing;
             };
-            let was_users = match data.secrets.users.get(user) {
-                Some(saved) => user_records::digest_ids(user, saved).contains(&entry.id),
-                None => data.manifest.ensemble.is_some() || 1 < password_revision(login),
-            };
-            if user_records::is_substitute(login) {
-                Evidence::PasswordLost
-            } else if was_users {
-                Evidence::Nothing
-            } else {
-                Evidence::InUse
+            let was_deleted = self
+                .identity
+                .iter()
+                .any(|it| user_records::deleted_users(it).contains(user));
+            let valid = user_records::digest_ids(user, login);
+            if was_deleted && predates_deletion(Some(&data.manifest), &data.acls, user, &valid) {
+                return Evidence::Revoked;
+            }
+            match data.secrets.users.get(user) {
+                _ if user_records::is_substitute(login) => Evidence::PasswordLost,
+                Some(saved) if !user_records::digest_ids(user, saved).contains(&entry.id) => {
+                    Evidence::InUse
+                }
+                None if !was_deleted && user_records::has_first_password(login) => Evidence::Shared,
+                _ => Evidence::Nothing,
             }
         })
     }

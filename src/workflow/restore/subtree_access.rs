@@ -114,16 +114,7 @@ pub(super) async fn require_no_conflict(
     name: &EnsembleName,
     outcome: &str,
 ) -> Result<(), Error> {
-    let announced = match context.cluster.listed_announcement(name).await {
-        Err(fault) if fault.is_forbidden() => {
-            context.ui.warning(
-                "whether another change is in progress is unknown; this right is missing: list \
-                 configmaps",
-            );
-            None
-        }
-        announced => announced?,
-    };
+    let announced = context.cluster.listed_announcement(name).await?;
     let Some(change) = announced.filter(|it| {
         it.aim.verb.reseeds_data() || it.aim.verb == Operation::Delete || it.aim.changes_logins()
     }) else {

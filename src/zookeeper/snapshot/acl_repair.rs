@@ -27,6 +27,8 @@ pub(crate) enum Evidence {
     InUse,
     /// The user has a new password only because the old one is unknown.
     PasswordLost,
+    /// Like `InUse`, but the user's valid passwords need its permissions too.
+    Shared,
     /// The deletion of a user revoked the entry.
     Revoked,
 }
@@ -38,6 +40,8 @@ pub(crate) enum Outcome {
     Replaced,
     /// The valid passwords are added.
     Extended,
+    /// Like `Extended`, beside a password that may be an application's.
+    Shared,
     UserRevoked,
     /// The certificates of a deleted user stay revoked, although a new user has its name.
     CertificateRevoked,
@@ -68,6 +72,7 @@ impl AclRepair {
                 (Some(mismatch), Evidence::InUse) => Outcome::Kept(mismatch),
                 (Some(Mismatch::DeletedUser), _) => Outcome::UserRevoked,
                 (Some(Mismatch::OtherPassword), Evidence::PasswordLost) => Outcome::Extended,
+                (Some(Mismatch::OtherPassword), Evidence::Shared) => Outcome::Shared,
                 (Some(Mismatch::OtherPassword), _) => Outcome::Replaced,
                 (None, Evidence::Revoked) if entry.scheme == "x509" => Outcome::CertificateRevoked,
                 (None, _) if 1 < valid.len() && valid.contains(&entry.id) => Outcome::Extended,
@@ -77,7 +82,7 @@ impl AclRepair {
             let ids = match outcome {
                 Outcome::Kept(_) => continue,
                 Outcome::Replaced => valid,
-                Outcome::Extended => [vec![entry.id.clone()], valid].concat(),
+                Outcome::Extended | Outcome::Shared => [vec![entry.id.clone()], valid].concat(),
                 Outcome::UserRevoked | Outcome::CertificateRevoked => {
                     vec![format!("{user}:revoked")]
                 }

@@ -123,6 +123,9 @@ async fn a_new_user_of_the_same_name_revives_no_certificate() {
     run(world, "user create zk gone").await;
     run(world, &format!("{IN_PLACE} {from}")).await;
     let current = digest(world, "gone", "zk-user-gone");
+    remove_znodes(world);
+    run(world, &format!("restore zk {from} --path /gone")).await;
+    assert_eq!(live_acl(world, "/gone"), [&current, "digest:gone:revoked"]);
     assert_eq!(sent_acl(world, "/gone"), [&current, "digest:gone:revoked"]);
 }
 
@@ -227,6 +230,7 @@ fn disk(source: &Source) -> Vec<u8> {
 async fn a_quorum_repair_from_older_disks_revives_nobody() {
     let (source, _) = changed("").await;
     let world = &source.world;
+    own_secret(world);
     run(world, "user create zk solr").await;
     for id in 1..=3 {
         world
@@ -331,5 +335,66 @@ async fn a_lost_identity_deletes_no_user() {
     world.api.store(|it| it.remove("secrets", "zk-identity"));
     run(world, "create zk").await;
     run(world, &format!("{IN_PLACE} {from}")).await;
+    assert_matches_secrets(world, sent_acl);
+}
+
+/// Stores the Secret of the user `solr` as its operator would.
+fn own_secret(world: &World) {
+    let secret = json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "zk-user-solr"},
+        "data": {"username": "c29scg==", "password": "bmV3"}});
+    world.api.store(|it| it.put("secrets", "default", secret));
+}
+
+#[tokio::test(start_paused = true)]
+async fn without_current_acls_only_a_rotation_removes_a_password() {
+    let source = Source::new("").await;
+    let world = &source.world;
+    own_secret(world);
+    run(world, "user create zk solr").await;
+    let from = source.backup().await;
+    let both = [
+        "digest:solr:hash".to_owned(),
+        digest(world, "solr", "zk-user-solr"),
+    ];
+    remove_znodes(world);
+    run(world, &format!("{IN_PLACE} {from}")).await;
+    assert_eq!(sent_acl(world, "/solr"), both);
+    run(world, &format!("restore zk {from} --path /")).await;
+    assert_eq!(live_acl(world, "/solr"), both);
+    let other = World::default();
+    own_secret(&other);
+    run(&other, &format!("restore zk {from}")).await;
+    assert_eq!(sent_acl(&other, "/solr"), both);
+
+    // The current ACL has both passwords, as after a restore that generated one.
+    run(world, &format!("{IN_PLACE} {from}")).await;
+    assert_eq!(sent_acl(world, "/solr"), both);
+
+    remove_znodes(world);
+    run(world, "user passwd zk solr").await;
+    run(world, "user passwd zk solr --drop-old").await;
+    run(world, &format!("{IN_PLACE} {from}")).await;
+    assert_eq!(
+        sent_acl(world, "/solr"),
+        [digest(world, "solr", "zk-user-solr")]
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_password_that_changes_after_the_prompt_stops_the_restore() {
+    let (source, from) = changed("").await;
+    let (world, line) = (&source.world, format!("{IN_PLACE} {from}"));
+    let passwd = ApiFault::Meanwhile(|store| {
+        store.change("secrets", "zk-user-app", |it| {
+            it["data"]["password"] = json!("bmV3");
+        });
+    });
+    world
+        .api
+        .fault(Trigger::Once("patch configmaps/zk"), passwd);
+    let said = world.zk(&line).await;
+    assert!(said.failed().stderr.contains("have just changed"), "{said}");
+    run(world, "status zk --exit-code").await;
+    run(world, &line).await;
     assert_matches_secrets(world, sent_acl);
 }
