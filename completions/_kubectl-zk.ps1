@@ -70,7 +70,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('update', 'update', [CompletionResultType]::ParameterValue, 'Update an ensemble: image, memory, settings and other flags of `create`; affected servers are restarted one at a time')
             [CompletionResult]::new('diff', 'diff', [CompletionResultType]::ParameterValue, 'Compare an ensemble''s objects with its desired state, including changes made by others')
             [CompletionResult]::new('replace', 'replace', [CompletionResultType]::ParameterValue, 'Replace a server whose disk or node is gone: it returns with an empty disk and copies the data from the others')
-            [CompletionResult]::new('repair', 'repair', [CompletionResultType]::ParameterValue, 'Fix a lost quorum or the addresses in the member list')
+            [CompletionResult]::new('repair', 'repair', [CompletionResultType]::ParameterValue, 'Fix a lost quorum, diverged data or the addresses in the member list')
             [CompletionResult]::new('restore', 'restore', [CompletionResultType]::ParameterValue, 'Restore a backup, or a part of it')
             [CompletionResult]::new('clone', 'clone', [CompletionResultType]::ParameterValue, 'Copy an ensemble''s data and settings to a new ensemble')
             [CompletionResult]::new('adopt', 'adopt', [CompletionResultType]::ParameterValue, 'Take over another tool''s ensemble while its clients keep writing')
@@ -126,6 +126,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--require-auth', '--require-auth', [CompletionResultType]::ParameterName, 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]')
             [CompletionResult]::new('--from', '--from', [CompletionResultType]::ParameterName, 'Backup to take the data and settings from; flags override its settings. Also accepts s3://BUCKET/KEY, a server''s data directory, an archive of one, a snapshot, or - for standard input. Also requires the permissions of `restore`, and fails if the ensemble is already complete')
             [CompletionResult]::new('--s3-endpoint', '--s3-endpoint', [CompletionResultType]::ParameterName, 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]')
+            [CompletionResult]::new('--decrypt-with', '--decrypt-with', [CompletionResultType]::ParameterName, 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)')
             [CompletionResult]::new('--dry-run', '--dry-run', [CompletionResultType]::ParameterName, 'Only show what would be created: client (the default without a value) prints it, server validates it on the API server')
             [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'Output format for the created objects: yaml, json, name, jsonpath=…, custom-columns=… [default: the ensemble''s status]')
             [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'Output format for the created objects: yaml, json, name, jsonpath=…, custom-columns=… [default: the ensemble''s status]')
@@ -750,6 +751,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--password-file', '--password-file', [CompletionResultType]::ParameterName, 'Read the password from this file instead of the ensemble''s Secret')
             [CompletionResult]::new('--auth-scheme', '--auth-scheme', [CompletionResultType]::ParameterName, 'Log in with this scheme only [default: digest, and SASL if the servers are known to have it]')
             [CompletionResult]::new('--id', '--id', [CompletionResultType]::ParameterName, 'Connect to this server')
+            [CompletionResult]::new('--exclude', '--exclude', [CompletionResultType]::ParameterName, 'Skip what matches this shell pattern by name, or by its path in the source (can be repeated)')
             [CompletionResult]::new('--acl', '--acl', [CompletionResultType]::ParameterName, 'ACL of the new znodes [default: the source''s]')
             [CompletionResult]::new('--dry-run', '--dry-run', [CompletionResultType]::ParameterName, 'Only show what would change')
             [CompletionResult]::new('--kubeconfig', '--kubeconfig', [CompletionResultType]::ParameterName, 'Path to the kubeconfig file')
@@ -1429,8 +1431,10 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'Output file (a compressed tar archive), directory, s3://BUCKET/FOLDER/, or - for standard output [default: NAME-backup-TIME.tgz]')
             [CompletionResult]::new('--file', '--file', [CompletionResultType]::ParameterName, 'Output file (a compressed tar archive), directory, s3://BUCKET/FOLDER/, or - for standard output [default: NAME-backup-TIME.tgz]')
             [CompletionResult]::new('--compression', '--compression', [CompletionResultType]::ParameterName, 'Compression format [default: zstd if the file name ends in .zst, otherwise gzip]')
+            [CompletionResult]::new('--encrypt-to', '--encrypt-to', [CompletionResultType]::ParameterName, 'Encrypt the backup to this public age key (age1…), and include the CAs, the users'' passwords and the client certificates (can be repeated)')
             [CompletionResult]::new('--s3-endpoint', '--s3-endpoint', [CompletionResultType]::ParameterName, 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]')
             [CompletionResult]::new('--from', '--from', [CompletionResultType]::ParameterName, 'Read from a server''s data directory, or an archive of it, instead of from the leader; - for standard input')
+            [CompletionResult]::new('--decrypt-with', '--decrypt-with', [CompletionResultType]::ParameterName, 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)')
             [CompletionResult]::new('--keep', '--keep', [CompletionResultType]::ParameterName, 'Keep only the ensemble''s newest N backups in the directory; with --schedule, defaults to 7 unless --keep-days is given')
             [CompletionResult]::new('--keep-days', '--keep-days', [CompletionResultType]::ParameterName, 'Keep only the backups of the last DAYS days in the directory; with --keep, a backup stays if either flag keeps it')
             [CompletionResult]::new('--timeout', '--timeout', [CompletionResultType]::ParameterName, 'Maximum time for the leader to send the data; it buffers client writes in memory meanwhile')
@@ -1481,6 +1485,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
         }
         'kubectl-zk;backup;verify' {
             [CompletionResult]::new('--s3-endpoint', '--s3-endpoint', [CompletionResultType]::ParameterName, 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]')
+            [CompletionResult]::new('--decrypt-with', '--decrypt-with', [CompletionResultType]::ParameterName, 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)')
             [CompletionResult]::new('--kubeconfig', '--kubeconfig', [CompletionResultType]::ParameterName, 'Path to the kubeconfig file')
             [CompletionResult]::new('--context', '--context', [CompletionResultType]::ParameterName, 'The kubeconfig context to use')
             [CompletionResult]::new('--cluster', '--cluster', [CompletionResultType]::ParameterName, 'The kubeconfig cluster to use')
@@ -1517,6 +1522,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
         }
         'kubectl-zk;backup;show' {
             [CompletionResult]::new('--s3-endpoint', '--s3-endpoint', [CompletionResultType]::ParameterName, 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]')
+            [CompletionResult]::new('--decrypt-with', '--decrypt-with', [CompletionResultType]::ParameterName, 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)')
             [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'Output format: wide adds the counts, the ACL and the largest znodes and child lists; json, yaml, name, jsonpath=…, custom-columns=…')
             [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'Output format: wide adds the counts, the ACL and the largest znodes and child lists; json, yaml, name, jsonpath=…, custom-columns=…')
             [CompletionResult]::new('--kubeconfig', '--kubeconfig', [CompletionResultType]::ParameterName, 'Path to the kubeconfig file')
@@ -1557,6 +1563,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
         }
         'kubectl-zk;backup;diff' {
             [CompletionResult]::new('--s3-endpoint', '--s3-endpoint', [CompletionResultType]::ParameterName, 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]')
+            [CompletionResult]::new('--decrypt-with', '--decrypt-with', [CompletionResultType]::ParameterName, 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)')
             [CompletionResult]::new('--timeout', '--timeout', [CompletionResultType]::ParameterName, 'Maximum time for an ensemble to send its data')
             [CompletionResult]::new('--kubeconfig', '--kubeconfig', [CompletionResultType]::ParameterName, 'Path to the kubeconfig file')
             [CompletionResult]::new('--context', '--context', [CompletionResultType]::ParameterName, 'The kubeconfig context to use')
@@ -1786,7 +1793,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--replace-disks', '--replace-disks', [CompletionResultType]::ParameterName, 'Delete disks that cannot be changed in place, one at a time; each server copies the data to a new disk')
             [CompletionResult]::new('--undo', '--undo', [CompletionResultType]::ParameterName, 'Roll back to the settings before the last update; the size is unchanged')
             [CompletionResult]::new('--force-conflicts', '--force-conflicts', [CompletionResultType]::ParameterName, 'Take ownership of fields that other field managers own')
-            [CompletionResult]::new('--force', '--force', [CompletionResultType]::ParameterName, 'Change the TLS mode or the required login even if connected clients are cut off')
+            [CompletionResult]::new('--force', '--force', [CompletionResultType]::ParameterName, 'Continue even if connected clients are cut off, or the data is too large or cannot be examined')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--insecure-skip-tls-verify', '--insecure-skip-tls-verify', [CompletionResultType]::ParameterName, 'Do not check the API server''s certificate')
@@ -1946,6 +1953,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'When to use colour: auto, always or never')
             [CompletionResult]::new('--addresses', '--addresses', [CompletionResultType]::ParameterName, 'Update member addresses that differ from those of their Services')
             [CompletionResult]::new('--quorum', '--quorum', [CompletionResultType]::ParameterName, 'Recover a lost quorum from the remaining disks')
+            [CompletionResult]::new('--data', '--data', [CompletionResultType]::ParameterName, 'Save and compare the servers'' trees, to choose the one to keep')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--insecure-skip-tls-verify', '--insecure-skip-tls-verify', [CompletionResultType]::ParameterName, 'Do not check the API server''s certificate')
@@ -1959,6 +1967,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
         'kubectl-zk;restore' {
             [CompletionResult]::new('--from', '--from', [CompletionResultType]::ParameterName, 'A backup, also as s3://BUCKET/KEY; a server''s data directory; an archive of either; or a snapshot; - for standard input')
             [CompletionResult]::new('--s3-endpoint', '--s3-endpoint', [CompletionResultType]::ParameterName, 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]')
+            [CompletionResult]::new('--decrypt-with', '--decrypt-with', [CompletionResultType]::ParameterName, 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)')
             [CompletionResult]::new('--confirm', '--confirm', [CompletionResultType]::ParameterName, 'Name of the ensemble, to replace its data without a prompt')
             [CompletionResult]::new('--save-to', '--save-to', [CompletionResultType]::ParameterName, 'Directory for a copy of the data, taken before it is replaced')
             [CompletionResult]::new('--path', '--path', [CompletionResultType]::ParameterName, 'Restore only this znode and its descendants, to an existing ensemble; / for all znodes')
@@ -2083,6 +2092,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--v', '--v', [CompletionResultType]::ParameterName, 'Log the requests to the API server: 6 for a line per request, 8 and above for details')
             [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'When to use colour: auto, always or never')
             [CompletionResult]::new('--ephemeral', '--ephemeral', [CompletionResultType]::ParameterName, 'Use no persistent disks; the data is lost with the pods')
+            [CompletionResult]::new('--with-credentials', '--with-credentials', [CompletionResultType]::ParameterName, 'Also copy the CAs, users and client certificates, so that clients need only the new address')
             [CompletionResult]::new('--allow-inexact', '--allow-inexact', [CompletionResultType]::ParameterName, 'Accept an inexact copy from a server that does not accept observers')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help')
@@ -2375,7 +2385,8 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             break
         }
         'kubectl-zk;user;create' {
-            [CompletionResult]::new('--timeout', '--timeout', [CompletionResultType]::ParameterName, 'Maximum time for restarting the servers')
+            [CompletionResult]::new('--dry-run', '--dry-run', [CompletionResultType]::ParameterName, 'Only show the steps that would be taken, and change nothing')
+            [CompletionResult]::new('--timeout', '--timeout', [CompletionResultType]::ParameterName, 'Maximum time for restarting the servers, or for waiting for another change')
             [CompletionResult]::new('--path', '--path', [CompletionResultType]::ParameterName, 'Znode to create for this user alone; if it is the user''s already, update the ACLs of its subtree')
             [CompletionResult]::new('--kubeconfig', '--kubeconfig', [CompletionResultType]::ParameterName, 'Path to the kubeconfig file')
             [CompletionResult]::new('--context', '--context', [CompletionResultType]::ParameterName, 'The kubeconfig context to use')
@@ -2401,6 +2412,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('-v', '-v', [CompletionResultType]::ParameterName, 'Log the requests to the API server: 6 for a line per request, 8 and above for details')
             [CompletionResult]::new('--v', '--v', [CompletionResultType]::ParameterName, 'Log the requests to the API server: 6 for a line per request, 8 and above for details')
             [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'When to use colour: auto, always or never')
+            [CompletionResult]::new('--force-conflicts', '--force-conflicts', [CompletionResultType]::ParameterName, 'With SASL, take over the fields of the ensemble''s objects that another manager has set')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--insecure-skip-tls-verify', '--insecure-skip-tls-verify', [CompletionResultType]::ParameterName, 'Do not check the API server''s certificate')
@@ -2449,7 +2461,8 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             break
         }
         'kubectl-zk;user;passwd' {
-            [CompletionResult]::new('--timeout', '--timeout', [CompletionResultType]::ParameterName, 'Maximum time for restarting the servers')
+            [CompletionResult]::new('--dry-run', '--dry-run', [CompletionResultType]::ParameterName, 'Only show the steps that would be taken, and change nothing')
+            [CompletionResult]::new('--timeout', '--timeout', [CompletionResultType]::ParameterName, 'Maximum time for restarting the servers, or for waiting for another change')
             [CompletionResult]::new('--kubeconfig', '--kubeconfig', [CompletionResultType]::ParameterName, 'Path to the kubeconfig file')
             [CompletionResult]::new('--context', '--context', [CompletionResultType]::ParameterName, 'The kubeconfig context to use')
             [CompletionResult]::new('--cluster', '--cluster', [CompletionResultType]::ParameterName, 'The kubeconfig cluster to use')
@@ -2474,6 +2487,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('-v', '-v', [CompletionResultType]::ParameterName, 'Log the requests to the API server: 6 for a line per request, 8 and above for details')
             [CompletionResult]::new('--v', '--v', [CompletionResultType]::ParameterName, 'Log the requests to the API server: 6 for a line per request, 8 and above for details')
             [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'When to use colour: auto, always or never')
+            [CompletionResult]::new('--force-conflicts', '--force-conflicts', [CompletionResultType]::ParameterName, 'With SASL, take over the fields of the ensemble''s objects that another manager has set')
             [CompletionResult]::new('--drop-old', '--drop-old', [CompletionResultType]::ParameterName, 'Remove the old password from all ACLs, once no client uses it')
             [CompletionResult]::new('--superuser', '--superuser', [CompletionResultType]::ParameterName, 'Rotate the superuser''s password, with a rolling restart')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')
@@ -2487,7 +2501,8 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             break
         }
         'kubectl-zk;user;delete' {
-            [CompletionResult]::new('--timeout', '--timeout', [CompletionResultType]::ParameterName, 'Maximum time for restarting the servers')
+            [CompletionResult]::new('--dry-run', '--dry-run', [CompletionResultType]::ParameterName, 'Only show the steps that would be taken, and change nothing')
+            [CompletionResult]::new('--timeout', '--timeout', [CompletionResultType]::ParameterName, 'Maximum time for restarting the servers, or for waiting for another change')
             [CompletionResult]::new('--kubeconfig', '--kubeconfig', [CompletionResultType]::ParameterName, 'Path to the kubeconfig file')
             [CompletionResult]::new('--context', '--context', [CompletionResultType]::ParameterName, 'The kubeconfig context to use')
             [CompletionResult]::new('--cluster', '--cluster', [CompletionResultType]::ParameterName, 'The kubeconfig cluster to use')
@@ -2512,6 +2527,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('-v', '-v', [CompletionResultType]::ParameterName, 'Log the requests to the API server: 6 for a line per request, 8 and above for details')
             [CompletionResult]::new('--v', '--v', [CompletionResultType]::ParameterName, 'Log the requests to the API server: 6 for a line per request, 8 and above for details')
             [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'When to use colour: auto, always or never')
+            [CompletionResult]::new('--force-conflicts', '--force-conflicts', [CompletionResultType]::ParameterName, 'With SASL, take over the fields of the ensemble''s objects that another manager has set')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--insecure-skip-tls-verify', '--insecure-skip-tls-verify', [CompletionResultType]::ParameterName, 'Do not check the API server''s certificate')

@@ -66,7 +66,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "restart" -d '
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "update" -d 'Update an ensemble: image, memory, settings and other flags of `create`; affected servers are restarted one at a time'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "diff" -d 'Compare an ensemble\'s objects with its desired state, including changes made by others'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "replace" -d 'Replace a server whose disk or node is gone: it returns with an empty disk and copies the data from the others'
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "repair" -d 'Fix a lost quorum or the addresses in the member list'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "repair" -d 'Fix a lost quorum, diverged data or the addresses in the member list'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "restore" -d 'Restore a backup, or a part of it'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "clone" -d 'Copy an ensemble\'s data and settings to a new ensemble'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "adopt" -d 'Take over another tool\'s ensemble while its clients keep writing'
@@ -135,6 +135,7 @@ x509\t''
 none\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Backup to take the data and settings from; flags override its settings. Also accepts s3://BUCKET/KEY, a server\'s data directory, an archive of one, a snapshot, or - for standard input. Also requires the permissions of `restore`, and fails if the ensemble is already complete' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l decrypt-with -d 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l dry-run -d 'Only show what would be created: client (the default without a value) prints it, server validates it on the API server' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"
@@ -657,6 +658,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -l auth-scheme -d 'Log in with this scheme only [default: digest, and SASL if the servers are known to have it]' -r -f -a "digest\t''
 sasl\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -l id -d 'Connect to this server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -l exclude -d 'Skip what matches this shell pattern by name, or by its path in the source (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -l acl -d 'ACL of the new znodes [default: the source\'s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -l dry-run -d 'Only show what would change' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
@@ -997,8 +999,10 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s y -l ye
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s o -l file -d 'Output file (a compressed tar archive), directory, s3://BUCKET/FOLDER/, or - for standard output [default: NAME-backup-TIME.tgz]' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l compression -d 'Compression format [default: zstd if the file name ends in .zst, otherwise gzip]' -r -f -a "gzip\t''
 zstd\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l encrypt-to -d 'Encrypt the backup to this public age key (age1…), and include the CAs, the users\' passwords and the client certificates (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l from -d 'Read from a server\'s data directory, or an archive of it, instead of from the leader; - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l decrypt-with -d 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep -d 'Keep only the ensemble\'s newest N backups in the directory; with --schedule, defaults to 7 unless --keep-days is given' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep-days -d 'Keep only the backups of the last DAYS days in the directory; with --keep, a backup stays if either flag keeps it' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l timeout -d 'Maximum time for the leader to send the data; it buffers client writes in memory meanwhile' -r
@@ -1042,6 +1046,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -a "diff" -d 'Compare a backup with another, or with an ensemble'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -a "schedule" -d 'The earlier form of --schedule with --dry-run'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l decrypt-with -d 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -1069,6 +1074,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l decrypt-with -d 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s o -l output -d 'Output format: wide adds the counts, the ACL and the largest znodes and child lists; json, yaml, name, jsonpath=…, custom-columns=…' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l context -d 'The kubeconfig context to use' -r
@@ -1099,6 +1105,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l decrypt-with -d 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l timeout -d 'Maximum time for an ensemble to send its data' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l context -d 'The kubeconfig context to use' -r
@@ -1333,7 +1340,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l color -
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l replace-disks -d 'Delete disks that cannot be changed in place, one at a time; each server copies the data to a new disk'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l undo -d 'Roll back to the settings before the last update; the size is unchanged'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l force-conflicts -d 'Take ownership of fields that other field managers own'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l force -d 'Change the TLS mode or the required login even if connected clients are cut off'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l force -d 'Continue even if connected clients are cut off, or the data is too large or cannot be examined'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l disable-compression -d 'Do not request compressed responses'
@@ -1509,6 +1516,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s v -l v 
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l addresses -d 'Update member addresses that differ from those of their Services'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l quorum -d 'Recover a lost quorum from the remaining disks'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l data -d 'Save and compare the servers\' trees, to choose the one to keep'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l disable-compression -d 'Do not request compressed responses'
@@ -1516,6 +1524,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s q -l qu
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l from -d 'A backup, also as s3://BUCKET/KEY; a server\'s data directory; an archive of either; or a snapshot; - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l decrypt-with -d 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l confirm -d 'Name of the ensemble, to replace its data without a prompt' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l save-to -d 'Directory for a copy of the data, taken before it is replaced' -r -f -a "(__fish_complete_directories)"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l path -d 'Restore only this znode and its descendants, to an existing ensemble; / for all znodes' -r
@@ -1645,6 +1654,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cache-di
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l ephemeral -d 'Use no persistent disks; the data is lost with the pods'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l with-credentials -d 'Also copy the CAs, users and client certificates, so that clients need only the new address'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l allow-inexact -d 'Accept an inexact copy from a server that does not accept observers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -1893,7 +1903,10 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fi
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -f -a "list" -d 'List the users'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -f -a "passwd" -d 'Give a user a new password, and add it to the user\'s ACLs beside the old one'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -f -a "delete" -d 'Delete a user and revoke its ACL entries; its znodes are kept'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l timeout -d 'Maximum time for restarting the servers' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l timeout -d 'Maximum time for restarting the servers, or for waiting for another change' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l path -d 'Znode to create for this user alone; if it is the user\'s already, update the ACLs of its subtree' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l context -d 'The kubeconfig context to use' -r
@@ -1916,6 +1929,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_s
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l force-conflicts -d 'With SASL, take over the fields of the ensemble\'s objects that another manager has set'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l disable-compression -d 'Do not request compressed responses'
@@ -1948,7 +1962,10 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_s
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s y -l yes -d 'Answer yes to all prompts'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l timeout -d 'Maximum time for restarting the servers' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l timeout -d 'Maximum time for restarting the servers, or for waiting for another change' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -1970,6 +1987,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_s
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l force-conflicts -d 'With SASL, take over the fields of the ensemble\'s objects that another manager has set'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l drop-old -d 'Remove the old password from all ACLs, once no client uses it'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l superuser -d 'Rotate the superuser\'s password, with a rolling restart'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s h -l help -d 'Print help'
@@ -1977,7 +1995,10 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_s
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s y -l yes -d 'Answer yes to all prompts'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l timeout -d 'Maximum time for restarting the servers' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l timeout -d 'Maximum time for restarting the servers, or for waiting for another change' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -1999,6 +2020,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_s
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l force-conflicts -d 'With SASL, take over the fields of the ensemble\'s objects that another manager has set'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l disable-compression -d 'Do not request compressed responses'
