@@ -70,7 +70,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('update', 'update', [CompletionResultType]::ParameterValue, 'Update an ensemble: image, memory, settings and other flags of `create`; affected servers are restarted one at a time')
             [CompletionResult]::new('diff', 'diff', [CompletionResultType]::ParameterValue, 'Compare an ensemble''s objects with its desired state, including changes made by others')
             [CompletionResult]::new('replace', 'replace', [CompletionResultType]::ParameterValue, 'Replace a server whose disk or node is gone: it returns with an empty disk and copies the data from the others')
-            [CompletionResult]::new('repair', 'repair', [CompletionResultType]::ParameterValue, 'Fix a lost quorum, diverged data or the addresses in the member list')
+            [CompletionResult]::new('repair', 'repair', [CompletionResultType]::ParameterValue, 'Fix a lost quorum or inconsistent data or addresses')
             [CompletionResult]::new('restore', 'restore', [CompletionResultType]::ParameterValue, 'Restore a backup, or a part of it')
             [CompletionResult]::new('clone', 'clone', [CompletionResultType]::ParameterValue, 'Copy an ensemble''s data and settings to a new ensemble')
             [CompletionResult]::new('adopt', 'adopt', [CompletionResultType]::ParameterValue, 'Take over another tool''s ensemble while its clients keep writing')

@@ -87,7 +87,7 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
     formats: STEP_FORMATS,
 };
 
-/// Fix a lost quorum, diverged data or the addresses in the member list
+/// Fix a lost quorum or inconsistent data or addresses
 ///
 /// With --addresses: a Service that was deleted and recreated has a new address. Servers learn it only when they restart, and then their member
 /// lists differ. Each such address is updated by a reconfiguration, one at a time.

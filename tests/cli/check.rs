@@ -34,6 +34,7 @@ async fn a_healthy_ensemble() {
       ok        no server is read-only
       ok        no server is far behind the leader (0 transactions; limit 1000)
       ok        all followers are in sync
+      ok        no znode count or digest keeps differing from the leader's
       ok        no server's data differs from the leader's
       ok        no server runs standalone
       ok        no server was restarted by Kubernetes
@@ -78,6 +79,7 @@ async fn a_healthy_ensemble() {
       ok        there is a disruption budget
       ok        a drain takes one server at a time
       ok        a node can be drained
+      ok        NetworkPolicies do not block every client
       skipped   no scheduled backup is late: there is no schedule
       ok        no other pod has the ensemble's labels
       ok        everything could be seen
@@ -123,7 +125,7 @@ async fn a_healthy_ensemble() {
       ok        no policy of the ensemble contradicts those of its namespace
       ok        every server has a readiness probe
 
-    79 ok, 7 unknown, 6 skipped
+    81 ok, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -161,6 +163,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no server is read-only: server 2 could not be asked
       unknown   no server is far behind the leader: server 2 could not be asked
       unknown   all followers are in sync: server 2 could not be asked
+      unknown   no znode count or digest keeps differing from the leader's: server 2 could not be asked
       unknown   no server's data differs from the leader's: server 2 could not be asked
       unknown   no server runs standalone: server 2 could not be asked
       unknown   all servers run the same release: server 2 could not be asked
@@ -209,7 +212,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    43 ok, 1 warning, 1 info, 41 unknown, 6 skipped
+    44 ok, 1 warning, 1 info, 42 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

@@ -52,7 +52,7 @@ async fn verbs() {
     update	Update an ensemble
     diff	Compare an ensemble's objects with its desired state
     replace	Replace a server whose disk or node is gone
-    repair	Fix a lost quorum or the addresses in the member list
+    repair	Fix a lost quorum or inconsistent data or addresses
     restore	Restore a backup
     clone	Copy an ensemble's data and settings to a new ensemble
     adopt	Take over another tool's ensemble while its clients keep writing

@@ -15,16 +15,16 @@ async fn groups_that_passed_take_one_line_each() {
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
 
     Members             9 ok
-    Servers             12 ok
+    Servers             13 ok
     Disks and changes   22 ok
-    Kubernetes          13 ok, 1 skipped
+    Kubernetes          14 ok, 1 skipped
     Made by hand        3 skipped
 
     Capacity and settings
 
     Load and surroundings
 
-    79 ok, 7 unknown, 6 skipped; -o wide lists them all
+    81 ok, 7 unknown, 6 skipped; -o wide lists them all
     ");
     // A group that did not pass entirely is listed in full.
     let wide = world.zk("check zk -o wide").await.stdout;

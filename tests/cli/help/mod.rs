@@ -26,7 +26,7 @@ fn of_the_plugin() {
       update              Update an ensemble
       restart             Restart the servers one at a time
       replace             Replace a server whose disk or node is gone
-      repair              Fix a lost quorum or the addresses in the member list
+      repair              Fix a lost quorum or inconsistent data or addresses
       restore             Restore a backup
       clone               Copy an ensemble's data and settings to a new ensemble
       adopt               Take over another tool's ensemble while its clients keep writing

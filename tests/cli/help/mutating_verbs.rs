@@ -41,6 +41,8 @@ fn of_create() {
                                             if the ensemble is already complete
           --s3-endpoint <URL>               Endpoint for s3:// locations outside AWS [default: resolved
                                             as by the AWS tools]
+          --decrypt-with <FILE>             File with the private age key of an encrypted backup, or -
+                                            for standard input (can be repeated)
           --allow-inexact                   Accept an inexact backup, which mixes older and newer znodes
                                             or may lack data
           --discard-data                    Discard the data of a deleted ensemble of the same name, and
@@ -203,7 +205,7 @@ fn of_repair() {
     insta::assert_snapshot!(own("repair"), @r#"
     exit 0
     --- stdout
-    Fix a lost quorum or the addresses in the member list
+    Fix a lost quorum or inconsistent data or addresses
 
     With --addresses: a Service that was deleted and recreated has a new address. Servers learn it only
     when they restart, and then their member lists differ. Each such address is updated by a
@@ -213,7 +215,10 @@ fn of_repair() {
     the newest copy. Writes that reached only the lost servers are lost, so you must type the ensemble's
     name to confirm. Requires the permissions of create, restore, update and delete.
 
-    Usage: kubectl zk repair [OPTIONS] <--addresses|--quorum> <NAME>
+    With --data: saves each server's own tree as a backup, lists the znodes that differ, and prints the
+    commands that keep one of the trees. It changes no znode, and exits with 1 if they differ.
+
+    Usage: kubectl zk repair [OPTIONS] <--addresses|--quorum|--data> <NAME>
 
     Arguments:
       <NAME>  Name of the ensemble
@@ -222,6 +227,8 @@ fn of_repair() {
           --addresses                       Update member addresses that differ from those of their
                                             Services
           --quorum                          Recover a lost quorum from the remaining disks
+          --data                            Save and compare the servers' trees, to choose the one to
+                                            keep
           --lost <N,N>                      With --quorum, the servers whose disks are discarded without
                                             being read
           --confirm <NAME>                  Name of the ensemble, to replace its data without a prompt
@@ -240,6 +247,9 @@ fn of_repair() {
 
       # Recover after two of three disks are permanently lost
       kubectl zk repair zk --quorum --lost 2,3
+
+      # Save and compare the trees of servers that disagree
+      kubectl zk repair zk --data
 
     Use "kubectl zk options" for flags that every verb accepts.
     --- stderr

@@ -110,7 +110,7 @@ async fn keys_and_passwords_appear_only_in_secrets() {
     public += &trace::captured();
     assert!(public.contains("PATCH /api/v1/namespaces/default/secrets"));
     private.remove("");
-    assert_eq!(private.len(), 14);
+    assert_eq!(private.len(), 15);
     for text in private {
         // The first line of a key is its label.
         let plain = text.lines().nth(1).unwrap_or(&text).to_owned();

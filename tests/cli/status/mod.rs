@@ -31,6 +31,7 @@ async fn healthy() {
     insta::assert_snapshot!(world.api.log(), @r"
     list pods labelSelector=name=zookeeper-pod,instance=zk
     get secrets/zk-identity
+    list networkpolicies
     list configmaps labelSelector=managed-by=kubectl-zk,instance=zk
     list statefulsets labelSelector=managed-by=kubectl-zk,instance=zk
     list persistentvolumeclaims labelSelector=managed-by=kubectl-zk,instance=zk
