@@ -398,3 +398,38 @@ async fn a_resumed_adoption_cannot_drop_the_setting() {
     )
     .await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_undo_without_a_leader_keeps_the_ttl_keys() {
+    for fate in [
+        PodOutcome::Ended(137, "killed"),
+        PodOutcome::Unschedulable("Insufficient memory"),
+    ] {
+        let world = crate::scale::ensemble(1, 0).await;
+        let before = intent(&world);
+        let decide = |fate| {
+            world
+                .api
+                .store(|it| it.controllers.set_outcome("zk-server-1", fate))
+        };
+        decide(fate);
+        let line = format!(
+            "update zk {TTL_ON} --config emulate353TTLNodes=true --memory 3Gi --timeout 20s"
+        );
+        let broken = world.zk(&line).await;
+        assert!(broken.stderr.contains("--undo"), "{broken}");
+        write(&world, TTL, 1);
+        decide(PodOutcome::Runs);
+        let undone = world.zk("update zk --undo").await;
+        let said = &undone.succeeded().stderr;
+        for key in ["extendedTypesEnabled", "emulate353TTLNodes"] {
+            assert_eq!(intent(&world)["config"][key], "true", "{undone}");
+            assert!(said.contains(&format!("{key}=true is kept")), "{undone}");
+        }
+        assert_eq!(intent(&world)["memory"], before["memory"]);
+        assert_refused(&world, TTL_OFF, DELETES).await;
+        write(&world, 0, 1);
+        type_hint(&world, said).await;
+        assert_eq!(intent(&world), before);
+    }
+}

@@ -1,5 +1,7 @@
 //! The guard's rules about data: which settings it depends on, and when a change takes one away.
 
+use std::collections::BTreeSet;
+
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::data_profile::DataProfile;
@@ -58,11 +60,8 @@ pub(crate) fn estimate(seen: &Observed) -> Option<DataProfile> {
 pub(crate) fn intent_for_disks(seen: &Observed) -> Option<Ensemble> {
     let mut intent = seen.ensemble()?.clone();
     for server in running::servers(seen).values() {
-        let lowered = lowered(server, &intent);
-        for (setting, key) in [(Setting::Ttl, TTL), (Setting::OldTtl, OLD_TTL)] {
-            if lowered.contains(&setting) {
-                intent.config.insert(key.to_owned(), "true".to_owned());
-            }
+        for key in lowered_ttl_keys(server, &intent) {
+            intent.config.insert(key.to_owned(), "true".to_owned());
         }
         let (limit, _) = sizing::record_limits(server);
         if sizing::record_limits(&intent).0 < limit {
@@ -71,4 +70,27 @@ pub(crate) fn intent_for_disks(seen: &Observed) -> Option<Ensemble> {
         }
     }
     Some(intent)
+}
+
+/// Returns the TTL keys that must stay on when an unfinished update is undone. Clients may have
+/// created TTL znodes before the servers broke, and only a leader can show that they did not.
+pub(crate) fn keys_kept_by_undo(seen: &Observed, previous: &Ensemble) -> BTreeSet<&'static str> {
+    let mut keys = BTreeSet::new();
+    if seen.updating && seen.leader().is_none() {
+        let wanted = running::with_external_flags(seen, previous);
+        let servers = running::servers(seen);
+        // The intent stands for a server whose StatefulSet is being recreated.
+        for server in servers.values().chain(seen.ensemble()) {
+            keys.extend(lowered_ttl_keys(server, &wanted));
+        }
+    }
+    keys
+}
+
+fn lowered_ttl_keys(running: &Ensemble, wanted: &Ensemble) -> Vec<&'static str> {
+    let settings = lowered(running, wanted);
+    [(Setting::Ttl, TTL), (Setting::OldTtl, OLD_TTL)]
+        .into_iter()
+        .filter_map(|(setting, key)| settings.contains(&setting).then_some(key))
+        .collect()
 }

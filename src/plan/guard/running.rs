@@ -21,7 +21,7 @@ pub(crate) fn servers(seen: &Observed) -> BTreeMap<ServerId, Ensemble> {
 }
 
 /// Like `servers`, without those that an unfinished update has broken. Going back must stay
-/// possible although they cannot be asked for their data.
+/// possible although they cannot be asked for their data, which `keys_kept_by_undo` protects.
 pub(crate) fn servers_before_undo(seen: &Observed) -> BTreeMap<ServerId, Ensemble> {
     let is_alive = |member: &Member| {
         matches!(member.probe, Probe::Answered(_) | Probe::NotServing)

@@ -11,6 +11,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::apply_to_intent::apply_update;
 use crate::flags::create::UpdateFlags;
+use crate::plan::guard::data::keys_kept_by_undo;
 use crate::verbs::update::args::UpdateArgs;
 use crate::workflow::security::required_secrets::with_current_users;
 
@@ -26,6 +27,7 @@ pub(crate) async fn desired_ensemble(
         .ok_or_else(|| unreadable(context, &args.name))?;
     if args.undo {
         let previous = previous_intent(context, args, seen, current.clone()).await?;
+        let previous = with_needed_ttl_keys(context, seen, previous);
         return with_current_users(context, &current, previous).await;
     }
     let detection = args
@@ -77,6 +79,34 @@ async fn previous_intent(
     } else {
         on_present_disks(context, seen, &current, desired).await
     }
+}
+
+/// Keeps the settings without which the servers might delete TTL znodes, and says so.
+fn with_needed_ttl_keys(
+    context: &Context<'_>,
+    seen: &Observed,
+    mut previous: Ensemble,
+) -> Ensemble {
+    let mut flags: Vec<String> = Vec::new();
+    for key in keys_kept_by_undo(seen, &previous) {
+        context.ui.warning(&format!(
+            "{key}=true is kept: without it the servers would delete TTL znodes, and no server can show whether there are any"
+        ));
+        flags.push(
+            match previous.config.insert(key.to_owned(), "true".to_owned()) {
+                Some(value) => format!("--config {key}={value}"),
+                None => format!("--config {key}-"),
+            },
+        );
+    }
+    if !flags.is_empty() {
+        context.ui.hint(&context.in_namespace(&format!(
+            "to roll that back too, once the ensemble serves: kubectl zk update {} {}",
+            previous.name,
+            flags.join(" ")
+        )));
+    }
+    previous
 }
 
 /// Keeps the current storage where going back would take new disks. The size of an expansion is
