@@ -13,6 +13,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::load_sample::Breakdown;
 use crate::ensemble::load_sample::HEAP_MAX;
+use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::hard_quotas::HardLimit;
 use crate::ensemble::observed::hard_quotas::QuotaUnit;
 use crate::ensemble::znode_path::ZnodePath;
@@ -22,6 +23,7 @@ use crate::error::Kind;
 use crate::health::checks::load::HEAP_PER_DATA;
 use crate::health::checks::load::ZNODE_OVERHEAD;
 use crate::health::checks::quotas::raise_command;
+use crate::plan::restore::sizing::is_true;
 use crate::ui::format::units;
 use crate::workflow::restore::batched_writes::MAX_BATCH_BYTES;
 use crate::zookeeper::error::SessionError;
@@ -170,19 +172,30 @@ async fn refuse_if_enforced(
         quota.amount(needed),
         quota.limit
     );
+    let doubt = match enforces_quotas(context, seen).await {
+        Some(true) => {
+            let hint = format!("to raise the quota: {}", raise_command(seen, quota, needed));
+            return Err(
+                Error::new(Kind::Refused, format!("nothing was changed: {text}")).hint(hint),
+            );
+        }
+        Some(false) => "the servers do not enforce quotas",
+        None => "it is unknown whether the servers enforce quotas",
+    };
+    context.ui.warning(&format!("{text}, but {doubt}"));
+    Ok(())
+}
+
+/// Asks the servers, or else reads the intent. Returns `None` if neither is possible.
+async fn enforces_quotas(context: &Context<'_>, seen: &Observed) -> Option<bool> {
     let settings = ask_any_server(context, seen, async |it| access_settings(it).await).await;
-    if settings.is_some_and(|it| !it.enforces_quotas) {
-        context
-            .ui
-            .warning(&format!("{text}, but the servers do not enforce quotas"));
-        return Ok(());
+    if let Some(settings) = settings {
+        return Some(settings.enforces_quotas);
     }
-    Err(
-        Error::new(Kind::Refused, format!("nothing was changed: {text}")).hint(format!(
-            "to raise the quota: {}",
-            raise_command(seen, quota, needed)
-        )),
-    )
+    match context.cluster.intent(&seen.name).await {
+        Ok((Intent::Known(ensemble), _)) => Some(is_true(&ensemble, "enforceQuota")),
+        _ => None,
+    }
 }
 
 async fn require_heap(

@@ -128,3 +128,25 @@ fn check_reports_a_full_hard_quota() {
     zk.tree(|tree| tree.protect("/zookeeper/quota/t", "sasl:other:r"));
     assert_eq!(checked(&zk)["result"], "unknown");
 }
+
+#[test]
+fn without_an_admin_server_the_intent_says_whether_quotas_are_enforced() {
+    let line = "cp zk -r zk:/s zk:/t/a";
+    for (flags, text) in [
+        ("", "do not enforce quotas"),
+        (
+            "--config enforceQuota=true",
+            "unknown whether the servers enforce quotas",
+        ),
+    ] {
+        let zk = Fixture::with_flags(flags, &["/t", "/s/a", "/s/b"]);
+        zk.ok("quota set zk /t --hard --count 1 --superuser");
+        if !flags.is_empty() {
+            zk.fails(line, "its hard quota is 1");
+            zk.world.api.deny("get configmaps");
+        }
+        let outcome = zk.run(line);
+        assert!(outcome.succeeded().stderr.contains(text), "{outcome}");
+        assert!(zk.paths().contains(&"/t/a/b".to_owned()));
+    }
+}
