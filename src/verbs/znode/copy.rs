@@ -270,6 +270,7 @@ async fn upload(
     let parents = missing_parents(client, root, acl.unwrap_or(&open)).await?;
     let mut ops = skip_large_sequence_gaps(context, plan_ops(&znodes, &existing.states));
     sequence_counters::skip_forbidden(client, root, &mut ops).await?;
+    sequence_counters::limit_total(context.ui, &mut ops);
     let created: Vec<&DesiredZnode> = ops
         .iter()
         .filter_map(|op| match op {

@@ -1,10 +1,12 @@
 //! Decides which sequence counters a copy must record, and which its session may advance.
 
 use std::collections::HashMap;
+use std::collections::HashSet;
 
 use crate::ensemble::formatting::count;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
+use crate::ui::Ui;
 use crate::verbs::znode::client::ZnodeClient;
 use crate::verbs::znode::errors::Action;
 use crate::verbs::znode::guards;
@@ -17,6 +19,9 @@ use crate::zookeeper::snapshot::znode::parent;
 
 /// The length of a sequence number.
 const DIGITS: usize = 10;
+
+/// The most missing numbers that one copy fills, over all of its counters.
+const MAX_TOTAL_GAP: u32 = 1_000_000;
 
 /// Clears the counters that creating the children restores, so that an ordinary directory needs no metadata file.
 /// Sequential children do not count, because their order must survive the deletion of some of their files.
@@ -83,4 +88,35 @@ pub(super) async fn skip_forbidden(
     }
     ops.retain(|op| !owner(op).is_some_and(|it| is_forbidden(&it)));
     Ok(())
+}
+
+/// Drops, with a warning, the largest gaps until the others take an acceptable time together.
+pub(super) fn limit_total(ui: &Ui, ops: &mut Vec<Op<'_>>) {
+    let mut gaps: Vec<(u32, &str)> = ops
+        .iter()
+        .filter(|it| matches!(it, Op::AdvanceCounter(..)))
+        .map(|it| (it.times(), it.path()))
+        .collect();
+    gaps.sort_unstable();
+    let mut total: u32 = 0;
+    gaps.retain(|(times, _)| {
+        total = total.saturating_add(*times);
+        MAX_TOTAL_GAP < total
+    });
+    if gaps.is_empty() {
+        return;
+    }
+    for &(times, child) in gaps.iter().take(guards::SHOWN_PATHS) {
+        let above = parent(child).filter(|it| !it.is_empty()).unwrap_or("/");
+        ui.warning(&format!(
+            "the numbers of sequential znodes below {above} begin again: {times} are missing, which would take too long"
+        ));
+    }
+    ui.warning(&format!(
+        "{} cannot be kept, because one copy fills at most {MAX_TOTAL_GAP} missing numbers",
+        count(gaps.len(), "sequence counter")
+    ));
+    ui.hint("`restore --path` keeps those counters, from a backup of the source");
+    let skipped: HashSet<String> = gaps.iter().map(|it| it.1.to_owned()).collect();
+    ops.retain(|op| !matches!(op, Op::AdvanceCounter(child, _) if skipped.contains(child)));
 }

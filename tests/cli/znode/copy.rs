@@ -352,3 +352,27 @@ fn data_that_is_not_held_in_memory_is_copied_and_compared() {
         });
     }
 }
+
+#[test]
+fn the_counters_of_a_copy_have_a_total_limit() {
+    let zk = Fixture::new(&[]);
+    zk.tree(|tree| {
+        for index in 10..50 {
+            tree.znode(&format!("/a/{index}")).counter = 999_999;
+        }
+        tree.znode("/a/small").counter = 7;
+    });
+    for flags in ["--dry-run", "--yes"] {
+        let outcome = zk.run(&format!("cp zk -r zk:/a zk:/b {flags}"));
+        for text in [
+            "created and deleted 7 times",
+            "/b/10 begin again",
+            "40 sequence counters cannot be kept",
+            "restore --path",
+        ] {
+            assert!(outcome.succeeded().stderr.contains(text), "{outcome}");
+        }
+    }
+    assert_eq!(zk.tree(|tree| tree.nodes["/b/small"].counter), 7);
+    assert_eq!(zk.tree(|tree| tree.nodes["/b/49"].counter), 0);
+}
