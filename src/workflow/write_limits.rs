@@ -194,7 +194,13 @@ async fn enforces_quotas(context: &Context<'_>, seen: &Observed) -> Option<bool>
     }
     match context.cluster.intent(&seen.name).await {
         Ok((Intent::Known(ensemble), _)) => Some(is_true(&ensemble, "enforceQuota")),
-        _ => None,
+        Ok(_) => None,
+        Err(why) => {
+            context
+                .ui
+                .warning(&format!("cannot read the enforceQuota setting: {why}"));
+            None
+        }
     }
 }
 
