@@ -14,7 +14,11 @@ use crate::cluster::server::logins::Login;
 use crate::cluster::server::stream::Stream;
 use crate::cluster::server::tls::shares_cipher_suite;
 use crate::engine::Context;
+use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
+use crate::ensemble::certificate::verification::Purpose;
+use crate::ensemble::certificate::verification::Rejection;
+use crate::ensemble::certificate::verification::verify;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::security_state::StoredCertificates;
@@ -64,22 +68,24 @@ impl<'a> ClientTrial<'a> {
         let dial = cluster.dial(&seen.namespace);
         let plain = Access::new(&*dial, pod, cluster.deadline().max(MIN_TIMEOUT));
         let secure = plain.at_tls_port();
-        if secure.is_some() && !shares_cipher_suite(ensemble) {
-            self.skip(
-                "the handshake and the login",
-                "the plugin supports none of ssl.ciphersuites",
-            );
-            return Ok(None);
+        let mut stored = None;
+        if secure.is_some() {
+            let secrets = cluster.tls_secrets(&seen.namespace, ensemble).await;
+            let secrets = self.unless_unavailable("the certificate's issuer", secrets)?;
+            stored = secrets.map(|it| it.certificates(ensemble));
+            if !shares_cipher_suite(ensemble) {
+                self.skip(
+                    "the handshake and the login",
+                    "the plugin supports none of ssl.ciphersuites",
+                );
+                return Ok(unsuitable_key(ensemble, stored.as_ref()));
+            }
         }
         let login = self.unless_unavailable("the login", self.login(seen, pod).await)?;
         let server = secure.unwrap_or(plain);
         let server = login.as_ref().map_or(server, |it| server.with_login(it));
         let stream = if secure.is_some() {
-            let secrets = cluster.tls_secrets(&seen.namespace, ensemble).await;
-            let stored = self
-                .unless_unavailable("the certificate", secrets)?
-                .map(|it| it.certificates(ensemble));
-            handshake(server, stored.as_ref(), cluster.api_time()).await
+            handshake(server, ensemble, stored.as_ref(), cluster.api_time()).await
         } else {
             server.client().await.map_err(login_failure)
         };
@@ -128,6 +134,7 @@ impl<'a> ClientTrial<'a> {
 
 async fn handshake(
     server: Access<'_>,
+    ensemble: &Ensemble,
     stored: Option<&StoredCertificates>,
     now: i64,
 ) -> Result<Box<dyn Stream>, Failure> {
@@ -135,13 +142,39 @@ async fn handshake(
         stage: Stage::Handshake,
         why: format!("a client's TLS handshake fails: {why}"),
     })?;
-    match stored.and_then(|it| it.served_problem(&chain, now)) {
+    let is_own = chain
+        .first()
+        .is_some_and(|it| it.subject == format!("CN={} servers", ensemble.name));
+    let problem = match (stored, &ensemble.security.tls_secret) {
+        (Some(stored), _) => stored.served_problem(&chain, now),
+        (None, Some(name)) if is_own => Some(format!(
+            "is the plugin's own instead of that in Secret {name}"
+        )),
+        (None, _) => verify(&chain, None, Purpose::Server, now)
+            .filter(Rejection::is_fatal)
+            .map(|it| it.reason),
+    };
+    match problem {
         Some(problem) => Err(Failure {
             stage: Stage::Certificate,
             why: format!("its certificate {problem}"),
         }),
         None => Ok(stream),
     }
+}
+
+/// Judges cipher suites that the plugin cannot try. Each names the type of key that it needs.
+fn unsuitable_key(ensemble: &Ensemble, stored: Option<&StoredCertificates>) -> Option<Failure> {
+    let is_rsa = ensemble.security.tls_secret.is_some()
+        && stored?.presented()?.certificate()?.rsa_bits().is_some();
+    let key = if is_rsa { "RSA" } else { "ECDSA" };
+    let suites = ensemble.config.get("ssl.ciphersuites")?;
+    (!suites.contains(&format!("_{key}_WITH_"))).then(|| Failure {
+        stage: Stage::Handshake,
+        why: format!(
+            "no TLS handshake can succeed: ssl.ciphersuites has no suite for its {key} key"
+        ),
+    })
 }
 
 /// A server that requires a login opens any session, and closes it at the first request.

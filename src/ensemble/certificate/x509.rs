@@ -70,7 +70,7 @@ impl Certificate {
     }
 
     /// The size of the key, if it is an RSA key.
-    pub(super) fn rsa_bits(&self) -> Option<usize> {
+    pub(crate) fn rsa_bits(&self) -> Option<usize> {
         let modulus = self.rsa_modulus()?;
         Some(8 * modulus.len() - modulus.first()?.leading_zeros() as usize)
     }

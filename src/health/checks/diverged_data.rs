@@ -18,7 +18,7 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
     unknown_reason,
 };
 
-pub(super) const DIVERGED_DATA: Rule = Rule {
+pub(crate) const DIVERGED_DATA: Rule = Rule {
     id: "diverged-data",
     severity: Severity::Critical,
     fine: "no znode count or digest keeps differing from the leader's",

@@ -7,7 +7,7 @@ pub(super) mod backups;
 mod defaults;
 pub(crate) mod disk_forecast;
 mod disruption_budget;
-mod diverged_data;
+pub(crate) mod diverged_data;
 pub(crate) mod drift;
 pub(super) mod heap;
 mod identity;

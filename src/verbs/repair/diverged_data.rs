@@ -69,12 +69,18 @@ impl DataRepair<'_> {
                 differing.push(tree);
             }
         }
-        if differing.is_empty() && leader.manifest.verified != Some(false) {
+        if leader.manifest.verified == Some(false)
+            || compared.values().any(|it| it.evidence().is_some())
+        {
+            return Err(self.choices(&seen, &leader, &differing));
+        }
+        if differing.is_empty() {
             let text = format!("ensemble/{name} unchanged: the saved trees do not differ");
             context.ui.status(&text);
             return Ok(Exit::Success);
         }
-        Err(self.choices(&seen, &leader, &differing))
+        let text = "the result is inconclusive: the copies differ, but the servers' znode counts and digests do not confirm it";
+        Err(Error::new(Kind::Refused, text).hint("writes between the copies can cause that: stop the clients that write, and run the same command again"))
     }
 
     fn leader_of(&self, seen: &Observed) -> Result<ServerId, Error> {

@@ -133,7 +133,7 @@ async fn a_missing_right_is_named_once_and_the_handshake_still_counts() {
     let world = created("--tls --require-auth sasl").await;
     world.api.deny("get secrets");
     let outcome = world.zk("restart zk").await;
-    for part in ["login", "certificate"] {
+    for part in ["login", "certificate's issuer"] {
         let warning = format!("omits the {part}: this right is missing: get secrets");
         assert_eq!(
             outcome.succeeded().stderr.matches(&warning).count(),
@@ -144,4 +144,19 @@ async fn a_missing_right_is_named_once_and_the_handshake_still_counts() {
     world.servers.tls(|tls| tls.resetting = [2].into());
     world.zk("restart zk").await.failed();
     assert_eq!(restarts(&world), 4);
+}
+
+#[tokio::test(start_paused = true)]
+async fn suites_that_the_plugin_lacks_must_fit_the_key() {
+    for (key, exit, restarted) in [("RSA", 1, 1), ("ECDSA", 0, 3)] {
+        let world = created("--tls").await;
+        let line =
+            format!("update zk --config ssl.ciphersuites=TLS_ECDHE_{key}_WITH_AES_128_CBC_SHA256");
+        let outcome = world.zk(&line).await;
+        assert_eq!(
+            (outcome.exit as u8, restarts(&world)),
+            (exit, restarted),
+            "{outcome}"
+        );
+    }
 }

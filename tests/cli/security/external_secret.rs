@@ -372,3 +372,17 @@ async fn a_bad_chain_does_not_block_the_undo_of_another_change() {
         .await
         .succeeded();
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_restart_that_may_not_read_the_secret_stops_at_the_fallback() {
+    let world = Company::new(ALL_NAMES).ensemble("").await;
+    world.servers.tls(|tls| {
+        let mut secrets = tls.secrets.clone();
+        secrets.remove("own");
+        tls.stale = Some((2, secrets));
+    });
+    world.api.deny("get secrets");
+    let outcome = world.zk("restart zk").await;
+    let error = "ensemble zk: server 2: its certificate is the plugin's own";
+    assert!(outcome.failed().stderr.contains(error), "{outcome}");
+}

@@ -96,3 +96,39 @@ async fn the_backup_of_a_damaged_leader_leads_to_a_restore_that_is_accepted() {
         assert!(!restore.succeeded().stdout.contains("backUp"), "{restore}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_unconfirmed_difference_gets_no_destructive_hint() {
+    let world = with(3, |it| {
+        (it.own_znode, it.zxid) = (Some(("/t", 3)), "0x100000006")
+    })
+    .await;
+    let (repair, _) = run_hint(&world, "kubectl zk repair zk --data", "", "").await;
+    assert!(repair.failed().stderr.contains("inconclusive"), "{repair}");
+    assert!(!repair.stderr.contains("kubectl zk"), "{repair}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_change_warns_first_and_does_not_end_as_healthy() {
+    let world = crate::scale::ensemble(3, 0).await;
+    world
+        .servers
+        .change("zk-server-3-0", |it| it.mismatches = (7, 2));
+    for line in ["replace zk --id 3", "scale zk --replicas 1"] {
+        let outcome = world.zk(&format!("{line} --dry-run")).await;
+        assert!(
+            outcome.succeeded().stderr.contains("repair zk --data"),
+            "{outcome}"
+        );
+    }
+    world
+        .servers
+        .change("zk-server-3-0", |it| it.own_znode = Some(("/t", 3)));
+    for line in ["restart zk --id 2", "replace zk --id 2 --yes"] {
+        let outcome = world.zk(line).await;
+        assert!(
+            outcome.succeeded().stdout.starts_with("degraded"),
+            "{outcome}"
+        );
+    }
+}

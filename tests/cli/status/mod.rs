@@ -42,10 +42,10 @@ async fn healthy() {
     get nodes/node-3 in all
     ");
     let asked = world.servers.queries();
-    let since: Vec<&String> = asked.iter().rev().take(7).collect();
+    let since: Vec<&String> = asked.iter().rev().take(9).collect();
     assert_eq!(
         since.iter().filter(|asked| asked.ends_with("mntr")).count(),
-        1,
+        3,
         "{since:?}"
     );
 }

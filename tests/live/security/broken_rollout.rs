@@ -21,9 +21,12 @@ fn a_failed_handshake_and_a_silent_server_are_undone() {
     let undone = run_hint(&undo);
     assert!(!undone.stderr.contains("continuing"), "{undone:?}");
 
-    // The server cannot create a TLS context, which it needs for plaintext connections too.
+    // The server cannot load its key with a password, and needs it for plaintext connections too.
     let before = zk.uids();
-    let silenced = plugin(&zk, "update zk --config ssl.protocol=none --timeout 60s");
+    let silenced = plugin(
+        &zk,
+        "update zk --config ssl.keyStore.passwordPath=/data/myid --timeout 60s",
+    );
     assert_ne!(silenced.code, Some(0), "{silenced:?}");
     await_until("the new server has opened its port", || {
         let started = namespace.field("pod", &zk.pod(1), ".status.containerStatuses[0].started");
