@@ -95,7 +95,7 @@ pub(crate) fn allow(role: &mut Role, secrets: &BTreeSet<String>) {
         .iter_mut()
         .find(|it| **it == rule_for(it.resource_names.clone()))
     {
-        Some(rule) => rule.resource_names.get_or_insert_default().extend(new),
+        Some(it) => it.resource_names.get_or_insert_default().extend(new),
         None => rules.push(rule_for(Some(new))),
     }
 }

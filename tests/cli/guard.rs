@@ -119,8 +119,8 @@ async fn settings_that_the_intent_does_not_show_count() {
     edited["config"] = json!({});
     world.api.store(|store| {
         store.change("configmaps", "zk", |it| {
-            it["data"]["ensemble.json"] = edited.to_string().into()
-        })
+            it["data"]["ensemble.json"] = edited.to_string().into();
+        });
     });
     assert_refused(&world, "update zk", DELETES).await;
 
@@ -132,7 +132,7 @@ async fn settings_that_the_intent_does_not_show_count() {
             variables.unwrap().push(
                 json!({"name": "JVMFLAGS", "value": "-Dzookeeper.extendedTypesEnabled=true"}),
             );
-        })
+        });
     });
     assert_refused(&world, "update zk --force-conflicts", DELETES).await;
 }
@@ -244,7 +244,7 @@ async fn an_update_that_broke_the_only_server_can_be_undone() {
     let decide = |fate| {
         world
             .api
-            .store(|it| it.controllers.set_outcome("zk-server-1", fate))
+            .store(|it| it.controllers.set_outcome("zk-server-1", fate));
     };
     decide(PodOutcome::Ended(1, "Unrecognized option"));
     let line = format!("update zk {TTL_ON} --jvm-flags=-Xwrong --timeout 20s");
@@ -308,8 +308,8 @@ async fn a_bad_secret_blocks_restarts_but_no_way_out() {
         interrupt(&world, "restart zk").await;
         world.api.store(|store| {
             store.change("secrets", "mine", |it| {
-                it["data"]["tls.key"] = BASE64_STANDARD.encode("no key").into()
-            })
+                it["data"]["tls.key"] = BASE64_STANDARD.encode("no key").into();
+            });
         });
         for line in ["restart zk --yes", "update zk", "update zk --memory 2Gi"] {
             assert_refused(&world, line, "Secret mine").await;
@@ -410,7 +410,7 @@ async fn an_undo_without_a_leader_keeps_the_ttl_keys() {
         let decide = |fate| {
             world
                 .api
-                .store(|it| it.controllers.set_outcome("zk-server-1", fate))
+                .store(|it| it.controllers.set_outcome("zk-server-1", fate));
         };
         decide(fate);
         let line = format!(

@@ -423,7 +423,7 @@ async fn status_reports_that_no_client_is_admitted_and_its_fix_works() {
             assert_eq!(blocked(&world).await, None);
             world.api.store(|store| {
                 store.change("networkpolicies", "zk", |it| {
-                    it["spec"]["ingress"] = json!([])
+                    it["spec"]["ingress"] = json!([]);
                 });
             });
         }

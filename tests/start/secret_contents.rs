@@ -241,12 +241,12 @@ fn java_starts_only_if_it_fits_into_the_memory_limit() {
 #[test]
 fn a_password_is_exact_or_its_user_is_left_out() {
     let pod = with_users(secured(Pod::new(), "off"), &[("app", "k7${Qx}ä€😀")]);
-    let long = b"hunter2".repeat(3000);
+    let oversized = b"hunter2".repeat(3000);
     let unusable = [
         ("nul", &b"hunter2\0x"[..]),
         ("latin", b"hunter2\xe4"),
         ("surrogate", b"hunter2\xed\xa0\x80"),
-        ("long", &long),
+        ("long", &oversized),
     ];
     for (user, password) in unusable {
         fs::write(pod.root().join("users").join(user), password).unwrap();

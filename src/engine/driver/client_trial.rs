@@ -117,7 +117,7 @@ impl<'a> ClientTrial<'a> {
             Ok(value) => return Ok(Some(value)),
             Err(fault) if fault.is_transient() => return Err(fault),
             Err(Fault::Forbidden(denied)) => {
-                self.skip(part, format!("this right is missing: {}", denied.right))
+                self.skip(part, format!("this right is missing: {}", denied.right));
             }
             Err(fault) => self.skip(part, fault),
         }

@@ -240,7 +240,7 @@ async fn write_acls(
         for (target, result) in batch.iter().zip(results) {
             match result {
                 Ok(stat) => {
-                    has_new_children |= 0 < stat.children() && children(&stat) != target.counter
+                    has_new_children |= 0 < stat.children() && children(&stat) != target.counter;
                 }
                 Err(Code::NoNode) if target.path != *root => {}
                 Err(code) => {

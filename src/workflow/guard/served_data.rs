@@ -68,13 +68,13 @@ pub(super) async fn copy(context: &Context<'_>, name: &EnsembleName) -> Result<D
     reader::scan(context.ui, &snapshot, |part| {
         profiler.add(&part);
         let Part::Node(node) = part else { return };
-        let note = |paths: &mut Vec<String>| {
+        let add_example = |paths: &mut Vec<String>| {
             paths.extend((paths.len() < EXAMPLES).then(|| abridged(node.name())));
         };
         if node.stat.has_ttl() {
-            note(&mut extra.ttl_examples);
+            add_example(&mut extra.ttl_examples);
         } else if node.stat.session().is_some_and(i64::is_negative) {
-            note(&mut extra.old_ttl_examples);
+            add_example(&mut extra.old_ttl_examples);
         }
         // Unlike a restore, a restart also loads the ephemeral znodes.
         if extra.largest_znode.0 < node.size() {

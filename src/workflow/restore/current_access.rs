@@ -146,7 +146,7 @@ impl<'a> CurrentAccess<'a> {
 
     /// A restore must work without servers, and then the Secrets alone decide.
     async fn read_live_acls(&mut self, seen: &Observed) {
-        let mut entries = Vec::from_iter(self.notes.usage.entries());
+        let mut entries: Vec<_> = self.notes.usage.entries().collect();
         entries.sort_by_key(|(_, it, _)| self.secrets.users.mismatch(it).is_none());
         let paths: BTreeSet<&str> = entries.iter().take(MAX_LIVE_ACLS).map(|it| it.2).collect();
         if paths.is_empty() {

@@ -235,7 +235,7 @@ fn report(account: &Account<'_>, steps: &[UserStep]) {
             }
         }
         UserAction::DropOldPassword if has_previous => {
-            ui.status(&format!("the old password of user {user} was dropped"))
+            ui.status(&format!("the old password of user {user} was dropped"));
         }
         UserAction::DropOldPassword => ui.status(&format!(
             "user {user} has no old password, so nothing was changed"

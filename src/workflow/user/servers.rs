@@ -170,7 +170,7 @@ pub(super) async fn log_in(account: &Account<'_>, path: Option<&str>) -> Result<
     let unknown = |why: String| {
         context
             .ui
-            .warning(&format!("whether user {user} can log in is unknown: {why}"))
+            .warning(&format!("whether user {user} can log in is unknown: {why}"));
     };
     if let Some(secret) = account
         .secret
@@ -186,7 +186,7 @@ pub(super) async fn log_in(account: &Account<'_>, path: Option<&str>) -> Result<
                 Some(Ok(true)) => {}
                 Some(Err(why)) => unknown(format!("server {id}: {why}")),
                 None if seen.response_of(*id).is_none() => {
-                    unknown(format!("server {id} could not be asked"))
+                    unknown(format!("server {id} could not be asked"));
                 }
                 _ => return Err(failed(format!("server {id} refuses it"))),
             }

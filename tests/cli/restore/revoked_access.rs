@@ -280,7 +280,7 @@ async fn a_subtree_follows_a_password_that_changes_during_its_writes() {
         remove_znodes(world);
         let passwd = ApiFault::Meanwhile(|store| {
             store.change("secrets", "zk-user-app", |it| {
-                it["data"]["password"] = json!("bmV3")
+                it["data"]["password"] = json!("bmV3");
             });
         });
         world.api.fault(Trigger::At(at), passwd);

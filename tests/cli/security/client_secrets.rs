@@ -116,7 +116,7 @@ async fn one_of_an_earlier_release_is_renewed_only_if_its_user_exists() {
         world.zk(RENEW).await.succeeded();
         world.api.store(|store| {
             store.change("secrets", "zk-tls-app", |it| {
-                it["metadata"]["annotations"] = json!({})
+                it["metadata"]["annotations"] = json!({});
             });
         });
         let before = certificate(&world);

@@ -100,7 +100,7 @@ async fn the_backup_of_a_damaged_leader_leads_to_a_restore_that_is_accepted() {
 #[tokio::test(start_paused = true)]
 async fn an_unconfirmed_difference_gets_no_destructive_hint() {
     let world = with(3, |it| {
-        (it.own_znode, it.zxid) = (Some(("/t", 3)), "0x100000006")
+        (it.own_znode, it.zxid) = (Some(("/t", 3)), "0x100000006");
     })
     .await;
     let (repair, _) = run_hint(&world, "kubectl zk repair zk --data", "", "").await;

@@ -335,7 +335,7 @@ fn a_dry_run_lists_what_is_not_excluded() {
 fn data_that_is_not_held_in_memory_is_copied_and_compared() {
     let zk = Fixture::new(&[]);
     zk.tree(|tree| {
-        (10..30).for_each(|it| tree.set(&format!("/a/{it}"), Some(&vec![it; 1_000_000])))
+        (10..30).for_each(|it| tree.set(&format!("/a/{it}"), Some(&vec![it; 1_000_000])));
     });
     let copies = ["zk:/a DIR/a", "DIR/a zk:/b", "zk:/b zk:/c"];
     for result in ["21 created, 0 overwritten", "0 created, 1 overwritten"] {

@@ -82,9 +82,10 @@ fn a_full_quota_is_reported() {
     let namespace = Namespace::new("quota");
     let zk = namespace.create("zk", &["--replicas=1", "--config=enforceQuota=true"]);
     let znode = |line: &str| {
-        namespace.zk(&Vec::from_iter(
-            ["znode"].into_iter().chain(line.split(' ')),
-        ))
+        namespace.zk(&["znode"]
+            .into_iter()
+            .chain(line.split(' '))
+            .collect::<Vec<_>>())
     };
     let prometheus = Prometheus::start(&zk, Timing::Shortened);
     for (path, limit) in [("/a", "--count=1"), ("/b", "--bytes=4")] {
