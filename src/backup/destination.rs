@@ -281,7 +281,7 @@ impl<'a> BackupDestination<'a> {
         made: &Manifest,
     ) -> Result<Option<u64>, Error> {
         let failed = |why| open_bucket::to_error("write", to, why);
-        if !made.is_complete() {
+        if !made.is_complete() || !made.missing_secrets.is_empty() {
             let begins = bucket
                 .read_prefix(&to.key, archive_writer::MANIFEST_PREFIX_SIZE)
                 .await;
@@ -323,7 +323,8 @@ fn may_replace(made: &Manifest, existing: &[u8]) -> bool {
         Format::of(existing) == Format::Age
             || archive_writer::read_manifest(existing).is_some_and(|it| it.is_good())
     };
-    made.is_complete() || made.verified != Some(false) && !may_be_good()
+    made.is_complete() && made.missing_secrets.is_empty()
+        || made.verified != Some(false) && !may_be_good()
 }
 
 fn local_sink(ui: &Ui, path: PathBuf) -> Result<(PathBuf, Sink), Error> {

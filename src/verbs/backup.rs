@@ -169,7 +169,10 @@ async fn back_up(
     }
     if written.is_none() {
         let outcome = format!("{} is not replaced", place.path.display());
-        return Err(secrets_error.map_or_else(|| not_replaced(&place), |it| prefixed(&outcome, it)));
+        return Err(secrets_error.map_or_else(
+            || not_replaced(&place, &backup.manifest.missing_secrets),
+            |it| prefixed(&outcome, it),
+        ));
     }
     if args.record {
         require_exact(&backup)?;
@@ -212,8 +215,12 @@ fn with_job_hint(context: &Context<'_>, name: &EnsembleName, records: bool, erro
     }
 }
 
-fn not_replaced(place: &BackupDestination<'_>) -> Error {
+fn not_replaced(place: &BackupDestination<'_>, missing_secrets: &[String]) -> Error {
     let path = place.path.display();
+    if !missing_secrets.is_empty() {
+        let text = format!("{path} is not replaced: it may have Secrets that the new copy lacks");
+        return Error::new(Kind::Refused, text).hint("name another file, or a folder");
+    }
     let text = format!(
         "{path} is not replaced: it {} an exact backup, and the new copy is not",
         if place.is_encrypted() { "may be" } else { "is" }

@@ -185,18 +185,33 @@ fn sort_key<'a>(name: &'a str, backup: &'a Candidate) -> (&'a str, Option<&'a st
 }
 
 /// Returns the names of the backups to delete. Exact and complete backups are retained first,
-/// newest first. An inexact new backup never displaces a good one.
+/// newest first. An inexact new backup never displaces a good one, and then the newest backups of
+/// any kind are retained as well.
 fn expired(
     mut others: Vec<(String, Candidate)>,
     made: &Candidate,
     keep: RetentionFlags,
 ) -> Vec<String> {
+    let mut recent = Vec::new();
+    if let Some(count) = keep.count.filter(|_| !made.is_complete) {
+        others.sort_by(|one, other| sort_key(&other.0, &other.1).cmp(&sort_key(&one.0, &one.1)));
+        recent.extend(
+            others
+                .iter()
+                .take(count.get() as usize - 1)
+                .map(|it| it.0.clone()),
+        );
+    }
     rank(&mut others);
     let goes = |(before, (name, it)): (u32, (String, Candidate))| {
         let newer = before + u32::from(made.is_complete || !it.is_complete);
         (0 < newer && !is_retained(keep, newer, &it.taken_at, &made.taken_at)).then_some(name)
     };
-    (0..).zip(others).filter_map(goes).collect()
+    (0..)
+        .zip(others)
+        .filter_map(goes)
+        .filter(|it| !recent.contains(it))
+        .collect()
 }
 
 /// Returns true if a backup with `newer` newer ones is retained. An unknown age counts as zero.

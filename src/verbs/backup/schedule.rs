@@ -68,6 +68,9 @@ pub(super) async fn run(
                 _ => None,
             };
             let image = current.as_deref().map_or(image, |it| image.replacing(it));
+            if matches!(image, JobImage::Kept(_)) && encrypts(&job_flags) {
+                return Err(usage("--encrypt-to needs --image, because the schedule's custom image may be too old to encrypt").hint(format!("add --image with an image of this release; the schedule has {}", image.name())));
+            }
             let schedule = Schedule {
                 ensemble: name,
                 namespace: &context.cluster.namespace,

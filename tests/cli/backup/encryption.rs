@@ -324,3 +324,44 @@ async fn retention_spares_the_last_copy_of_each_lost_secret() {
     }
     assert_eq!(files_after_two_backups().await, 1);
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_file_that_may_have_a_lost_secret_is_not_overwritten() {
+    let (world, (scratch, flag)) = (with_user().await, keys());
+    let path = scratch.path("b.age");
+    let line = format!("backup zk {flag} -o {}", path.display());
+    world.zk(&line).await.succeeded();
+    let before = fs::read(&path).unwrap();
+    world.api.store(|it| it.remove("secrets", "zk-user-app"));
+    assert!(
+        world
+            .zk(&line)
+            .await
+            .failed()
+            .stderr
+            .contains("is not replaced")
+    );
+    assert_eq!(fs::read(&path).unwrap(), before);
+}
+
+#[tokio::test(start_paused = true)]
+async fn recent_partial_backups_are_kept_beside_the_complete_ones() {
+    let (world, (scratch, flag)) = (with_user().await, keys());
+    let line = format!(
+        "backup zk {} {flag} --keep 2",
+        scratch.path("out").display()
+    );
+    for _ in 0..2 {
+        world.zk(&line).await.succeeded();
+    }
+    world.api.fault(
+        Trigger::Always("get secrets/zk-user-app"),
+        ApiFault::Forbidden,
+    );
+    for _ in 0..3 {
+        world.zk(&line).await.failed();
+    }
+    let (_, names) = scratch.run("ls out");
+    let partial: Vec<bool> = names.lines().map(|it| it.contains("-partial")).collect();
+    assert_eq!(partial, [false, false, true, true]);
+}
