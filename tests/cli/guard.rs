@@ -417,7 +417,7 @@ async fn an_undo_without_a_leader_keeps_the_ttl_keys() {
             "update zk {TTL_ON} --config emulate353TTLNodes=true --memory 3Gi --timeout 20s"
         );
         let broken = world.zk(&line).await;
-        assert!(broken.stderr.contains("--undo"), "{broken}");
+        assert!(broken.stderr.contains("restart server 1"), "{broken}");
         write(&world, TTL, 1);
         decide(PodOutcome::Runs);
         let undone = world.zk("update zk --undo").await;
