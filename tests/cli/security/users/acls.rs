@@ -117,7 +117,10 @@ async fn a_deletion_fails_until_a_pass_changes_nothing() {
         "{outcome}"
     );
     assert_eq!(secrets(&world), before);
-    assert_eq!(findings(&world, "status zk").await, ["change-left"]);
+    assert_eq!(
+        findings(&world, "status zk").await,
+        ["change-left", "no-login"]
+    );
     world.zk(line).await.succeeded();
     world
         .servers
