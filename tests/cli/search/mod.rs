@@ -235,7 +235,9 @@ fn only_the_fence_keeps_a_stalled_deletion_from_a_user_who_was_created_again() {
         let (schedule, run) = stalled_before(pair, request);
         assert!(run.faults.is_empty(), "{}", format_run(&schedule, &run));
         let (_, run) = stalled_before(&format!("{pair}; no-fence"), request);
-        assert!(!run.faults.is_empty(), "{request}");
+        // A creation cancels the deletion in the identity, which fences that Secret too.
+        let is_identity = request.ends_with("zk-identity");
+        assert_eq!(run.faults.is_empty(), is_identity, "{request}");
     }
 }
 
