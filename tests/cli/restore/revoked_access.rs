@@ -303,7 +303,7 @@ async fn a_subtree_is_refused_only_beside_a_change_that_would_harm_it() {
         ("user passwd zk app", "patch secrets/zk-user-app", true),
         (
             "scale zk --replicas 5",
-            "apply statefulsets/zk-server-4",
+            "patch statefulsets/zk-server-4",
             false,
         ),
     ] {
@@ -391,7 +391,7 @@ async fn a_password_that_changes_after_the_prompt_stops_the_restore() {
     });
     world
         .api
-        .fault(Trigger::Once("patch configmaps/zk"), passwd);
+        .fault(Trigger::Once("patch configmaps/zk "), passwd);
     let said = world.zk(&line).await;
     assert!(said.failed().stderr.contains("have just changed"), "{said}");
     run(world, "status zk --exit-code").await;
