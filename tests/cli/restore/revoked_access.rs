@@ -394,7 +394,9 @@ async fn a_password_that_changes_after_the_prompt_stops_the_restore() {
         .fault(Trigger::Once("patch configmaps/zk "), passwd);
     let said = world.zk(&line).await;
     assert!(said.failed().stderr.contains("have just changed"), "{said}");
-    run(world, "status zk --exit-code").await;
+    let intent = world.api.object("configmaps", "zk").unwrap();
+    assert!(intent["metadata"]["annotations"]["kubectl-zk/change"].is_null());
+    assert!(!world.api.applied_changes().contains("delete "));
     run(world, &line).await;
     assert_matches_secrets(world, sent_acl);
 }
