@@ -91,7 +91,9 @@ impl Credential {
 impl Model {
     /// Adds a credential, unless it is known.
     pub(super) fn hand_out(&mut self, user: &str, proof: Proof) {
-        if self.credentials.iter().all(|it| it.proof != proof) {
+        if let Some(known) = self.credentials.iter().find(|it| it.proof == proof) {
+            assert_ne!(known.validity, Validity::Revoked, "in a Secret of {user}");
+        } else {
             self.credentials.push(Credential {
                 user: user.to_owned(),
                 proof,

@@ -2,8 +2,8 @@
 //! protected znodes. After each step, every server has the model's tree, every valid credential
 //! works if `status` says `healthy`, and no revoked credential reads a protected znode.
 //!
-//! `LIVE_SEED` repeats a sequence, `MINUTES` sets its duration, and `STEPS=backup,restore` runs
-//! exactly these steps instead.
+//! A run takes every step at least once, and continues until `MINUTES` have passed. `LIVE_SEED`
+//! repeats its sequence, and `STEPS=backup,restore` runs exactly these steps instead.
 
 mod expected;
 mod steps;
@@ -22,6 +22,7 @@ use crate::harness::testbed;
 use crate::model::steps::STEPS;
 use crate::model::steps::Step;
 use crate::model::trial::Trial;
+use crate::model::verify::Settings;
 
 const SETTINGS: [&str; 4] = [
     "--tls",
@@ -34,7 +35,7 @@ const SETTINGS: [&str; 4] = [
 fn on_a_created_ensemble() {
     let namespace = Namespace::new("model");
     namespace
-        .zk(&[&["create", "zk"], &SMALL[..5], &SETTINGS].concat())
+        .zk(&[&["create", "zk"], &SMALL[1..5], &SETTINGS].concat())
         .ok();
     run_steps(Trial::new(namespace.ensemble("zk"), Rng::new()));
 }
@@ -62,12 +63,16 @@ fn run_steps(mut trial: Trial<'_>) {
     trial.change("update zk --sasl");
     let (began, mut count) = (Instant::now(), 0);
     for (name, step) in sequence(trial.random.fork()) {
-        if soak_duration() < began.elapsed() {
+        if STEPS.len() <= count && soak_duration() < began.elapsed() {
             break;
         }
         count += 1;
         println!("step {count} at {} s: {name}", began.elapsed().as_secs());
+        let before = Settings::of(&trial.zk);
         step(&mut trial);
+        if !["tls-secret", "tls-mode", "require-auth"].contains(&name) {
+            assert_eq!(Settings::of(&trial.zk), before);
+        }
         trial.zk.await_healthy();
         trial.verify(true);
     }

@@ -5,6 +5,7 @@ Its result is the action's value, or the name of the error.
 """
 import json
 import logging
+import os
 import socket
 import ssl
 import sys
@@ -53,8 +54,8 @@ def connect(request: dict[str, Any], directory: Path) -> KazooClient:
         options["sasl_options"] = {"mechanism": "DIGEST-MD5", "username": user, "password": password}
     if "digest" in logins:
         options["auth_data"] = [("digest", logins["digest"])]
-    # kazoo does not verify the server's name.
-    context.wrap_socket(socket.create_connection((request["host"], TLS_PORT), TIMEOUT), server_hostname=request["name"]).close()
+    if request["action"] == "tree":  # kazoo does not verify the server's name.
+        context.wrap_socket(socket.create_connection((request["host"], TLS_PORT), TIMEOUT), server_hostname=request["name"]).close()
     return KazooClient(f"{request['host']}:{TLS_PORT}", timeout=TIMEOUT, connection_retry={"max_tries": 0}, **options)
 
 
@@ -80,4 +81,6 @@ def result(request: dict[str, Any]) -> Any:
 
 
 logging.disable()
+# Otherwise, kazoo parses and trusts the CAs of the system in every session.
+os.environ["SSL_CERT_FILE"] = os.environ["SSL_CERT_DIR"] = os.devnull
 json.dump([result(it) for it in json.load(sys.stdin)], sys.stdout)

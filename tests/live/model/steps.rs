@@ -384,7 +384,7 @@ fn restore_subtree(trial: &mut Trial<'_>) {
 /// The flags omit every setting on which the data and the clients depend.
 fn recreate_over_disks(trial: &mut Trial<'_>) {
     trial.run("delete zk").ok();
-    trial.change(&format!("create zk --replicas 3 {}", SMALL[..3].join(" ")));
+    trial.change(&format!("create zk --replicas 3 {}", SMALL[1..3].join(" ")));
 }
 
 fn recover_from_backup(trial: &mut Trial<'_>) {

@@ -19,7 +19,8 @@ use crate::security::fixture;
 
 const SESSIONS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/live/model/sessions.py");
 
-/// The stored security settings. The model does not predict them, because `--undo` may be refused.
+/// The stored security settings.
+#[derive(Debug, PartialEq, Eq)]
 pub(super) struct Settings {
     pub(super) is_tls_only: bool,
     pub(super) has_sasl: bool,
@@ -88,7 +89,14 @@ impl<'a> Verifier<'a> {
     /// Tries each valid credential at every server, and each revoked one at a server that `turn`
     /// selects. Returns the number of logins.
     pub(super) fn assert_credentials(&self, is_healthy: bool, turn: usize) -> usize {
-        let (mut requests, mut expectations) = (Vec::new(), Vec::new());
+        let mut anonymous = self.request(&self.hosts[turn % self.hosts.len()], "get", ROOT);
+        anonymous["logins"] = json!({});
+        let mut requests = vec![anonymous];
+        let mut expectations = vec![(
+            "an anonymous client".to_owned(),
+            ROOT.to_owned(),
+            self.settings.required.is_none(),
+        )];
         for (index, credential) in self.model.credentials.iter().enumerate() {
             let Credential {
                 user,
@@ -96,7 +104,9 @@ impl<'a> Verifier<'a> {
                 validity,
             } = credential;
             for (scheme, is_valid) in self.schemes(credential) {
-                let path = self.path_for(user, scheme, is_valid);
+                let Some(path) = self.path_for(user, scheme, is_valid) else {
+                    continue;
+                };
                 let hosts = match is_valid {
                     true if is_healthy => &self.hosts[..],
                     true => &[],
@@ -119,6 +129,9 @@ impl<'a> Verifier<'a> {
         }
         for ((what, path, is_valid), result) in expectations.iter().zip(perform(&requests)) {
             assert_eq!(result == *path, *is_valid, "{what}: {result}");
+            let is_no_refusal = ["NoNode", "ConnectionRefused", "Timeout"]
+                .map(|it| result.to_string().contains(it));
+            assert!(!is_no_refusal.contains(&true), "{what}: {result}");
         }
         requests.len()
     }
@@ -138,17 +151,17 @@ impl<'a> Verifier<'a> {
         }
     }
 
-    /// A valid login reads the open root if a restore removed the user's znode, or if its ACL
-    /// predates SASL. Both znodes have their path as their value.
-    fn path_for(&self, user: &str, scheme: &str, is_valid: bool) -> String {
+    /// Returns the znode that tells whether a login works. Its value is its path.
+    fn path_for(&self, user: &str, scheme: &str, is_valid: bool) -> Option<String> {
         let (tree, path) = (&self.model.tree, protected_path(user));
-        let has_entry = tree.values.contains_key(&path)
-            && (scheme != "sasl" || tree.sasl_entries.contains(user));
-        if has_entry || !is_valid {
-            path
-        } else {
-            ROOT.to_owned()
+        let is_sasl = scheme == "sasl";
+        if tree.values.contains_key(&path)
+            && (!is_sasl || is_valid && tree.sasl_entries.contains(user))
+        {
+            return Some(path);
         }
+        // Only SASL refuses the session itself, so that even the open root is unreadable.
+        (is_valid || is_sasl).then(|| ROOT.to_owned())
     }
 
     fn as_superuser(&self, host: &str, action: &str, path: &str) -> Value {
