@@ -111,6 +111,13 @@ impl Model {
         }
     }
 
+    /// A new ensemble has its own superuser. The source's password is not revoked by that: it
+    /// still matches the ACL entries that have its hash.
+    pub(super) fn forget_superuser(&mut self) {
+        self.credentials
+            .retain(|it| it.user != SUPERUSER || it.validity == Validity::Revoked);
+    }
+
     /// Returns the guest's newest password or certificate.
     pub(super) fn guest(&self, is_certificate: bool) -> &Proof {
         let mut newest_first = self.credentials.iter().rev();

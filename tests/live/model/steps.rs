@@ -391,9 +391,7 @@ fn recover_from_backup(trial: &mut Trial<'_>) {
     let source = back_up_encrypted(trial);
     trial.run("delete zk --delete-data").ok();
     trial.change(&format!("create zk {source}"));
-    trial
-        .model
-        .mark(Validity::Revoked, |it| it.user == SUPERUSER);
+    trial.model.forget_superuser();
 }
 
 /// The copy has a superuser of its own, and admits all other clients of the source.
@@ -404,7 +402,7 @@ fn clone(trial: &mut Trial<'_>) {
     let copy = trial.zk.namespace.ensemble("copy");
     copy.await_healthy();
     let mut model = trial.model.clone();
-    model.mark(Validity::Revoked, |it| it.user == SUPERUSER);
+    model.forget_superuser();
     let verifier = Verifier::new(&copy, &model, &trial.company_ca);
     verifier.assert_trees();
     trial.logins += verifier.assert_credentials(true, 0);

@@ -97,7 +97,7 @@ impl<'a> Trial<'a> {
     }
 
     fn start(&self, line: &str) -> Running {
-        println!("  {line}");
+        println!("  {line:.120}");
         let args: Vec<&str> = line.split(' ').chain(["--yes"]).collect();
         let mut command = killed_after(
             "900",
