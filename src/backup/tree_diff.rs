@@ -106,6 +106,36 @@ impl TreeDiff {
         ))
     }
 
+    /// Whether a listed znode differs although its metadata shows no write between the two files.
+    /// The files' own zxids cannot tell, because each copy opens a session.
+    pub(crate) fn proves_divergence(
+        &self,
+        ui: &Ui,
+        before: &BackupSource,
+        after: &BackupSource,
+    ) -> Result<bool, Error> {
+        if !self.0.values().any(|it| *it == '~') {
+            return Ok(false);
+        }
+        let (mut versions, mut common) = (HashMap::<String, Vec<(i64, i32)>>::new(), i64::MAX);
+        for source in [before, after] {
+            let dataset = Dataset::open(ui, source).map_err(|why| source.unreadable(why))?;
+            let summary = hash_znodes(source, &dataset, &[], |path, stat, _| {
+                if self.0.get(&path) == Some(&'~') {
+                    versions
+                        .entry(path)
+                        .or_default()
+                        .push((stat.mzxid, stat.aversion));
+                }
+            })?;
+            common = common.min(summary.zxid);
+        }
+        Ok(versions.values().any(|it| match it[..] {
+            [(old, old_acl), (new, new_acl)] => old.max(new) <= common && old_acl == new_acl,
+            _ => false,
+        }))
+    }
+
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

@@ -53,7 +53,7 @@ impl DataRepair<'_> {
         let leader = self.leader_of(&seen)?;
         let compared = Box::pin(context.cluster.compare_data(&seen, true)).await;
         let leader = Box::pin(self.save(leader, None)).await?;
-        let mut differing = Vec::new();
+        let (mut differing, mut is_proven) = (Vec::new(), false);
         for member in seen.members.values().filter(|it| it.id != leader.id) {
             let id = member.id;
             let Some(pod) = member.answer().and(member.pod.as_ref()) else {
@@ -65,11 +65,15 @@ impl DataRepair<'_> {
             };
             let tree = Box::pin(self.save(id, Some(pod))).await?;
             let evidence = compared.get(&id).and_then(|it| it.evidence());
-            if self.print_differences(&leader, &tree, evidence)? {
+            let [before, after] = [&leader, &tree].map(|it| BackupSource::from_path(&it.path));
+            let diff = TreeDiff::without_later_writes(context.ui, &before, &after)?;
+            is_proven |= diff.proves_divergence(context.ui, &before, &after)?;
+            if self.print_differences(&leader, &tree, &diff, evidence)? {
                 differing.push(tree);
             }
         }
-        if leader.manifest.verified == Some(false)
+        if is_proven
+            || leader.manifest.verified == Some(false)
             || compared.values().any(|it| it.evidence().is_some())
         {
             return Err(self.choices(&seen, &leader, &differing));
@@ -133,11 +137,10 @@ impl DataRepair<'_> {
         &self,
         leader: &SavedTree,
         other: &SavedTree,
+        diff: &TreeDiff,
         evidence: Option<Evidence>,
     ) -> Result<bool, Error> {
         let (ui, id) = (self.context.ui, other.id);
-        let [before, after] = [leader, other].map(|it| BackupSource::from_path(&it.path));
-        let diff = TreeDiff::without_later_writes(ui, &before, &after)?;
         if !diff.is_empty() {
             ui.data(&format!(
                 "--- server {} (leader)\n+++ server {id}\n",

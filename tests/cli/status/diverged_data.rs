@@ -132,3 +132,18 @@ async fn a_change_warns_first_and_does_not_end_as_healthy() {
         );
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_znode_that_differs_without_a_write_needs_no_other_proof() {
+    let world = with(3, |it| {
+        (it.own_znode, it.zxid) = (Some(("/t", 3)), "0x100000006");
+    })
+    .await;
+    world
+        .servers
+        .tree(|it| it.protect("/t", "digest:app:hash:rwcda"));
+    world.zk("status zk --exit-code").await.succeeded();
+    let (repair, _) = run_hint(&world, "kubectl zk repair zk --data", "", "").await;
+    assert!(repair.failed().stdout.contains("~ /t"), "{repair}");
+    assert!(repair.stderr.contains("replace zk --id 3"), "{repair}");
+}
