@@ -112,7 +112,7 @@ pub(super) async fn run(
         );
         steps.extend(clients.run().await?.into_iter().map(StepView::from));
     }
-    report(context, ensemble, args, &after, steps)
+    report(context, seen, ensemble, args, &after, steps)
 }
 
 fn replaces_every_client_ca(before: &StoredCertificates, after: &StoredCertificates) -> bool {
@@ -126,6 +126,7 @@ fn replaces_every_client_ca(before: &StoredCertificates, after: &StoredCertifica
 /// Prints the result, and what is left to do.
 fn report(
     context: &Context<'_>,
+    seen: &Observed,
     ensemble: &Ensemble,
     args: &RotateArgs,
     after: &StoredCertificates,
@@ -164,7 +165,16 @@ fn report(
         args.steps.dry_run.suffix()
     ));
     if let Some(external) = &ensemble.security.tls_secret {
-        ui.status(&format!("the client port presents the certificate in Secret {external}, which the plugin does not renew"));
+        if let Some(secret) = after.presented()
+            && let Err(error) = certificate_checks::require_tidy(context, seen, external, secret)
+        {
+            ui.warning(&error.message);
+            for hint in &error.hints {
+                ui.hint(hint);
+            }
+        } else {
+            ui.status(&format!("the client port presents the certificate in Secret {external}, which the plugin does not renew"));
+        }
         if !is_dry_run {
             certificate_checks::require_loadable(context, external, after.presented())?;
         }

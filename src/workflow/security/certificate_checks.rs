@@ -106,7 +106,7 @@ pub(crate) fn require_loadable<'a>(
 }
 
 /// Fails if the pods of `seen` would have to normalise the Secret, and cannot.
-pub(super) fn require_tidy(
+pub(crate) fn require_tidy(
     context: &Context<'_>,
     seen: &Observed,
     name: &str,

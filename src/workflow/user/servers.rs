@@ -68,7 +68,11 @@ pub(super) async fn require_restartable(
         let scale = context.in_namespace(&format!("kubectl zk scale {name} --replicas 3"));
         return Err(Error::new(Kind::Refused, text).hint(scale));
     }
-    required_secrets::require_mountable(context, Some(ensemble)).await?;
+    if steps.contains(&UserStep::UpdateServers) {
+        required_secrets::require_mountable(context, Some(ensemble)).await?;
+    } else {
+        required_secrets::require_restartable(context, seen).await?;
+    }
     let changes = Changes {
         have: Some(Box::new(ensemble.clone())),
         desired: Some(Box::new(ensemble.clone())),

@@ -83,6 +83,15 @@ impl Company {
     }
 }
 
+fn use_earlier_script(world: &World) {
+    world.api.store(|store| {
+        store.change("pods", "zk-server-1-0", |pod| {
+            let variables = pod["spec"]["containers"][0]["env"].as_array_mut().unwrap();
+            variables.retain(|it| it["name"] != "ZK_TEST_SECRETS");
+        });
+    });
+}
+
 #[tokio::test(start_paused = true)]
 async fn every_verb_notices_a_missing_intermediate() {
     let company = Company::new(ALL_NAMES);
@@ -155,12 +164,7 @@ async fn an_unloadable_renewal_is_named_with_its_consequence_and_stops_a_restart
 async fn untidy_pem_is_accepted_unless_the_pods_are_of_an_earlier_release() {
     let company = Company::new(ALL_NAMES);
     let world = company.ensemble("").await;
-    world.api.store(|store| {
-        store.change("pods", "zk-server-1-0", |pod| {
-            let variables = pod["spec"]["containers"][0]["env"].as_array_mut().unwrap();
-            variables.retain(|it| it["name"] != "ZK_TEST_SECRETS");
-        });
-    });
+    use_earlier_script(&world);
     for (key, text, obstacle) in [
         ("tls.key", format!("\u{feff}{}", company.key), None),
         (
@@ -385,4 +389,30 @@ async fn a_restart_that_may_not_read_the_secret_stops_at_the_fallback() {
     let outcome = world.zk("restart zk").await;
     let error = "ensemble zk: server 2: its certificate is the plugin's own";
     assert!(outcome.failed().stderr.contains(error), "{outcome}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn user_and_rotate_notice_a_renewal_that_earlier_pods_cannot_load() {
+    let company = Company::new(ALL_NAMES);
+    let world = company.ensemble("--sasl").await;
+    let store = |it| {
+        put_secret(
+            &world,
+            "zk-user-app",
+            &[("username", "app"), ("password", it)],
+        )
+    };
+    store("first");
+    world.zk("user create zk app").await.succeeded();
+    store("second");
+    use_earlier_script(&world);
+    company.store(
+        &world,
+        &[("tls.crt", &(company.middle.clone() + &company.leaf))],
+    );
+    let text = "the pods of an earlier release cannot load";
+    let said = refusal(&world, "user create zk app").await;
+    assert!(said.contains(text), "{said}");
+    let said = says(&world, "tls rotate zk --dry-run", text).await;
+    assert!(!said.succeeded().stderr.contains("port presents"), "{said}");
 }
