@@ -18,7 +18,6 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::formatting::hex;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
-use crate::manifest::identity_secret;
 use crate::manifest::user_records;
 use crate::ui::format::serialize;
 use crate::view::API_VERSION;
@@ -74,6 +73,9 @@ pub(crate) struct Manifest {
     /// The users that had been deleted, so that a restore does not revive them.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) deleted_users: BTreeSet<String>,
+    /// Those of them whose deletion was unfinished, so that the ACLs may still admit them.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) deleting_users: BTreeSet<String>,
     /// The file with the Secrets, which only an encrypted backup has.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) secrets: Option<FileView>,
@@ -126,6 +128,7 @@ impl Manifest {
             ensemble: source.ensemble,
             user_names: BTreeSet::new(),
             deleted_users: BTreeSet::new(),
+            deleting_users: BTreeSet::new(),
             secrets: None,
             unread_secrets: Vec::new(),
             missing_secrets: Vec::new(),
@@ -140,12 +143,9 @@ impl Manifest {
 
     /// Records the names of the current and the deleted users from the identity's metadata.
     pub(crate) fn record_users(&mut self, name: &EnsembleName, identity: &Secret) {
-        let registered = identity_secret::registered(identity);
-        self.user_names = registered
-            .iter()
-            .filter_map(|it| name.user_of_secret(it))
-            .collect();
-        self.deleted_users = user_records::deleted_users(identity);
+        self.user_names = user_records::remaining_users(name, identity);
+        self.deleted_users = user_records::revoked_users(identity);
+        self.deleting_users = user_records::deleting_users(identity);
     }
 
     /// Returns the users that the ensemble is known to have had, without the plugin's own.
@@ -154,7 +154,7 @@ impl Manifest {
         if let Some(settings) = self.settings() {
             users.extend(settings.security.sasl_users.keys().cloned());
         }
-        users.remove(PLUGIN_USER);
+        users.retain(|it| it != PLUGIN_USER && !self.deleting_users.contains(it));
         users
     }
 
@@ -200,6 +200,7 @@ impl From<Manifest> for BackupView {
             ensemble,
             user_names: users,
             deleted_users,
+            deleting_users: _,
             secrets,
             unread_secrets,
             missing_secrets,

@@ -16,6 +16,7 @@ use crate::error::Kind;
 use crate::manifest::identity_secret;
 use crate::manifest::scheduled_backup_access::SecretPurpose;
 use crate::manifest::scheduled_backup_access::secrets_to_save;
+use crate::manifest::user_records;
 
 /// The stored form of `secrets.json`. Each Secret has only its original name, its type and its
 /// data. It has no `Debug`.
@@ -116,7 +117,13 @@ pub(crate) async fn collect(cluster: &Cluster, ensemble: &Ensemble) -> Collected
     }
     let registered = identity_secret::registered(&collected.identity);
     let required = identity_secret::required_secrets(ensemble);
+    let deleting = user_records::deleting_users(&collected.identity);
     for (name, purpose) in secrets_to_save(ensemble, &registered) {
+        if let SecretPurpose::Password(user) | SecretPurpose::ClientCertificate(user) = &purpose
+            && deleting.contains(user)
+        {
+            continue;
+        }
         let is_expected = required.contains(&name) || matches!(purpose, SecretPurpose::Password(_));
         match cluster.get::<Secret>(&name).await {
             Ok(Some(secret)) => collected.secrets.insert(purpose, secret),

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 
+use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::user_logins::AppliedPassword;
 use crate::manifest::credential_secrets;
@@ -33,6 +34,21 @@ pub(crate) fn deleting_users(identity: &Secret) -> BTreeSet<String> {
     names(&identity.metadata, DELETING_USERS)
 }
 
+/// The listed users, without those whose deletion has begun.
+pub(crate) fn remaining_users(name: &EnsembleName, identity: &Secret) -> BTreeSet<String> {
+    let listed = identity_secret::registered(identity);
+    let listed: BTreeSet<String> = listed
+        .iter()
+        .filter_map(|it| name.user_of_secret(it))
+        .collect();
+    &listed - &deleting_users(identity)
+}
+
+/// The users that were deleted, or whose deletion has begun.
+pub(crate) fn revoked_users(identity: &Secret) -> BTreeSet<String> {
+    &deleted_users(identity) | &deleting_users(identity)
+}
+
 /// The identity's key with the digest ids, one per line, that a user's ACLs were last given. The
 /// user's own Secret cannot hold them, because another tool may replace it.
 pub(crate) fn applied_key(user: &str) -> String {
@@ -41,6 +57,17 @@ pub(crate) fn applied_key(user: &str) -> String {
 
 pub(crate) fn applied_ids<'a>(identity: &'a Secret, user: &str) -> Vec<&'a str> {
     let text = credential_secrets::text(identity, &applied_key(user));
+    text.unwrap_or_default().lines().collect()
+}
+
+/// The identity's key with the digest ids that a later password has replaced. The revision in the
+/// user's Secret does not count the changes of other tools.
+pub(crate) fn retired_key(user: &str) -> String {
+    format!("retired.{user}")
+}
+
+pub(crate) fn retired_ids<'a>(identity: &'a Secret, user: &str) -> Vec<&'a str> {
+    let text = credential_secrets::text(identity, &retired_key(user));
     text.unwrap_or_default().lines().collect()
 }
 

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
+use crate::zookeeper::acl_edit::AclEdit;
 use crate::zookeeper::message::stat_and_acl::Acl;
 
 /// What the Secrets say about the users. It has no `Debug`, because it holds hashes.
@@ -39,6 +40,16 @@ pub(crate) fn admitted_user(entry: &Acl) -> Option<&str> {
 pub(crate) fn revoked_user(entry: &Acl) -> Option<&str> {
     let user = entry.id.strip_suffix(":revoked");
     user.filter(|_| entry.scheme == "digest")
+}
+
+/// Returns the user's digest ids that are not `known`, and have a permission that `new` lacks.
+pub(crate) fn ids_ahead_of(acl: &[Acl], user: &str, new: &str, known: &[String]) -> Vec<String> {
+    acl.iter()
+        .filter(|it| it.scheme == "digest" && admitted_user(it) == Some(user))
+        .filter(|it| !known.contains(&it.id))
+        .filter(|it| AclEdit::Add { old: &it.id, new }.apply(acl).is_some())
+        .map(|it| it.id.clone())
+        .collect()
 }
 
 impl KnownUsers {

@@ -136,6 +136,7 @@ impl Cluster {
         let mut patch = json!({"metadata": {"annotations": annotations}});
         if !is_listed {
             patch["data"][user_records::applied_key(user)] = Value::Null;
+            patch["data"][user_records::retired_key(user)] = Value::Null;
         }
         self.patch_secret(identity, patch).await.map(drop)
     }
@@ -154,17 +155,22 @@ impl Cluster {
     }
 
     /// Records the digest ids of a user's ACLs, in the version of the identity that was read.
+    /// The ids that they replace are kept as retired.
     pub(crate) async fn record_applied_ids(
         &self,
         identity: &Secret,
         user: &str,
         ids: &[String],
     ) -> Result<(), Fault> {
-        let (key, ids) = (
-            user_records::applied_key(user),
-            ByteString(ids.join("\n").into_bytes()),
-        );
-        self.patch_secret(identity, json!({"data": {key: ids}}))
+        let encoded = |text: String| json!(ByteString(text.into_bytes()));
+        let mut retired = BTreeSet::from_iter(user_records::retired_ids(identity, user));
+        retired.extend(user_records::applied_ids(identity, user));
+        let mut data = json!({});
+        data[user_records::applied_key(user)] = encoded(ids.join("\n"));
+        if !retired.is_empty() {
+            data[user_records::retired_key(user)] = encoded(Vec::from_iter(retired).join("\n"));
+        }
+        self.patch_secret(identity, json!({"data": data}))
             .await
             .map(drop)
     }

@@ -8,7 +8,6 @@ use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::security::SUPERUSER;
-use crate::manifest::identity_secret;
 use crate::manifest::user_records;
 use crate::zookeeper::user_acls::KnownUsers;
 
@@ -18,6 +17,8 @@ pub(crate) struct UserSecrets {
     pub(crate) users: KnownUsers,
     /// The users whose password was never changed.
     pub(crate) unrotated: BTreeSet<String>,
+    /// The digest ids of the passwords that were replaced.
+    pub(crate) retired: Vec<String>,
     /// The digest ids of the passwords that a restore generated.
     pub(crate) substitutes: Vec<String>,
     /// The names of the Secrets that may not be read.
@@ -33,13 +34,13 @@ impl Cluster {
         let Some(identity) = identity.await? else {
             return Ok(found);
         };
-        found.users.deleted = user_records::deleted_users(&identity);
+        found.users.deleted = user_records::revoked_users(&identity);
         let ids = user_records::digest_ids(SUPERUSER, &identity);
         found.users.digest_ids.insert(SUPERUSER.to_owned(), ids);
-        for secret in identity_secret::registered(&identity) {
-            let Some(user) = name.user_of_secret(&secret) else {
-                continue;
-            };
+        for user in user_records::remaining_users(name, &identity) {
+            let secret = name.user_secret(&user);
+            let retired = user_records::retired_ids(&identity, &user);
+            found.retired.extend(retired.into_iter().map(str::to_owned));
             let ids = found.users.digest_ids.entry(user.clone()).or_default();
             if let Some(secret) = self
                 .secret_if_allowed(&secret, &mut found.forbidden)

@@ -9,6 +9,7 @@ use crate::cluster::server::access::Access;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::Login;
 use crate::ensemble::Observed;
+use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::user_logins::AppliedPassword;
 use crate::ensemble::observed::user_logins::Lockout;
 use crate::ensemble::znode_path::ZnodePath;
@@ -18,6 +19,8 @@ use crate::manifest::identity_secret::PASSWORD;
 use crate::manifest::user_records;
 use crate::zookeeper::acl_edit::AclEdit;
 use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::user_acls::ids_ahead_of;
 use crate::zookeeper::walk::Reads;
 use crate::zookeeper::walk::Walk;
 
@@ -27,23 +30,45 @@ const SEARCH_TIME: Duration = Duration::from_secs(2);
 impl Cluster {
     /// Reads ACLs only if the password differs from the recorded one. That alone proves no harm: the
     /// user may have no digest entries, or a restore may have updated them.
+    /// Without a record, it reads them only with `examines_unrecorded`, and reports only what it finds.
     pub(super) async fn lockout(
         &self,
         seen: &Observed,
         identity: &Secret,
         user: &str,
         secret: &Secret,
+        examines_unrecorded: bool,
     ) -> Option<Lockout> {
-        if user_records::applied_password(identity, user, Some(secret)) != AppliedPassword::Other {
-            return None;
-        }
         let new = user_records::current_id(user, secret)?;
-        let applied = user_records::applied_ids(identity, user).into_iter();
-        let edits: Vec<_> = applied.map(|old| AclEdit::Add { old, new: &new }).collect();
+        match user_records::applied_password(identity, user, Some(secret)) {
+            AppliedPassword::Other => {
+                let applied = user_records::applied_ids(identity, user).into_iter();
+                let edits: Vec<_> = applied.map(|old| AclEdit::Add { old, new: &new }).collect();
+                let locks_out = |acl: &[Acl]| edits.iter().any(|it| it.apply(acl).is_some());
+                self.find_lockout(seen, identity, &locks_out).await
+            }
+            AppliedPassword::Unrecorded
+                if examines_unrecorded && user != PLUGIN_USER && seen.change.is_none() =>
+            {
+                let known = user_records::digest_ids(user, secret);
+                let locks_out = |acl: &[Acl]| !ids_ahead_of(acl, user, &new, &known).is_empty();
+                let found = self.find_lockout(seen, identity, &locks_out).await;
+                found.filter(|it| *it != Lockout::Possible)
+            }
+            _ => None,
+        }
+    }
+
+    async fn find_lockout(
+        &self,
+        seen: &Observed,
+        identity: &Secret,
+        locks_out: &impl Fn(&[Acl]) -> bool,
+    ) -> Option<Lockout> {
         let Some(mut session) = self.session_with(seen, identity).await else {
             return Some(Lockout::Possible);
         };
-        match tokio::time::timeout(SEARCH_TIME, search(&mut session, &edits)).await {
+        match tokio::time::timeout(SEARCH_TIME, search(&mut session, locks_out)).await {
             Ok(Ok(found)) => {
                 drop(session.close().await);
                 found
@@ -67,10 +92,10 @@ impl Cluster {
     }
 }
 
-/// Finds the first ACL that one of the edits would change.
+/// Finds the first ACL that locks the user out.
 async fn search(
     session: &mut ServerSession,
-    edits: &[AclEdit<'_>],
+    locks_out: &impl Fn(&[Acl]) -> bool,
 ) -> Result<Option<Lockout>, SessionError> {
     // Others see no hashes.
     if !session.is_superuser().await? {
@@ -83,10 +108,7 @@ async fn search(
     };
     let mut walk = Walk::new([ZnodePath::from_server("/")], reads);
     while let Some(znode) = walk.next(session).await? {
-        if znode
-            .acl
-            .is_some_and(|acl| edits.iter().any(|it| it.apply(&acl).is_some()))
-        {
+        if znode.acl.is_some_and(|acl| locks_out(&acl)) {
             return Ok(Some(Lockout::At(znode.path.as_str().to_owned())));
         }
     }

@@ -96,7 +96,8 @@ impl Cluster {
         };
         let lockout = match (identity, &found) {
             (Some(identity), Ok(Some(secret))) => {
-                Fact::Known(Box::pin(self.lockout(seen, identity, &user, secret)).await)
+                let examines = logins == Logins::All || has_foreign_password(secret);
+                Fact::Known(Box::pin(self.lockout(seen, identity, &user, secret, examines)).await)
             }
             (None, _) if user != PLUGIN_USER => Fact::Unknown,
             _ => Fact::Known(None),
@@ -153,6 +154,19 @@ async fn accepts(server: Access<'_>, user: &str, password: &str) -> Result<bool,
         Err(SessionError::Server(Code::AuthFailed)) => Ok(false),
         Err(why) => Err(why.to_string()),
     }
+}
+
+/// Whether another tool has written the password.
+fn has_foreign_password(secret: &Secret) -> bool {
+    let writes = secret.metadata.managed_fields.iter().flatten();
+    writes
+        .filter(|it| it.manager.as_deref() != Some(labels::MANAGER))
+        .filter_map(|it| it.fields_v1.as_ref())
+        .any(|it| {
+            ["/f:data/f:password", "/f:stringData/f:password"]
+                .iter()
+                .any(|path| it.0.pointer(path).is_some())
+        })
 }
 
 /// Whether only the plugin has written the Secret, and did so before the pod was created. Both times

@@ -44,6 +44,16 @@ impl AccessNotes<'_> {
                 Outcome::CertificateRevoked => ui.warning(&format!(
                     "user {user} was deleted and created again: its x509 entries stay revoked"
                 )),
+                Outcome::CertificateInDoubt => {
+                    ui.warning(&format!(
+                        "the restored ACLs admit x509:CN={user}: if user {user} was deleted again \
+                         after this data was saved, its old certificates regain access"
+                    ));
+                    self.hint(
+                        "in that case, delete it afterwards",
+                        &format!("user delete {name} {user}"),
+                    );
+                }
                 Outcome::Kept(Mismatch::DeletedUser) => ui.warning(&format!(
                     "user {user} was deleted, but the current ACLs admit that name, and so do the \
                      restored ones"

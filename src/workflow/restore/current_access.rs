@@ -99,6 +99,11 @@ impl<'a> CurrentAccess<'a> {
             return Ok(access);
         }
         let users = &mut access.secrets.users;
+        let mut deleting = manifest
+            .map(|it| it.deleting_users.clone())
+            .unwrap_or_default();
+        deleting.retain(|it| !users.digest_ids.contains_key(it));
+        users.deleted.extend(deleting);
         former.retain(|it| !users.digest_ids.contains_key(it) && !users.deleted.contains(it));
         // Earlier releases did not record the users that they deleted.
         if !former.is_empty()
@@ -208,6 +213,7 @@ impl<'a> CurrentAccess<'a> {
         let UserSecrets {
             users,
             unrotated,
+            retired,
             substitutes,
             ..
         } = &self.secrets;
@@ -215,18 +221,18 @@ impl<'a> CurrentAccess<'a> {
         let (live, was_deleted) = (self.live.get(path), users.deleted.contains(user));
         let admits_valid = live.into_iter().flatten().any(|it| valid.contains(&it.id));
         // Another hash then belongs to an application that uses the same name.
-        let has_first_password =
-            !was_deleted && unrotated.contains(user) && !self.saved_ids.contains(&entry.id);
+        let has_first_password = !was_deleted
+            && unrotated.contains(user)
+            && !retired.contains(&entry.id)
+            && !self.saved_ids.contains(&entry.id);
         match self.live_evidence(user, entry, path) {
             Evidence::InUse if admits_valid || valid.iter().any(|it| substitutes.contains(it)) => {
                 Evidence::Shared
             }
             _ if user == SUPERUSER && !was_deleted => Evidence::InUse,
-            Evidence::Nothing
-                if was_deleted
-                    && predates_deletion(self.manifest, self.notes.usage, user, valid) =>
-            {
-                Evidence::Revoked
+            Evidence::Nothing if was_deleted => {
+                deletion_evidence(self.manifest, self.notes.usage, entry, valid)
+                    .unwrap_or(Evidence::Nothing)
             }
             Evidence::Nothing if has_first_password && self.is_survivor => Evidence::InUse,
             Evidence::Nothing if has_first_password && !admits_valid => Evidence::Shared,
@@ -362,19 +368,26 @@ impl<'a> CurrentAccess<'a> {
     }
 }
 
-/// Whether the data is older than the deletion of a user, whose name now has the `valid` digest ids.
-pub(super) fn predates_deletion(
+/// Judges an entry of a deleted user, whose name now has the `valid` digest ids, by the data's age.
+pub(super) fn deletion_evidence(
     manifest: Option<&Manifest>,
     usage: &AclUsage,
-    user: &str,
+    entry: &Acl,
     valid: &[String],
-) -> bool {
-    if let Some(manifest) = manifest.filter(|it| !it.user_names.is_empty()) {
-        return !manifest.deleted_users.contains(user);
-    }
+) -> Option<Evidence> {
+    let user = admitted_user(entry)?;
     let has_new_password = usage
         .by_name
         .get(user)
         .is_some_and(|it| valid.iter().any(|id| it.entries.contains_key(id)));
-    !has_new_password && !usage.revoked.contains(user)
+    let predates_deletion = match manifest {
+        Some(it) if it.deleting_users.contains(user) => true,
+        Some(it) if !it.user_names.is_empty() => !it.deleted_users.contains(user),
+        _ => !has_new_password && !usage.revoked.contains(user),
+    };
+    if predates_deletion {
+        return Some(Evidence::Revoked);
+    }
+    // The records do not count how often a name was deleted.
+    (entry.scheme == "x509" && !has_new_password).then_some(Evidence::PossiblyRevoked)
 }

@@ -23,7 +23,7 @@ use crate::manifest::user_records;
 use crate::manifest::user_records::IdentityRecords;
 use crate::rights::requirement::required;
 use crate::workflow::restore::access_notes::AccessNotes;
-use crate::workflow::restore::current_access::predates_deletion;
+use crate::workflow::restore::current_access::deletion_evidence;
 use crate::workflow::restore::helper_pod::with_rerun_hint;
 use crate::workflow::restore::preflight::require_permissions;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
@@ -62,11 +62,13 @@ impl NewCredentials {
     ) -> Result<Self, Error> {
         let (cluster, name, saved) = (context.cluster, ensemble.name.clone(), &data.secrets);
         let identity = cluster.get(&name.identity()).await?.filter(is_identity);
-        let listed = identity.iter().flat_map(identity_secret::registered);
-        let mut users: BTreeSet<String> =
-            listed.filter_map(|it| name.user_of_secret(&it)).collect();
-        let deleted = identity.iter().flat_map(user_records::deleted_users);
+        let listed = identity
+            .iter()
+            .flat_map(|it| user_records::remaining_users(&name, it));
+        let mut users: BTreeSet<String> = listed.collect();
+        let deleted = identity.iter().flat_map(user_records::revoked_users);
         let deleted: BTreeSet<String> = deleted
+            .chain(data.manifest.deleting_users.iter().cloned())
             .filter(|it| it != SUPERUSER && !users.contains(it))
             .collect();
         users.extend(data.manifest.users());
@@ -195,10 +197,18 @@ impl NewCredentials {
                 .iter()
                 .any(|it| user_records::deleted_users(it).contains(user));
             let valid = user_records::digest_ids(user, login);
-            if was_deleted && predates_deletion(Some(&data.manifest), &data.acls, user, &valid) {
-                return Evidence::Revoked;
+            if was_deleted
+                && let Some(evidence) =
+                    deletion_evidence(Some(&data.manifest), &data.acls, entry, &valid)
+            {
+                return evidence;
             }
+            let is_retired = self
+                .identity
+                .iter()
+                .any(|it| user_records::retired_ids(it, user).contains(&entry.id.as_str()));
             match data.secrets.users.get(user) {
+                _ if is_retired => Evidence::Nothing,
                 _ if user_records::is_substitute(login) => Evidence::PasswordLost,
                 Some(saved) if !user_records::digest_ids(user, saved).contains(&entry.id) => {
                     Evidence::InUse

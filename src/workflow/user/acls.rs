@@ -106,10 +106,17 @@ pub(super) async fn extend(account: &Account<'_>, session: ServerSession) -> Res
     apply_everywhere(account, session, &edits).await
 }
 
-/// Gives the current password the permissions of the recorded one, whose clients keep working.
-pub(super) async fn admit(account: &Account<'_>, session: ServerSession) -> Result<(), Error> {
+/// Gives the current password the permissions of the recorded or `lost` one, which keeps working.
+pub(super) async fn admit(
+    account: &Account<'_>,
+    session: ServerSession,
+    lost: &[String],
+) -> Result<(), Error> {
     let new = account.digest_id(PASSWORD);
-    let applied = user_records::applied_ids(&account.identity, account.user);
+    let mut applied = user_records::applied_ids(&account.identity, account.user);
+    if applied.is_empty() {
+        applied.extend(lost.iter().map(String::as_str));
+    }
     let add = |old| new.as_deref().map(|new| AclEdit::Add { old, new });
     let edits: Vec<_> = applied.into_iter().filter_map(add).collect();
     apply_everywhere(account, session, &edits).await

@@ -16,14 +16,12 @@ use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::user_goal::UserAction;
-use crate::ensemble::observed::user_logins::AppliedPassword;
 use crate::ensemble::shell::quote;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::plan::conflict;
 use crate::plan::user::UserRefusal;
-use crate::plan::user::UserState;
 use crate::plan::user::UserStep;
 use crate::plan::user::predict;
 use crate::poll::Pace;
@@ -39,7 +37,7 @@ const WALK_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);
 
 pub(crate) async fn run(context: &Context<'_>, change: &UserChange) -> Result<(), Error> {
     let account = Box::pin(Account::observe(context, change)).await?;
-    let mut steps = match predict(&change.goal.action, account.state.clone()) {
+    let steps = match predict(&change.goal.action, account.state.clone()) {
         Ok(steps) => steps,
         Err(refusal) => {
             withdraw_if_void(&account, refusal).await?;
@@ -57,13 +55,8 @@ pub(crate) async fn run(context: &Context<'_>, change: &UserChange) -> Result<()
         Box::pin(servers::require_restartable(&account, &steps)).await?;
     }
     let survey = Box::pin(preflight::check(&account, &steps)).await?;
-    if !survey.lost.is_empty() {
-        let state = UserState {
-            applied: AppliedPassword::Other,
-            ..account.state.clone()
-        };
-        steps = predict(&change.goal.action, state).map_err(|it| account.refusal_error(it))?;
-    }
+    let state = survey.complete(account.state.clone());
+    let steps = predict(&change.goal.action, state).map_err(|it| account.refusal_error(it))?;
     if change.dry_run != DryRun::None {
         for step in &steps {
             context.ui.data(&format!("{step}\n"))?;

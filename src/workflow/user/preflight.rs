@@ -16,12 +16,14 @@ use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
 use crate::manifest::identity_secret::PASSWORD;
 use crate::manifest::user_records;
 use crate::plan::user::UserRefusal;
+use crate::plan::user::UserState;
 use crate::plan::user::UserStep;
 use crate::workflow::security::acl_rewrite;
 use crate::workflow::user::account::Account;
 use crate::zookeeper::acl_edit::AclEdit;
 use crate::zookeeper::acl_edit::names_user;
 use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::user_acls::ids_ahead_of;
 
 /// How long `--drop-old` watches for new znodes with only the old password, if there are any.
 const WATCH_TIME: Duration = Duration::from_secs(5);
@@ -38,8 +40,10 @@ pub(super) struct Survey {
     pub(super) unexplained: BTreeSet<String>,
     /// The znodes with such an id, except those below another.
     subtrees: BTreeSet<String>,
-    /// The digest ids of a lost password of which the identity has no record.
+    /// The digest ids of a lost or replaced password of which the identity has no record.
     pub(super) lost: Vec<String>,
+    /// Whether the ACLs of a user without a record could not be read.
+    is_unread: bool,
     has_revoked: bool,
     has_valid: bool,
 }
@@ -73,6 +77,16 @@ impl Survey {
         ))
         .await?;
         Ok(survey)
+    }
+
+    /// Fills in what the identity does not record. Unread ACLs get neither a change nor a record.
+    pub(super) fn complete(&self, mut state: UserState) -> UserState {
+        state.applied = match state.applied {
+            AppliedPassword::Unrecorded if self.is_unread => AppliedPassword::Current,
+            AppliedPassword::Unrecorded if !self.lost.is_empty() => AppliedPassword::Other,
+            applied => applied,
+        };
+        state
     }
 
     /// Whether the user is meant to read the root, as it is if the command creates it.
@@ -127,14 +141,39 @@ pub(super) async fn check(account: &Account<'_>, steps: &[UserStep]) -> Result<S
         UserAction::DropOldPassword => check_old_password(account).await?,
         UserAction::Delete => check_deletion(account).await?,
     }
-    if is_lost
-        && account.state.applied == AppliedPassword::Unrecorded
-        && !account.is_resumed()
-        && account.seen.serving().next().is_some()
-    {
+    let is_first_record = steps.contains(&UserStep::RecordPassword)
+        && account.state.applied == AppliedPassword::Unrecorded;
+    if !is_first_record || !account.state.is_listed() || account.is_resumed() {
+        return Ok(survey);
+    }
+    if !is_lost {
+        match replaced_ids(account).await {
+            Ok(ids) => survey.lost = ids,
+            Err(error) => {
+                survey.is_unread = true;
+                let text = format!("whether the ACLs have the password is unknown: {error}");
+                account.context.ui.warning(&text);
+            }
+        }
+    } else if account.seen.serving().next().is_some() {
         survey.lost = Vec::from_iter(Survey::of(account, "/").await?.unexplained);
     }
     Ok(survey)
+}
+
+/// Returns the user's digest ids in the ACLs that lock its current password out.
+async fn replaced_ids(account: &Account<'_>) -> Result<Vec<String>, Error> {
+    let (known, mut ids) = (account.digest_ids(), BTreeSet::new());
+    let new = account.digest_id(PASSWORD).unwrap_or_default();
+    let mut note = |_: &str, acl: &[Acl]| ids.extend(ids_ahead_of(acl, account.user, &new, &known));
+    Box::pin(acl_rewrite::visit(
+        account.context,
+        &account.seen,
+        "/",
+        &mut note,
+    ))
+    .await?;
+    Ok(Vec::from_iter(ids))
 }
 
 /// The servers accept a lost SASL password until they restart.

@@ -125,6 +125,13 @@ impl<'a> UserReconciler<'a> {
         let (cluster, lease, change) = (self.context.cluster, self.lease, self.change);
         let revision = account.state.next_revision().to_string();
         let revision = (PASSWORD_REVISION, Some(revision.as_str()));
+        if matches!(
+            step,
+            UserStep::StorePassword | UserStep::GrantPath | UserStep::AdmitPassword
+        ) && let Err(fault) = self.record_lost_password(account).await
+        {
+            return Ok(Err(fault));
+        }
         Ok(match step {
             UserStep::Register | UserStep::Unregister => {
                 let is_listed = step == UserStep::Register;
@@ -144,9 +151,6 @@ impl<'a> UserReconciler<'a> {
                     .await
             }
             UserStep::StorePassword => {
-                if let Err(fault) = self.record_lost_password(account).await {
-                    return Ok(Err(fault));
-                }
                 self.write(account, &[(PASSWORD, Some(&new_password()?)), revision])
                     .await
             }
@@ -199,7 +203,9 @@ impl<'a> UserReconciler<'a> {
     async fn change_acls(&self, step: UserStep, account: &Account<'_>) -> Result<(), Error> {
         let session = self.session(account).await?;
         match &self.change.goal.action {
-            _ if step == UserStep::AdmitPassword => acls::admit(account, session).await,
+            _ if step == UserStep::AdmitPassword => {
+                acls::admit(account, session, &self.survey.lost).await
+            }
             _ if step == UserStep::RevokeEarly => acls::revoke_early(account, session).await,
             UserAction::Create(None) => Ok(()),
             UserAction::Create(Some(path)) => {
@@ -241,7 +247,8 @@ impl<'a> Reconciler for UserReconciler<'a> {
                 self.context.in_namespace(&look)
             )));
         }
-        match next(&self.change.goal.action, &account.state, &self.done) {
+        let state = self.survey.complete(account.state.clone());
+        match next(&self.change.goal.action, &state, &self.done) {
             Ok(Some(step)) => Ok(Decision::Do(step, account)),
             Ok(None) => Ok(Decision::Done(())),
             Err(refusal) => Err(account.refusal_error(refusal)),

@@ -31,6 +31,8 @@ pub(crate) enum Evidence {
     Shared,
     /// The deletion of a user revoked the entry.
     Revoked,
+    /// The entry is newer than one deletion of its user, but may be older than another.
+    PossiblyRevoked,
 }
 
 /// What happens to the entries of one id.
@@ -45,6 +47,8 @@ pub(crate) enum Outcome {
     UserRevoked,
     /// The certificates of a deleted user stay revoked, although a new user has its name.
     CertificateRevoked,
+    /// They are kept, but may admit the certificates of a deleted user of the same name.
+    CertificateInDoubt,
     /// They disagree with the Secrets, but are in use.
     Kept(Mismatch),
 }
@@ -75,12 +79,13 @@ impl AclRepair {
                 (Some(Mismatch::OtherPassword), Evidence::Shared) => Outcome::Shared,
                 (Some(Mismatch::OtherPassword), _) => Outcome::Replaced,
                 (None, Evidence::Revoked) if entry.scheme == "x509" => Outcome::CertificateRevoked,
+                (None, Evidence::PossiblyRevoked) => Outcome::CertificateInDoubt,
                 (None, _) if 1 < valid.len() && valid.contains(&entry.id) => Outcome::Extended,
                 (None, _) => continue,
             };
             repair.outcomes.insert((user.to_owned(), outcome));
             let ids = match outcome {
-                Outcome::Kept(_) => continue,
+                Outcome::Kept(_) | Outcome::CertificateInDoubt => continue,
                 Outcome::Replaced => valid,
                 Outcome::Extended | Outcome::Shared => [vec![entry.id.clone()], valid].concat(),
                 Outcome::UserRevoked | Outcome::CertificateRevoked => {

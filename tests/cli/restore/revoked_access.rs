@@ -400,3 +400,75 @@ async fn a_password_that_changes_after_the_prompt_stops_the_restore() {
     run(world, &line).await;
     assert_matches_secrets(world, sent_acl);
 }
+
+/// Returns an empty cluster with copies of the identity and the users' Secrets.
+fn with_secrets_of(source: &World) -> World {
+    let world = World::default();
+    for name in ["zk-identity", "zk-user-app", "zk-user-gone"] {
+        let secret = source.api.object("secrets", name).unwrap();
+        world.api.store(|it| it.put("secrets", "default", secret));
+    }
+    world
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_password_that_another_tool_replaced_stays_revoked() {
+    let source = Source::new("").await;
+    let (world, from) = (&source.world, source.backup().await);
+    world.api.store(|store| {
+        store.change("secrets", "zk-user-app", |it| {
+            it["data"]["password"] = json!("bmV3");
+        });
+    });
+    run(world, "user create zk app --path /own").await;
+    remove_znodes(world);
+    let other = with_secrets_of(world);
+    for (world, line) in [(world, IN_PLACE), (&other, "restore zk")] {
+        run(world, &format!("{line} {from}")).await;
+        assert_eq!(
+            sent_acl(world, "/own"),
+            [digest(world, "app", "zk-user-app")]
+        );
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_unfinished_deletion_holds() {
+    let source = Source::new("--sasl").await;
+    let (world, before) = (&source.world, source.backup().await);
+    world.api.store(|store| {
+        store.change("secrets", "zk-identity", |it| {
+            it["metadata"]["annotations"]["kubectl-zk/deleting-users"] = json!("gone");
+        });
+    });
+    let during = source.encrypted_backup("during").await;
+    remove_znodes(world);
+    let (empty, other) = (World::default(), with_secrets_of(world));
+    ready(&empty);
+    for (world, line) in [
+        (&empty, format!("create zk {during}")),
+        (&other, format!("restore zk {before}")),
+        (world, format!("{IN_PLACE} {before}")),
+    ] {
+        run(world, &line).await;
+        assert_matches_secrets(world, sent_acl);
+    }
+    assert!(data(&empty, "zk-user-gone").is_null());
+    assert!(!empty.zk("user list zk").await.stdout.contains("gone"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_certificate_from_between_two_deletions_is_named() {
+    let source = Source::new("--tls=both").await;
+    let world = &source.world;
+    run(world, "user delete zk app").await;
+    run(world, "user create zk app --path /own").await;
+    let line = format!("{IN_PLACE} {} --dry-run", source.backup().await);
+    remove_znodes(world);
+    assert!(!run(world, &line).await.contains("x509:CN=app"));
+    run(world, "user delete zk app").await;
+    run(world, "user create zk app").await;
+    let said = run(world, &line).await;
+    assert!(said.contains("admit x509:CN=app"), "{said}");
+    assert!(said.contains("user delete zk app"), "{said}");
+}

@@ -121,3 +121,28 @@ async fn drop_old_says_where_another_password_still_works() {
     assert_eq!(acl(&world, "/app/a"), current_entry(&world));
     assert!(!world.zk(line).await.stderr.contains("Warning"));
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_replaced_password_without_a_record_is_found_in_the_acls() {
+    let (world, text) = (with_app("").await, "are locked out of znodes");
+    let old = current_entry(&world);
+    remove_record(&world);
+    replace_secret(&world);
+    says(&world, "check zk", text).await;
+    says(&world, "user list zk", text).await;
+    assert_eq!(findings(&world, "status zk").await, [""; 0]);
+    let writes =
+        serde_json::json!([{"manager": "vault", "fieldsV1": {"f:data": {"f:password": {}}}}]);
+    world.api.store(|store| {
+        store.change("secrets", "zk-user-app", |it| {
+            it["metadata"]["managedFields"] = writes.clone();
+        });
+    });
+    says(&world, "status zk", text).await;
+    world.zk("user create zk app").await.succeeded();
+    assert_eq!(
+        acl(&world, "/app"),
+        format!("{old},{}", entry("app:second"))
+    );
+    assert_eq!(findings(&world, "status zk").await, [""; 0]);
+}

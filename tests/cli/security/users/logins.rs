@@ -151,6 +151,7 @@ async fn a_user_with_an_unusable_secret_gets_a_new_password_or_is_deleted() {
         let mut before = secrets(&world);
         let identity = before.get_mut("zk-identity").unwrap();
         identity.as_object_mut().unwrap().remove("applied.app");
+        identity.as_object_mut().unwrap().remove("retired.app");
         world.zk("user delete zk app --yes").await.succeeded();
         assert_eq!(secrets(&world), before);
         assert_eq!(findings(&world, "status zk").await, [""; 0]);
