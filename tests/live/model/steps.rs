@@ -301,13 +301,17 @@ fn repair_addresses(trial: &mut Trial<'_>) {
 
 fn repair_quorum(trial: &mut Trial<'_>) {
     let survivor = pick_server(trial);
-    for id in (1..=3).filter(|it| *it != survivor) {
+    let lost = [survivor % 3 + 1, (survivor + 1) % 3 + 1];
+    for id in lost {
         trial.zk.scale(id, 0);
         let claim = format!("data-{}", trial.zk.pod(id));
         trial.zk.namespace.kubectl(&["delete", "pvc", &claim]).ok();
     }
     trial.zk.await_state(survivor, "looking");
-    trial.change("repair zk --quorum --confirm zk --timeout 10m");
+    trial.change(&format!(
+        "repair zk --quorum --lost {},{} --confirm zk --timeout 10m",
+        lost[0], lost[1]
+    ));
 }
 
 /// Returns the flags that read the new backup.
