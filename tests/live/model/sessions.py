@@ -81,6 +81,8 @@ def result(request: dict[str, Any]) -> Any:
 
 
 logging.disable()
+# kazoo does not know the error with which a server closes a session that lacks the required login.
+exceptions.EXCEPTIONS[-124] = exceptions.NoAuthError
 # Otherwise, kazoo parses and trusts the CAs of the system in every session.
 os.environ["SSL_CERT_FILE"] = os.environ["SSL_CERT_DIR"] = os.devnull
 json.dump([result(it) for it in json.load(sys.stdin)], sys.stdout)
