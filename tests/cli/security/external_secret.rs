@@ -400,7 +400,7 @@ async fn user_and_rotate_notice_a_renewal_that_earlier_pods_cannot_load() {
             &world,
             "zk-user-app",
             &[("username", "app"), ("password", it)],
-        )
+        );
     };
     store("first");
     world.zk("user create zk app").await.succeeded();
