@@ -3,6 +3,7 @@
 use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::x509::Certificate;
 use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::service::ServiceType;
 
 /// Describes the names that `certificate` lacks, and the clients that need them.
 pub(crate) fn missing(
@@ -39,6 +40,24 @@ pub(crate) fn missing(
             consequences.join(", and ")
         )
     })
+}
+
+/// Whether `certificate` has none of the names under which clients can reach the ensemble. An
+/// exposed or adopted ensemble has further names.
+pub(crate) fn lacks_all(ensemble: &Ensemble, namespace: &str, certificate: &Certificate) -> bool {
+    let (name, domain) = (&ensemble.name, cluster_domain(certificate, namespace));
+    let peers = ensemble.roles().into_keys().map(|id| name.peer_service(id));
+    let mut hosts = peers.chain([name.client_service()]).flat_map(|it| {
+        [
+            format!("{it}.{namespace}.svc.{domain}"),
+            format!("{it}.{namespace}.svc"),
+            format!("{it}.{namespace}"),
+            it,
+        ]
+    });
+    ensemble.service.kind == ServiceType::ClusterIp
+        && ensemble.adoption.is_none()
+        && !hosts.any(|it| certificate.covers(&it))
 }
 
 /// The API does not tell the cluster's domain, so the one that the certificate uses is assumed.

@@ -144,10 +144,7 @@ impl Verifier {
             return verdict(&complete);
         }
         let top = paths.last().and_then(|it| it.last()).unwrap_or(&own);
-        let reason = format!(
-            "is from {}, which the CAs in ca.crt do not lead to",
-            top.issuer
-        );
+        let reason = format!("is from {}, and has no chain to a CA in ca.crt", top.issuer);
         let untrusted = Rejection::new(Libraries::Both, Remedy::CompleteChain, reason);
         self.verify_without_trust(own, chain)
             .filter(Rejection::is_fatal)

@@ -292,6 +292,16 @@ async fn the_names_of_curator_and_of_new_servers_are_asked_for() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_renewal_that_names_no_service_is_not_healthy() {
+    let world = Company::new(ALL_NAMES).ensemble("").await;
+    for (name, is_healthy) in [("zk-client", true), ("zk-client.other.svc", false)] {
+        Company::new(name).store(&world, &[]);
+        let status = says(&world, "status zk", "does not name zk-client.default.svc").await;
+        assert_eq!(status.stdout.starts_with("healthy"), is_healthy, "{status}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_missing_root_is_a_warning_and_a_renewal_keeps_the_clients_own() {
     let company = Company::new(ALL_NAMES);
     let world = company.ensemble("").await;

@@ -198,7 +198,7 @@ fn bad_external(seen: &Observed) -> Option<Case> {
         |flags: &str| in_namespace(seen, &format!("kubectl zk update {}{flags}", seen.name));
     let critical = |problem: &str, effect: &str, remedy: &str| {
         let what = format!(
-            "Secret {name} {problem}: {effect}; {remedy}, or switch to the ensemble's own CA"
+            "Secret {name} {problem}: {effect}; {remedy}, or, if all clients trust the ensemble's own CA, switch to it"
         );
         Some(Case::new(what).with_fix(update(" --unset tls-secret")))
     };
@@ -457,6 +457,9 @@ fn certificate_names(seen: &Observed) -> Vec<Case> {
     let case = |certificate| {
         if external_name(seen).is_some() {
             let what = service_names::missing(seen.ensemble()?, &seen.namespace, certificate)?;
+            if service_names::lacks_all(seen.ensemble()?, &seen.namespace, certificate) {
+                return Some(Case::new(what));
+            }
             return Some(Case::new(what).with_severity(latent(seen)));
         }
         let secrets = &stored(seen)?.client;

@@ -173,7 +173,7 @@ fn an_external_secret() {
     assert_eq!(
         lines(&observe(&with_foreign("own", 366))),
         [
-            "bad-certificate: Secret own has a certificate that expired on 2027-01-14: clients cannot connect over TLS; store a valid certificate and its issuers in Secret own, or switch to the ensemble's own CA [kubectl zk update zk --unset tls-secret -n default]"
+            "bad-certificate: Secret own has a certificate that expired on 2027-01-14: clients cannot connect over TLS; store a valid certificate and its issuers in Secret own, or, if all clients trust the ensemble's own CA, switch to it [kubectl zk update zk --unset tls-secret -n default]"
         ]
     );
     let mut seen = observe(&secrets_aged(1));
@@ -181,7 +181,7 @@ fn an_external_secret() {
     assert_eq!(
         lines(&seen),
         [
-            "bad-certificate: Secret own is missing: running servers keep their last certificate, but a new pod falls back to the plugin's, which clients of your CA reject; restore it, or switch to the ensemble's own CA [kubectl zk update zk --unset tls-secret -n default]"
+            "bad-certificate: Secret own is missing: running servers keep their last certificate, but a new pod falls back to the plugin's, which clients of your CA reject; restore it, or, if all clients trust the ensemble's own CA, switch to it [kubectl zk update zk --unset tls-secret -n default]"
         ]
     );
 }
