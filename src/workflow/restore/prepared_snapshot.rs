@@ -141,7 +141,17 @@ impl PreparedSnapshot {
             _ => false,
         };
         if let Some(secret) = security.tls_secret.take_if(|_| !keeps_certificate) {
-            ui.warning(&format!("the source's --tls-secret {secret} is not taken over; without that flag, the new ensemble's own CA issues its certificate"));
+            let why = if is_successor {
+                "that Secret is missing or unreadable"
+            } else {
+                "its certificate names the source"
+            };
+            ui.warning(&format!("the source's --tls-secret {secret} is not taken over, because {why}; without that flag, clients that trust only its issuer cannot connect"));
+            let update =
+                context.in_namespace(&format!("kubectl zk update {name} --tls-secret {secret}"));
+            ui.hint(&format!(
+                "once that Secret has a certificate for this ensemble: {update}"
+            ));
         }
         Ok(Ensemble {
             name: name.clone(),

@@ -302,6 +302,33 @@ async fn a_renewal_that_names_no_service_is_not_healthy() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_recovery_names_the_secret_that_it_lacks() {
+    let company = Company::new(ALL_NAMES);
+    let directory = tempfile::tempdir().unwrap();
+    let file = directory.path().join("zk.tgz").display().to_string();
+    company
+        .ensemble("")
+        .await
+        .zk(&format!("backup zk -o {file}"))
+        .await
+        .succeeded();
+
+    let (world, restore) = (
+        World::default(),
+        format!("restore zk --from {file} --dry-run"),
+    );
+    says(&world, &restore, "because that Secret is missing")
+        .await
+        .succeeded();
+    company.store(&world, &[]);
+    let outcome = world.zk(&restore).await;
+    assert!(
+        !outcome.succeeded().stderr.contains("not taken over"),
+        "{outcome}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_missing_root_is_a_warning_and_a_renewal_keeps_the_clients_own() {
     let company = Company::new(ALL_NAMES);
     let world = company.ensemble("").await;
