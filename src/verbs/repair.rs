@@ -25,6 +25,7 @@ use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::error::Kind;
 use crate::flags::backup::ReplaceDataFlags;
 use crate::flags::dry_run::DryRun;
 use crate::flags::dry_run::StepFlags;
@@ -46,6 +47,7 @@ use crate::rights::verb_spec::STEP_FORMATS;
 use crate::verbs::repair::diverged_data::DataRepair;
 use crate::workflow::restore::in_place::InPlaceRestore;
 use crate::workflow::restore::step_report::StepReport;
+use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `repair`.
 pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
@@ -202,10 +204,29 @@ async fn repair_addresses(context: &Context<'_>, args: RepairArgs) -> Result<Exi
     }
     let lease = drive.acquire_lease(&goal, FenceScope::Disks).await?;
     let work = async {
+        if let Some(ensemble) = seen.ensemble() {
+            certify_addresses(context, ensemble).await?;
+        }
         let mut result = Box::pin(drive.run(&lease)).await?;
         lease.release_and_update(&mut result.seen).await?;
         print_result(context, &args.steps.output, &result, "repaired")?;
         Ok(Exit::Success)
     };
     lease.abandon_on_error(Box::pin(work)).await
+}
+
+/// Adds the new addresses to the certificate of the client ports. The member list matters more,
+/// and the Role of `repair` may not write Secrets, so a failure is only a warning.
+async fn certify_addresses(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+    match required_secrets::ensure_certificates(context, ensemble).await {
+        Err(why) if !matches!(why.kind, Kind::Interrupted | Kind::Terminated) => {
+            let (ui, name) = (context.ui, &ensemble.name);
+            ui.warning(&format!(
+                "the servers' certificate may lack the new addresses: {why}"
+            ));
+            ui.hint(&context.in_namespace(&format!("kubectl zk tls rotate {name}")));
+            Ok(())
+        }
+        result => result,
+    }
 }

@@ -199,3 +199,27 @@ async fn client_keys_are_private_even_if_the_file_existed() {
     }
     assert_eq!(world.api.changes(), "");
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_repaired_address_is_added_to_the_certificate() {
+    for may_write in [true, false] {
+        let world = created("--tls").await;
+        world.api.store(|store| {
+            store.change("services", "zk-peer-2", |it| {
+                it["spec"]["clusterIP"] = "10.96.9.9".into();
+                it["spec"]["clusterIPs"] = vec!["10.96.9.9"].into();
+            });
+        });
+        if !may_write {
+            world.api.deny("patch secrets");
+        }
+        let outcome = world.zk("repair zk --addresses").await;
+        let has_hint = outcome
+            .succeeded()
+            .stderr
+            .contains("hint: kubectl zk tls rotate zk");
+        let status = findings(&world, "status zk").await;
+        let lacks_name = status.iter().any(|it| it == "certificate-names");
+        assert_eq!([has_hint, lacks_name], [!may_write; 2], "{outcome}");
+    }
+}
