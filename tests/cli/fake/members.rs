@@ -26,6 +26,8 @@ pub(crate) struct Members {
     pub(crate) listens_on_loopback: BTreeMap<u8, bool>,
     /// Whether a reconfiguration listed a server with an address on which it does not listen.
     pub(crate) has_moved_a_port: bool,
+    /// The address of each member that a reconfiguration can move. The others have a fixed one.
+    pub(crate) movable: BTreeMap<u8, String>,
 }
 
 impl Members {
@@ -41,6 +43,7 @@ impl Members {
             listed_on_loopback: BTreeSet::new(),
             listens_on_loopback: BTreeMap::new(),
             has_moved_a_port: false,
+            movable: BTreeMap::new(),
         }
     }
 
@@ -65,6 +68,9 @@ impl Members {
                 .unwrap();
             let id = id.parse().unwrap();
             self.votes.insert(id, rest.contains(":participant"));
+            if let Some(address) = self.movable.get_mut(&id) {
+                rest.split_once(':').unwrap().0.clone_into(address);
+            }
             self.listed_on_loopback.remove(&id);
             self.listed_on_loopback
                 .extend(rest.contains(";127.0.0.1:").then_some(id));
@@ -104,7 +110,9 @@ impl Members {
             } else {
                 ""
             };
-            let _ = writeln!(text, "server.{id}=10.96.0.{id}:2888:3888:{role};{host}2181");
+            let fixed = format!("10.96.0.{id}");
+            let address = self.movable.get(id).unwrap_or(&fixed);
+            let _ = writeln!(text, "server.{id}={address}:2888:3888:{role};{host}2181");
         }
         text + &format!("version={:x}", self.version)
     }

@@ -210,6 +210,9 @@ async fn a_repaired_address_is_added_to_the_certificate() {
                 it["spec"]["clusterIPs"] = vec!["10.96.9.9"].into();
             });
         });
+        world
+            .servers
+            .members(|it| it.movable.insert(2, "10.96.0.2".to_owned()));
         if !may_write {
             world.api.deny("patch secrets");
         }
