@@ -15,6 +15,7 @@ use crate::ensemble::intent::service::ServiceType;
 use crate::ensemble::security::ELECTION;
 use crate::ensemble::security::NamedPort;
 use crate::ensemble::security::PEER;
+use crate::ensemble::selectors;
 
 /// Builds `zk-peer-N`. It has both the peer and election ports, because a server line has only one
 /// host, and the client port for clients that follow the dynamic configuration. `peer` comes first
@@ -132,8 +133,5 @@ fn non_empty<T>(list: Vec<T>) -> Option<Vec<T>> {
 
 /// Whether a Service with this selector selects a pod with these labels.
 pub fn selects(selector: &BTreeMap<String, String>, pod: &Labels) -> bool {
-    !selector.is_empty()
-        && selector
-            .iter()
-            .all(|(key, value)| pod.get(key) == Some(value))
+    selectors::service_selects(selector, pod)
 }

@@ -22,11 +22,13 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::OwnerReference;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
 use crate::cluster::observe::object_facts::container_ports_and_failures::server;
-use crate::ensemble::EnsembleName;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::ServerId;
 use crate::ensemble::adoption::ADOPTED_BY;
 use crate::ensemble::intent::labels;
+pub(crate) use crate::ensemble::object_fields::cluster_ip;
+pub(crate) use crate::ensemble::object_fields::is_ours;
+pub(crate) use crate::ensemble::object_fields::label;
 use crate::ensemble::observed;
 use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::trouble::exception::without_password;
@@ -60,16 +62,6 @@ pub(crate) fn min_available(budget: &PodDisruptionBudget) -> i32 {
         Some(IntOrString::Int(number)) => number,
         _ => 0,
     }
-}
-
-pub(crate) fn label<'a>(metadata: &'a ObjectMeta, key: &str) -> Option<&'a str> {
-    metadata.labels.as_ref()?.get(key).map(String::as_str)
-}
-
-/// Whether the plugin manages the object as part of this ensemble.
-pub(crate) fn is_ours(metadata: &ObjectMeta, name: &EnsembleName) -> bool {
-    label(metadata, labels::INSTANCE) == Some(name.as_str())
-        && label(metadata, labels::MANAGED_BY) == Some(labels::MANAGER)
 }
 
 /// Returns a value that changes whenever an apply modifies the object. For objects with a
@@ -269,12 +261,6 @@ pub(crate) fn peer_service(service: &Service) -> Option<(&str, ServerId)> {
     }
     let (prefix, id) = service.metadata.name.as_deref()?.rsplit_once("-peer-")?;
     Some((prefix, id.parse().ok()?))
-}
-
-/// Returns the cluster IP, unless the Service is headless or has none.
-pub(crate) fn cluster_ip(service: &Service) -> Option<String> {
-    let address = service.spec.as_ref()?.cluster_ip.clone()?;
-    (!address.is_empty() && address != "None").then_some(address)
 }
 
 /// The versions of the objects that existed before an apply, by `kind/name`.

@@ -11,8 +11,8 @@ use kube::api::ListParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::preflight::network_policies::selects;
 use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::selectors::selects;
 
 /// The kinds of object, with the prefix of their selectors in the spec of a Prometheus.
 pub(crate) const SELECTED_KINDS: [(&str, &str); 2] =

@@ -30,6 +30,9 @@ pub(crate) const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
 /// The value of [`MANAGED_BY`] on the plugin's objects; also the field manager.
 pub(crate) const MANAGER: &str = "kubectl-zk";
 
+/// The annotation by which Helm recognises the objects of a release.
+pub(crate) const HELM_RELEASE: &str = "meta.helm.sh/release-name";
+
 /// The convention's label of a server's id.
 pub const SERVER: &str = "server";
 

@@ -9,9 +9,7 @@ use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::SCHEDULING_GATE;
 use crate::ensemble::adoption::source::SourceWorkload;
 use crate::ensemble::intent::labels;
-
-/// The annotation by which Helm recognises the objects of a release.
-pub(crate) const HELM_RELEASE: &str = "meta.helm.sh/release-name";
+use crate::ensemble::intent::labels::HELM_RELEASE;
 
 /// Keeps Helm, Argo CD, Flux and the garbage collector from deleting an object. Without its
 /// ownership metadata, Helm also refuses any upgrade that would render the object again.

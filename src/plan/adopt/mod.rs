@@ -3,7 +3,12 @@
 //! No voter stops and no vote moves unless every voter is in sync. An id or a disk goes to a new
 //! server only after the old server's pod is gone and cannot come back.
 
+pub(crate) mod inspection;
+pub(crate) mod obstacles;
 pub(crate) mod simulate;
+pub(crate) mod source_defaults;
+pub(crate) mod source_logins;
+pub(crate) mod source_record;
 pub(crate) mod step;
 
 use std::collections::BTreeSet;
@@ -539,4 +544,4 @@ fn keeps_up(leader: Serving, server: Option<Serving>) -> bool {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

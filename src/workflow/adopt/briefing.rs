@@ -10,8 +10,8 @@ use crate::ensemble::adoption::source::SourceWorkload;
 use crate::ensemble::formatting::format_member_counts;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
-use crate::workflow::adopt::inspection::Inspection;
-use crate::workflow::adopt::source_record::gitops_controller;
+use crate::plan::adopt::inspection::Inspection;
+use crate::plan::adopt::source_record::gitops_controller;
 
 pub(super) fn print(
     context: &Context<'_>,

@@ -2,14 +2,11 @@
 
 mod briefing;
 mod inspection;
+mod login_secrets;
 mod long_steps;
-mod obstacles;
 pub(crate) mod options;
 mod preflight;
 mod reconciler;
-mod source_defaults;
-mod source_logins;
-mod source_record;
 mod undo;
 
 use std::cell::RefCell;
@@ -132,7 +129,7 @@ pub(crate) async fn run(
                 .cluster
                 .create_identity(&new_identity(&ensemble, None)?, ApplyOptions::default())
                 .await?;
-            logins.store(context, &ensemble).await?;
+            login_secrets::store(context, logins, &ensemble).await?;
         }
         let seen = Box::pin(reconciler::drive(context, options, name, &lease, &steps)).await?;
         if options.observe_only {

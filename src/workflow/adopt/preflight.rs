@@ -9,7 +9,6 @@ use k8s_openapi::api::networking::v1::NetworkPolicy;
 
 use crate::cluster::observe::object_facts;
 use crate::cluster::observe::preflight::network_policies::egress_policy_for_only;
-use crate::cluster::observe::preflight::network_policies::isolated_directions;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::ensemble::Ensemble;
@@ -22,6 +21,7 @@ use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
+use crate::ensemble::selectors::isolated_directions;
 use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
@@ -29,17 +29,18 @@ use crate::flags::create::EnsembleFlags;
 use crate::manifest;
 use crate::manifest::adoption::servers::adoption_server;
 use crate::manifest::pod::ensemble_pod_labels;
+use crate::plan::adopt::inspection::Inspection;
+use crate::plan::adopt::obstacles::obstacles;
+use crate::plan::adopt::source_defaults::SourceDefaults;
+use crate::plan::adopt::source_logins::SourceLogins;
+use crate::plan::adopt::source_record::gitops_controller;
+use crate::plan::adopt::source_record::initial_record;
 use crate::plan::adopt::temporary_ids;
 use crate::plan::create::start_resume_or_refuse::object_conflict;
 use crate::workflow::adopt::briefing;
-use crate::workflow::adopt::inspection::Inspection;
 use crate::workflow::adopt::inspection::inspect;
-use crate::workflow::adopt::obstacles::obstacles;
+use crate::workflow::adopt::login_secrets;
 use crate::workflow::adopt::options::AdoptOptions;
-use crate::workflow::adopt::source_defaults::SourceDefaults;
-use crate::workflow::adopt::source_logins::SourceLogins;
-use crate::workflow::adopt::source_record::gitops_controller;
-use crate::workflow::adopt::source_record::initial_record;
 use crate::workflow::create::admission;
 use crate::workflow::guard;
 use crate::workflow::restore::settings_for_data::require_references;
@@ -58,7 +59,8 @@ pub(super) async fn prepare(
         Some(name) => name.clone(),
         None => Box::pin(default_name(context, options, &found)).await?,
     };
-    let mut record = initial_record(&found, &ensemble_pod_labels(&Ensemble::new(name.clone())));
+    let new_pod = ensemble_pod_labels(&Ensemble::new(name.clone()));
+    let mut record = initial_record(&found, &new_pod);
     let logins = SourceLogins::of(&found.leader().config, record.quorum_sasl);
     let reasons: Vec<String> = obstacles(&found, &record)
         .into_iter()
@@ -76,7 +78,7 @@ pub(super) async fn prepare(
         });
     }
     let logins = logins.unwrap_or_default();
-    let mut defaults = SourceDefaults::of(name, &found, &record, &logins);
+    let mut defaults = SourceDefaults::of(name, &new_pod, &found, &record, &logins);
     let ensemble = if let Some(existing) = existing {
         refreshed(context, options, existing, record, &logins)
             .and_then(|it| with_flags(context, options, &it, flags))?
@@ -115,7 +117,7 @@ pub(super) async fn prepare(
         ..ensemble.clone()
     };
     guard::check_adoption(context, &options.source, &running, &ensemble).await?;
-    logins.missing_secrets(context, &ensemble).await?;
+    login_secrets::missing_secrets(context, &logins, &ensemble).await?;
     Box::pin(check_network_policies(context, options, &found, &ensemble)).await?;
     briefing::print(context, &found, &ensemble, &defaults.not_carried_over);
     if !options.observe_only {

@@ -1,8 +1,3 @@
-//! Tests for what the preflight concludes from an inspection.
+//! Tests for the preflight's checks.
 
-mod layout;
 mod network_policies;
-mod obstacles;
-mod source_defaults;
-mod source_logins;
-mod source_record;

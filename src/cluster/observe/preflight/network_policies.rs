@@ -10,11 +10,8 @@ use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::api::networking::v1::NetworkPolicyPeer;
 use k8s_openapi::api::networking::v1::NetworkPolicyPort;
 use k8s_openapi::api::networking::v1::NetworkPolicySpec;
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 use kube::ResourceExt as _;
-use kube::core::Selector;
-use kube::core::SelectorExt as _;
 use tokio::sync::OnceCell;
 
 use crate::cluster::Cluster;
@@ -34,6 +31,8 @@ use crate::ensemble::security::ELECTION;
 use crate::ensemble::security::MESH_TUNNEL_PORT;
 use crate::ensemble::security::NamedPort;
 use crate::ensemble::security::PEER;
+use crate::ensemble::selectors::governs;
+use crate::ensemble::selectors::selects;
 use crate::manifest;
 use crate::manifest::Objects;
 use crate::manifest::network_policy::MESH_PROBE_SOURCE;
@@ -267,19 +266,6 @@ fn blocking_names(policies: &[NetworkPolicy], labels: &Labels, way: &str) -> Vec
     }
 }
 
-pub(crate) fn selects(selector: Option<&LabelSelector>, labels: &Labels) -> bool {
-    let selector = Selector::try_from(selector.cloned().unwrap_or_default());
-    selector.is_ok_and(|selector| selector.matches(labels))
-}
-
-/// Without `policyTypes`, a policy covers ingress, and also egress if it has egress rules.
-fn governs(spec: &NetworkPolicySpec, way: &str) -> bool {
-    match &spec.policy_types {
-        Some(types) => types.iter().any(|it| it == way),
-        None => way == "Ingress" || spec.egress.is_some(),
-    }
-}
-
 fn rules<'a>(spec: &'a NetworkPolicySpec, way: &str) -> Vec<Rule<'a>> {
     let inwards = spec.ingress.iter().flatten();
     let outwards = spec.egress.iter().flatten();
@@ -313,21 +299,6 @@ fn allows_port(ports: Option<&Vec<NetworkPolicyPort>>, (name, number): (&str, i3
         is_tcp && is_it
     };
     ports.is_none_or(|ports| ports.is_empty() || ports.iter().any(is_it))
-}
-
-/// Returns the directions in which these policies isolate a pod.
-pub(crate) fn isolated_directions(
-    policies: &[NetworkPolicy],
-    labels: &Labels,
-) -> Vec<&'static str> {
-    let selecting = policies
-        .iter()
-        .filter_map(|it| it.spec.as_ref())
-        .filter(|it| selects(it.pod_selector.as_ref(), labels));
-    ["Ingress", "Egress"]
-        .into_iter()
-        .filter(|way| selecting.clone().any(|it| governs(it, way)))
-        .collect()
 }
 
 /// Finds a policy that lets other pods connect to the client port of the `old` pods, but not of the `new` ones.

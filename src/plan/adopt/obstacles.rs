@@ -2,8 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::preflight::network_policies;
 use crate::ensemble::ServerId;
 use crate::ensemble::Size;
 use crate::ensemble::adoption::ADOPTING;
@@ -13,17 +11,18 @@ use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::describe_ids;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::membership::WILDCARD_HOST;
+use crate::ensemble::object_fields;
 use crate::ensemble::security::CLIENT_PORT;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
+use crate::ensemble::selectors;
 use crate::ensemble::service_address_drift::is_loopback;
 use crate::ensemble::service_address_drift::is_same_host;
-use crate::manifest::services;
-use crate::workflow::adopt::inspection::InspectedServer;
-use crate::workflow::adopt::inspection::Inspection;
+use crate::plan::adopt::inspection::InspectedServer;
+use crate::plan::adopt::inspection::Inspection;
 
 /// Returns the reasons, each as a clause.
-pub(super) fn obstacles(found: &Inspection, adoption: &Adoption) -> Vec<String> {
+pub(crate) fn obstacles(found: &Inspection, adoption: &Adoption) -> Vec<String> {
     let mut reasons: Vec<String> = Vec::new();
     let of_servers = found.servers.iter().flat_map(|it| {
         [
@@ -246,7 +245,7 @@ fn can_move(found: &Inspection, adoption: &Adoption, id: u8, host: &str) -> bool
                 .services
                 .iter()
                 .find(|it| it.metadata.name.as_ref() == Some(name))
-                .and_then(object_facts::cluster_ip);
+                .and_then(object_fields::cluster_ip);
             service.is_headless && hostname.is_some_and(|it| is_name(&format!("{it}.{name}")))
                 || service.only_server().is_some()
                     && (is_name(name) || address.is_some_and(|it| is_same_host(&it, host)))
@@ -318,8 +317,8 @@ fn of_budgets(found: &Inspection, adoption: &Adoption) -> Vec<String> {
     let shared = found.budgets.iter().filter_map(|budget| {
   let name = budget.metadata.name.as_ref().filter(|it| adoption.source.overlapping_budgets.contains(*it))?;
   let selector = budget.spec.as_ref()?.selector.as_ref();
-  let selected = found.pods.iter().filter(|it| network_policies::selects(selector, &it.metadata.labels.clone().unwrap_or_default()));
-  let is_general = network_policies::selects(selector, &Labels::new()) || selected.filter_map(|it| it.metadata.name.as_ref()).any(|it| is_unrelated(found, it));
+  let selected = found.pods.iter().filter(|it| selectors::selects(selector, &it.metadata.labels.clone().unwrap_or_default()));
+  let is_general = selectors::selects(selector, &Labels::new()) || selected.filter_map(|it| it.metadata.name.as_ref()).any(|it| is_unrelated(found, it));
   is_general.then(|| format!("PodDisruptionBudget {name} is not only for its pods and would select the new ones, and a pod with two budgets cannot be evicted"))
  });
     shared.collect()
@@ -330,7 +329,7 @@ fn is_unrelated(found: &Inspection, pod: &String) -> bool {
     let mut joined = found
         .pods
         .iter()
-        .filter(|it| object_facts::label(&it.metadata, ADOPTING) == Some(&found.name));
+        .filter(|it| object_fields::label(&it.metadata, ADOPTING) == Some(&found.name));
     found.servers.iter().all(|it| it.facts.name != *pod)
         && joined.all(|it| it.metadata.name.as_ref() != Some(pod))
 }
@@ -343,9 +342,12 @@ fn selected_pods<'a>(
         it.metadata
             .labels
             .as_ref()
-            .is_some_and(|labels| services::selects(selector, labels))
+            .is_some_and(|labels| selectors::service_selects(selector, labels))
     });
     selected
-        .filter(|it| !object_facts::pod(it).is_terminated())
+        .filter(|it| {
+            let phase = it.status.as_ref().and_then(|it| it.phase.as_deref());
+            !matches!(phase, Some("Succeeded" | "Failed"))
+        })
         .filter_map(|it| it.metadata.name.as_ref())
 }

@@ -13,15 +13,15 @@ use crate::ensemble::adoption::server_config::ServerConfig;
 use crate::ensemble::adoption::tests::fixture::new_ensemble;
 use crate::ensemble::adoption::tests::fixture::old_workload;
 use crate::manifest::pod::ensemble_pod_labels;
-use crate::workflow::adopt::inspection::InspectedServer;
-use crate::workflow::adopt::inspection::Inspection;
-use crate::workflow::adopt::source_record::initial_record;
+use crate::plan::adopt::inspection::InspectedServer;
+use crate::plan::adopt::inspection::Inspection;
+use crate::plan::adopt::source_record::initial_record;
 
-pub(super) fn object<T: DeserializeOwned>(value: Value) -> T {
+pub(crate) fn object<T: DeserializeOwned>(value: Value) -> T {
     serde_json::from_value(value).unwrap()
 }
 
-pub(super) fn service(name: &str, address: &str, ports: &Value) -> Service {
+pub(crate) fn service(name: &str, address: &str, ports: &Value) -> Service {
     object(json!({
         "metadata": {"name": name},
         "spec": {"clusterIP": address, "selector": {"app": "old"}, "ports": ports},
@@ -65,7 +65,7 @@ fn server(index: u8, size: u8) -> InspectedServer {
 
 impl Inspection {
     /// A static list of fully qualified pod names, as in the charts of Bitnami and Pinot.
-    pub(super) fn chart(size: u8) -> Self {
+    pub(crate) fn chart(size: u8) -> Self {
         let servers: Vec<InspectedServer> = (0..size).map(|it| server(it, size)).collect();
         let ports = json!([{"port": 2181, "targetPort": "tcp-client"}]);
         let found = Self {
@@ -84,7 +84,7 @@ impl Inspection {
     }
 
     /// Only a headless Service, short names and a relative `dataDir`, as in Pulsar's chart.
-    pub(super) fn pulsar() -> Self {
+    pub(crate) fn pulsar() -> Self {
         let services = vec![service("old", "None", &json!([{"port": 2888}]))];
         Self {
             services,
@@ -94,7 +94,7 @@ impl Inspection {
         .with_members(1, "old")
     }
 
-    pub(super) fn with_members(mut self, first_id: u8, domain: &str) -> Self {
+    pub(crate) fn with_members(mut self, first_id: u8, domain: &str) -> Self {
         let mut lines = Vec::new();
         for (id, server) in (first_id..).zip(&mut self.servers) {
             server.config.id = Some(id);
@@ -110,22 +110,22 @@ impl Inspection {
         self.with_entries(&lines.join("\n"))
     }
 
-    pub(super) fn with_entries(mut self, text: &str) -> Self {
+    pub(crate) fn with_entries(mut self, text: &str) -> Self {
         for server in &mut self.servers {
             server.config.add_entries(text);
         }
         self
     }
 
-    pub(super) fn leader_spec(&mut self) -> &mut PodSpec {
+    pub(crate) fn leader_spec(&mut self) -> &mut PodSpec {
         self.servers[0].pod.spec.as_mut().unwrap()
     }
 
-    pub(super) fn leader_workload(&mut self) -> &mut Value {
+    pub(crate) fn leader_workload(&mut self) -> &mut Value {
         &mut self.servers[0].workload.as_mut().unwrap().1
     }
 
-    pub(super) fn record(&self) -> Adoption {
+    pub(crate) fn record(&self) -> Adoption {
         initial_record(self, &ensemble_pod_labels(&new_ensemble(3)))
     }
 }

@@ -4,7 +4,7 @@ use serde_json::json;
 
 use crate::ensemble::adoption::jaas::parse_jaas;
 use crate::ensemble::adoption::server_config::ServerConfig;
-use crate::workflow::adopt::source_logins::SourceLogins;
+use crate::plan::adopt::source_logins::SourceLogins;
 
 const FILE: &str = "
 Client { Krb5LoginModule required; };

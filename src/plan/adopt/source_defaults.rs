@@ -6,8 +6,6 @@ use k8s_openapi::api::core::v1::PersistentVolumeClaimSpec;
 use k8s_openapi::apimachinery::pkg::api::resource;
 use serde_json::json;
 
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::preflight::network_policies::isolated_directions;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
@@ -28,12 +26,13 @@ use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::intent::setting;
 use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
+use crate::ensemble::object_fields;
 use crate::ensemble::security::RESERVED_PORTS;
-use crate::manifest::pod::ensemble_pod_labels;
-use crate::workflow::adopt::inspection::InspectedServer;
-use crate::workflow::adopt::inspection::Inspection;
-use crate::workflow::adopt::source_logins::SourceLogins;
-use crate::workflow::adopt::source_record::selecting_services;
+use crate::ensemble::selectors::isolated_directions;
+use crate::plan::adopt::inspection::InspectedServer;
+use crate::plan::adopt::inspection::Inspection;
+use crate::plan::adopt::source_logins::SourceLogins;
+use crate::plan::adopt::source_record::selecting_services;
 
 /// Prefixes of keys that describe the source's layout, for which the new servers have their own values.
 const LAYOUT_KEYS: &[&str] = &[
@@ -86,14 +85,16 @@ const LEAST_DERIVED_MEBIBYTES: i128 = 512;
 const DEFAULT_TICK_TIME: &str = "3000";
 
 /// The settings that `adopt` uses where no flag is given.
-pub(super) struct SourceDefaults {
-    pub(super) ensemble: Ensemble,
-    pub(super) not_carried_over: Vec<String>,
+pub(crate) struct SourceDefaults {
+    pub(crate) ensemble: Ensemble,
+    pub(crate) not_carried_over: Vec<String>,
 }
 
 impl SourceDefaults {
-    pub(super) fn of(
+    /// `new_pod` has the new servers' labels.
+    pub(crate) fn of(
         name: EnsembleName,
+        new_pod: &Labels,
         found: &Inspection,
         adoption: &Adoption,
         logins: &SourceLogins,
@@ -135,8 +136,8 @@ impl SourceDefaults {
             let isolates =
                 |labels: &Labels| !isolated_directions(std::slice::from_ref(it), labels).is_empty();
             isolates(&server.labels())
-                && !isolates(&ensemble_pod_labels(&defaults.ensemble))
-                && !object_facts::is_ours(&it.metadata, &defaults.ensemble.name)
+                && !isolates(new_pod)
+                && !object_fields::is_ours(&it.metadata, &defaults.ensemble.name)
         });
         let policies: Vec<String> = policies.filter_map(|it| it.metadata.name.clone()).collect();
         defaults.note(

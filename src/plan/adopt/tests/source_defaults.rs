@@ -2,20 +2,23 @@
 
 use serde_json::json;
 
+use crate::ensemble::adoption::tests::fixture::new_ensemble;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::TlsStage;
-use crate::workflow::adopt::inspection::Inspection;
-use crate::workflow::adopt::source_defaults::SourceDefaults;
-use crate::workflow::adopt::source_logins::SourceLogins;
-use crate::workflow::adopt::tests::layout::object;
-use crate::workflow::adopt::tests::layout::service;
+use crate::manifest::pod::ensemble_pod_labels;
+use crate::plan::adopt::inspection::Inspection;
+use crate::plan::adopt::source_defaults::SourceDefaults;
+use crate::plan::adopt::source_logins::SourceLogins;
+use crate::plan::adopt::tests::layout::object;
+use crate::plan::adopt::tests::layout::service;
 
 fn defaults(found: &Inspection) -> SourceDefaults {
     let record = found.record();
     let logins = SourceLogins::of(&found.leader().config, record.quorum_sasl).unwrap();
-    SourceDefaults::of("zk".parse().unwrap(), found, &record, &logins)
+    let new_pod = ensemble_pod_labels(&new_ensemble(3));
+    SourceDefaults::of("zk".parse().unwrap(), &new_pod, found, &record, &logins)
 }
 
 #[track_caller]

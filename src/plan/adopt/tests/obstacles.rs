@@ -2,10 +2,10 @@
 
 use serde_json::json;
 
-use crate::workflow::adopt::inspection::Inspection;
-use crate::workflow::adopt::obstacles::obstacles;
-use crate::workflow::adopt::tests::layout::object;
-use crate::workflow::adopt::tests::layout::service;
+use crate::plan::adopt::inspection::Inspection;
+use crate::plan::adopt::obstacles::obstacles;
+use crate::plan::adopt::tests::layout::object;
+use crate::plan::adopt::tests::layout::service;
 
 #[track_caller]
 fn check(found: &Inspection, expected: &[&str]) {

@@ -3,10 +3,10 @@
 use serde_json::json;
 
 use crate::ensemble::adoption::Method;
-use crate::workflow::adopt::inspection::Inspection;
-use crate::workflow::adopt::source_record::gitops_controller;
-use crate::workflow::adopt::tests::layout::object;
-use crate::workflow::adopt::tests::layout::service;
+use crate::plan::adopt::inspection::Inspection;
+use crate::plan::adopt::source_record::gitops_controller;
+use crate::plan::adopt::tests::layout::object;
+use crate::plan::adopt::tests::layout::service;
 
 #[test]
 fn the_method_fits_the_source() {

@@ -6,8 +6,6 @@ use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 use serde_json::Value;
 
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::preflight::network_policies;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::source::Owner;
@@ -17,17 +15,18 @@ use crate::ensemble::adoption::source::SourceServer;
 use crate::ensemble::adoption::source::SourceService;
 use crate::ensemble::adoption::source::SourceWorkload;
 use crate::ensemble::intent::labels;
+use crate::ensemble::intent::labels::HELM_RELEASE;
 use crate::ensemble::intent::labels::Labels;
-use crate::manifest::adoption::source_patches::HELM_RELEASE;
-use crate::manifest::services;
-use crate::workflow::adopt::inspection::InspectedServer;
-use crate::workflow::adopt::inspection::Inspection;
+use crate::ensemble::object_fields;
+use crate::ensemble::selectors;
+use crate::plan::adopt::inspection::InspectedServer;
+use crate::plan::adopt::inspection::Inspection;
 
 /// The label by which a StatefulSet identifies each of its pods.
 const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
 
 /// Returns the record of an adoption that has not begun. `new_pod` has the new servers' labels.
-pub(super) fn initial_record(found: &Inspection, new_pod: &Labels) -> Adoption {
+pub(crate) fn initial_record(found: &Inspection, new_pod: &Labels) -> Adoption {
     let leader = found.leader();
     let method = match found.servers.len() {
         _ if !leader.is_standalone && leader.config.has_true_entry("reconfigEnabled") => {
@@ -46,7 +45,7 @@ pub(super) fn initial_record(found: &Inspection, new_pod: &Labels) -> Adoption {
         selector.is_some()
             && [new_pod, &leader.labels()]
                 .iter()
-                .all(|it| network_policies::selects(selector, it))
+                .all(|it| selectors::selects(selector, it))
     };
     // That operator finds its StatefulSet by name, even without an owner reference.
     let is_of_pravega = leader
@@ -144,7 +143,7 @@ fn server(leader: &InspectedServer, server: &InspectedServer) -> SourceServer {
 }
 
 /// Returns the Services that select a server, other than those that the plugin created.
-pub(super) fn selecting_services(
+pub(crate) fn selecting_services(
     found: &Inspection,
 ) -> impl Iterator<Item = (String, SourceService)> {
     let describe = |service: &Service| {
@@ -153,7 +152,7 @@ pub(super) fn selecting_services(
         let selected: Vec<&InspectedServer> = found
             .servers
             .iter()
-            .filter(|it| services::selects(selector, &it.labels()))
+            .filter(|it| selectors::service_selects(selector, &it.labels()))
             .collect();
         let declared = selected.first()?.container()?.ports.iter().flatten();
         let target = |port: &ServicePort| match &port.target_port {
@@ -167,7 +166,7 @@ pub(super) fn selecting_services(
         Some((
             service.metadata.name.clone()?,
             SourceService {
-                is_headless: object_facts::cluster_ip(service).is_none(),
+                is_headless: object_fields::cluster_ip(service).is_none(),
                 servers: selected.iter().filter_map(|it| it.id()).collect(),
                 targets: spec
                     .ports
@@ -181,7 +180,9 @@ pub(super) fn selecting_services(
     found
         .services
         .iter()
-        .filter(|it| object_facts::label(&it.metadata, labels::MANAGED_BY) != Some(labels::MANAGER))
+        .filter(|it| {
+            object_fields::label(&it.metadata, labels::MANAGED_BY) != Some(labels::MANAGER)
+        })
         .filter_map(describe)
 }
 
@@ -200,7 +201,7 @@ fn owner(reference: &Value) -> Option<Owner> {
 }
 
 /// Names the GitOps controller that applies the source's workload, if there is one.
-pub(super) fn gitops_controller(found: &Inspection) -> Option<&'static str> {
+pub(crate) fn gitops_controller(found: &Inspection) -> Option<&'static str> {
     let metadata = &found.leader().workload.as_ref()?.1["metadata"];
     let keys = ["labels", "annotations"]
         .into_iter()
