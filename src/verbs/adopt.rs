@@ -20,7 +20,6 @@ use crate::rights::verb_spec::VerbSpec;
 use crate::workflow::adopt;
 use crate::workflow::adopt::options::ADOPT_NEEDS;
 use crate::workflow::adopt::options::AdoptOptions;
-use crate::workflow::adopt::options::DEFAULT_DNS_DELAY;
 
 pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "adopt",
@@ -83,9 +82,9 @@ pub(crate) struct AdoptArgs {
     #[arg(long)]
     no_backup: bool,
     /// Time for which a moved name may still resolve to its old address: the TTL of the cluster's
-    /// DNS plus the 30s for which Java caches it
-    #[arg(long, default_value = DEFAULT_DNS_DELAY, value_name = "DURATION", value_parser = duration)]
-    dns_delay: Duration,
+    /// DNS plus the 30s for which Java caches it [default: that of the earlier run, or 60s]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
+    dns_delay: Option<Duration>,
     #[command(flatten)]
     steps: StepFlags,
     /// Maximum time for the operation

@@ -5,6 +5,7 @@
 #![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by it")]
 
 mod adopt;
+mod adopt_names;
 mod api_outage;
 mod backup;
 mod bad_input;

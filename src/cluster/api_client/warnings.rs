@@ -15,6 +15,9 @@ use jiff::fmt::rfc2822::DateTimeParser;
 /// Latency and rounding explain a difference between two clocks of up to this many seconds.
 const CLOCK_TOLERANCE: i64 = 5;
 
+/// The start of a warning that users cannot act on: `adopt` writes Endpoints for kube-dns.
+const ENDPOINTS_DEPRECATION: &str = "v1 Endpoints is deprecated";
+
 /// The warnings from all requests of a client. Clones share the list.
 #[derive(Clone, Debug, Default)]
 pub struct Warnings(Arc<Mutex<WarningLog>>);
@@ -61,7 +64,7 @@ impl Warnings {
 
     fn add(&self, text: String) {
         let mut heard = self.lock();
-        if heard.seen.insert(text.clone()) {
+        if !text.starts_with(ENDPOINTS_DEPRECATION) && heard.seen.insert(text.clone()) {
             heard.pending.push(text);
         }
     }

@@ -189,6 +189,11 @@ impl Cluster {
             );
         }
         let pods = self.source_pods(source).await?;
+        let gated = if pods.len() < source.servers.len() {
+            self.gated_source_pods(source).await?
+        } else {
+            Vec::new()
+        };
         let observe = async |id: u8, server: &SourceServer| {
             let own: Vec<observed::Pod> = pods
                 .iter()
@@ -200,13 +205,11 @@ impl Cluster {
                 None => None,
             };
             let workload = server.workload.as_ref().and_then(|it| workloads.get(it));
-            (
-                id,
-                OldServer {
-                    serving,
-                    ..old_server(server, workload, &own)
-                },
-            )
+            let mut state = old_server(server, workload, &own);
+            state.is_gated |= gated
+                .iter()
+                .any(|it| services::selects(&server.selector, it.labels()));
+            (id, OldServer { serving, ..state })
         };
         Ok(
             join_all(source.servers.iter().map(|(id, it)| observe(*id, it)))
@@ -346,7 +349,7 @@ impl Cluster {
         }
     }
 
-    async fn list_labelled<K: Object>(&self, selector: &str) -> Result<Vec<K>, Fault> {
+    pub(crate) async fn list_labelled<K: Object>(&self, selector: &str) -> Result<Vec<K>, Fault> {
         lists::list(&self.api(), &ListParams::default().labels(selector)).await
     }
 }
@@ -425,6 +428,7 @@ pub(crate) fn new_servers(seen: &Observed) -> BTreeMap<u8, NewServer> {
                 && pod.is_some() == member.pod.is_some()
                 && !matches!(member.probe, Probe::NotServing)
                 && member.is_stuck(seen),
+            has_vote_on_disk: None,
         };
         (member.id.get(), state)
     };

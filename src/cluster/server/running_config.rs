@@ -81,6 +81,22 @@ impl Cluster {
         Ok((code.as_deref() != Some("127")).then(|| code.as_deref() == Some("0")))
     }
 
+    /// Returns whether any member list on the disk of one of the plugin's servers makes it a voter,
+    /// or `None` if the lists cannot be read.
+    pub(crate) async fn has_vote_on_disk(&self, pod: &Pod, id: u8) -> Option<bool> {
+        let script = r#"grep -h '' "$1"* && printf '\0'"#;
+        let lists = self
+            .complete_output(pod, script, "/data/conf/zoo.cfg.dynamic")
+            .await
+            .ok()??;
+        let own = format!("server.{id}=");
+        Some(
+            lists
+                .lines()
+                .any(|it| it.starts_with(&own) && !it.contains(":observer")),
+        )
+    }
+
     /// Returns a script's output if it ends with the NUL that marks success.
     async fn complete_output(
         &self,

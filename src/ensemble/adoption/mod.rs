@@ -7,6 +7,7 @@ pub(crate) mod server_config;
 pub(crate) mod source;
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use serde::Deserialize;
 use serde::Serialize;
@@ -49,6 +50,25 @@ pub struct Adoption {
     /// Whether TLS is turned on at the end.
     pub(crate) enables_tls: bool,
     pub(crate) source: Source,
+    /// Where the old pods' names lead while those pods run. Without a value, they cannot be pinned.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) pod_names: Option<PodNames>,
+    /// The node of a server whose disk is copied.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) node: Option<String>,
+    /// The last `--dns-delay` that a run was given.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) dns_delay: Option<Duration>,
+}
+
+/// A connection to a deleted pod's address hangs, whereas a Service without endpoints refuses it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum PodNames {
+    /// Each name still has the address of its pod.
+    Unpinned,
+    /// Each name has the address of a Service, which selects the old pod and later its successor.
+    Pinned,
 }
 
 /// How the votes move to the new servers.
@@ -94,6 +114,15 @@ impl Adoption {
 
     pub(crate) fn can_undo(&self) -> bool {
         self.phase <= Phase::Joining
+    }
+
+    /// Whether the source is still as the preflight found it.
+    pub(crate) fn is_source_untouched(&self) -> bool {
+        self.can_undo() && self.stopped.is_empty() && !self.has_pinned_names()
+    }
+
+    pub(crate) fn has_pinned_names(&self) -> bool {
+        self.pod_names == Some(PodNames::Pinned)
     }
 
     /// Whether a server of the source may still be running.

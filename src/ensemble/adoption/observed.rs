@@ -15,6 +15,13 @@ pub(crate) struct AdoptionState {
 }
 
 impl AdoptionState {
+    /// Whether the scheduling gate keeps a deleted old pod from returning.
+    pub(crate) fn holds_back_old_pod(&self) -> bool {
+        self.old
+            .values()
+            .any(|it| it.is_gated && it.pod == OldPod::Gone)
+    }
+
     pub(crate) fn has_old_leader(&self) -> bool {
         self.old
             .values()
@@ -37,7 +44,7 @@ pub(crate) struct OldServer {
     pub(crate) pod: OldPod,
     /// Whether its workload cannot start it again.
     pub(crate) is_fenced: bool,
-    /// Whether its workload's pod template has the scheduling gate.
+    /// Whether its pod or its workload's pod template has the scheduling gate.
     pub(crate) is_gated: bool,
     /// Whether its StatefulSet would recreate the pod from an earlier template than the pod has.
     pub(crate) has_stale_revision: bool,
@@ -63,4 +70,7 @@ pub(crate) struct NewServer {
     pub(crate) is_outdated: Option<bool>,
     /// Whether it cannot start, and waiting will not help.
     pub(crate) is_stuck: bool,
+    /// Whether a proposed or active member list on its disk gives it a vote. The disk is read only
+    /// if no server can say whether a swap took place.
+    pub(crate) has_vote_on_disk: Option<bool>,
 }

@@ -8,12 +8,6 @@ use std::collections::BTreeMap;
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::core::v1::ServicePort;
 use k8s_openapi::api::core::v1::ServiceSpec;
-use k8s_openapi::api::discovery::v1::Endpoint;
-use k8s_openapi::api::discovery::v1::EndpointConditions;
-use k8s_openapi::api::discovery::v1::EndpointPort;
-use k8s_openapi::api::discovery::v1::EndpointSlice;
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::OwnerReference;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 use serde_json::Value;
 use serde_json::json;
@@ -24,6 +18,8 @@ use crate::ensemble::ServerId;
 use crate::ensemble::adoption::ADOPTED_BY;
 use crate::ensemble::adoption::ADOPTING;
 use crate::ensemble::adoption::Adoption;
+use crate::ensemble::adoption::Method;
+use crate::ensemble::adoption::Phase;
 use crate::ensemble::adoption::source::SourceService;
 use crate::ensemble::intent::labels;
 use crate::ensemble::security::CLIENT;
@@ -33,10 +29,10 @@ use crate::ensemble::security::PEER;
 use crate::manifest::services;
 
 /// A port name that no pod has, so a Service port with this target has no endpoints.
-const NO_PORT: &str = "closed";
+pub(super) const NO_PORT: &str = "closed";
 
-/// A pod's name in a headless Service, if it has one, and its address.
-pub(crate) type DnsRecord = (Option<String>, String);
+/// The annotation with a Service's own selector, for as long as the adoption can be undone.
+const SAVED_SELECTOR: &str = "kubectl-zk/selector";
 
 /// Builds the Service whose address the old pod names get. It lacks the ensemble's labels, so that
 /// this address survives `delete` and `create`.
@@ -57,6 +53,95 @@ pub(crate) fn alias_service(ensemble: &Ensemble) -> Service {
     }
 }
 
+/// Builds that Service for a single old server whose name is pinned, until the point of no return.
+pub(crate) fn old_alias_service(ensemble: &Ensemble, adoption: &Adoption) -> Service {
+    let mut service = alias_service(ensemble);
+    service
+        .metadata
+        .labels
+        .get_or_insert_default()
+        .insert(ADOPTING.to_owned(), adoption.source.name.clone());
+    let mut selector: labels::Labels = adoption
+        .source
+        .servers
+        .values()
+        .flat_map(|it| it.selector.clone())
+        .collect();
+    if !adoption.stopped.is_empty() && adoption.phase != Phase::Undoing {
+        selector.insert(ADOPTED_BY.to_owned(), ensemble.name.to_string());
+    }
+    let spec = service.spec.get_or_insert_default();
+    (spec.selector, spec.publish_not_ready_addresses) = (Some(selector), Some(true));
+    for port in spec.ports.iter_mut().flatten() {
+        port.target_port = Some(IntOrString::Int(port.port));
+    }
+    service
+}
+
+/// Returns the patch with which a Service selects no pod, because none has this label.
+fn deselecting_patch(name: &EnsembleName) -> Value {
+    json!({"spec": {"selector": {ADOPTED_BY: name}}})
+}
+
+/// Returns the patch that refuses new clients, if the Service leads only to a server that stops.
+/// Kubernetes would keep that endpoint until after the pod's address is gone.
+pub(crate) fn closing_patch(
+    name: &EnsembleName,
+    adoption: &Adoption,
+    service: &SourceService,
+    live: &Service,
+) -> Option<Value> {
+    if service.is_headless || !service.servers.is_subset(&adoption.stopped) {
+        return None;
+    }
+    if adoption.method == Method::Copy {
+        return Some(deselecting_patch(name));
+    }
+    // The other voters may still reach the server through this Service.
+    let mut ports = live.spec.as_ref()?.ports.clone()?;
+    for port in &mut ports {
+        if service.targets.get(&port.port) == Some(&CLIENT.1) {
+            port.target_port = Some(IntOrString::String(NO_PORT.to_owned()));
+        }
+    }
+    Some(json!({"spec": {"ports": ports}}))
+}
+
+pub(crate) fn selector_of(service: &Service) -> Option<&labels::Labels> {
+    service.spec.as_ref()?.selector.as_ref()
+}
+
+fn saved_selector(live: &Service) -> Option<labels::Labels> {
+    serde_json::from_str(live.metadata.annotations.as_ref()?.get(SAVED_SELECTOR)?).ok()
+}
+
+/// Makes a patch save the Service's selector while an undo is possible, and drop it afterwards.
+pub(crate) fn with_saved_selector(mut patch: Value, adoption: &Adoption, live: &Service) -> Value {
+    if adoption.can_undo() != saved_selector(live).is_some() {
+        let saved = adoption
+            .can_undo()
+            .then(|| json!(selector_of(live)).to_string());
+        patch["metadata"]["annotations"][SAVED_SELECTOR] = saved.into();
+    }
+    patch
+}
+
+/// Returns the patches that restore a saved selector. They change the Service's version even if
+/// none was saved, so that a delayed request to close it conflicts.
+pub(crate) fn restoring_patches(live: &Service) -> [Value; 2] {
+    let mut restore = json!({"metadata": {
+        "resourceVersion": live.metadata.resource_version,
+        "annotations": {SAVED_SELECTOR: ""},
+    }});
+    if let Some(saved) = saved_selector(live) {
+        restore["spec"]["selector"] = json!(replaced_selector(live, saved));
+    }
+    [
+        restore,
+        json!({"metadata": {"annotations": {SAVED_SELECTOR: null}}}),
+    ]
+}
+
 /// Returns the merge patch for one of the source's Services, or `None` while it stays as it is.
 pub(crate) fn service_patch(
     name: &EnsembleName,
@@ -65,10 +150,8 @@ pub(crate) fn service_patch(
     live: &Service,
 ) -> Option<Value> {
     if service.is_headless {
-        // Without a selector, its last endpoints would stay. No pod has this label.
-        return adoption
-            .has_moved_names()
-            .then(|| json!({"spec": {"selector": {ADOPTED_BY: name}}}));
+        return (adoption.has_moved_names() || adoption.has_pinned_names())
+            .then(|| deselecting_patch(name));
     }
     let is_final = adoption.has_moved_names() || adoption.clients_moved && service.is_shared();
     let pods = match service.only_server() {
@@ -153,10 +236,13 @@ pub(crate) fn moved_pod_names(
     service: &SourceService,
 ) -> Vec<(Option<String>, String)> {
     let record = |id: &u8| {
-        let target = if adoption.has_moved_names() {
+        let is_pinned = adoption.has_pinned_names();
+        let target = if adoption.has_moved_names() || is_pinned && adoption.method == Method::Copy {
             name.inherited_service()
+        } else if is_pinned || adoption.seats.contains(id) {
+            name.peer_service(ServerId::any(*id))
         } else {
-            name.peer_service(ServerId::any(*adoption.seats.get(id)?))
+            return None;
         };
         Some((adoption.source.servers.get(id)?.hostname.clone(), target))
     };
@@ -166,62 +252,4 @@ pub(crate) fn moved_pod_names(
         .filter(|_| service.is_headless)
         .filter_map(record)
         .collect()
-}
-
-pub(crate) fn slice_name(service: &str) -> String {
-    format!("{service}-{}", labels::MANAGER)
-}
-
-/// Builds the EndpointSlice that adds DNS records to a headless Service. It is deleted with that Service.
-pub(crate) fn endpoint_slice(service: &Service, records: &[DnsRecord]) -> EndpointSlice {
-    let name = service.metadata.name.clone().unwrap_or_default();
-    let slice_labels = [
-        ("kubernetes.io/service-name", name.as_str()),
-        ("endpointslice.kubernetes.io/managed-by", labels::MANAGER),
-    ];
-    let owner = OwnerReference {
-        api_version: "v1".to_owned(),
-        kind: "Service".to_owned(),
-        name: name.clone(),
-        uid: service.metadata.uid.clone().unwrap_or_default(),
-        ..OwnerReference::default()
-    };
-    let endpoint = |(hostname, address): &DnsRecord| Endpoint {
-        addresses: vec![address.clone()],
-        hostname: hostname.clone(),
-        conditions: Some(EndpointConditions {
-            ready: Some(true),
-            ..EndpointConditions::default()
-        }),
-        ..Endpoint::default()
-    };
-    let ports = service.spec.iter().flat_map(|it| it.ports.iter().flatten());
-    EndpointSlice {
-        metadata: ObjectMeta {
-            owner_references: Some(vec![owner]),
-            ..labels::metadata(
-                slice_name(&name),
-                slice_labels
-                    .map(|(key, value)| (key.to_owned(), value.to_owned()))
-                    .into(),
-            )
-        },
-        address_type: if records.iter().any(|(_, it)| it.contains(':')) {
-            "IPv6"
-        } else {
-            "IPv4"
-        }
-        .to_owned(),
-        endpoints: records.iter().map(endpoint).collect(),
-        ports: Some(
-            ports
-                .map(|it| EndpointPort {
-                    name: it.name.clone(),
-                    port: Some(it.port),
-                    protocol: it.protocol.clone(),
-                    app_protocol: None,
-                })
-                .collect(),
-        ),
-    }
 }

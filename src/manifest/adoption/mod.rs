@@ -1,10 +1,12 @@
 //! The objects of an adoption, as a function of its record.
 
+pub(crate) mod dns_records;
 pub(crate) mod helm_release;
 pub(crate) mod inherited_names;
 pub(crate) mod network_policies;
 pub(crate) mod servers;
 pub(crate) mod source_patches;
+pub(crate) mod trials;
 
 #[cfg(test)]
 mod tests;

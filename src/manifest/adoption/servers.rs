@@ -7,8 +7,11 @@ use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::ConfigMapVolumeSource;
 use k8s_openapi::api::core::v1::EnvVar;
+use k8s_openapi::api::core::v1::NodeSelectorRequirement;
+use k8s_openapi::api::core::v1::NodeSelectorTerm;
 use k8s_openapi::api::core::v1::PersistentVolumeClaimVolumeSource;
 use k8s_openapi::api::core::v1::PodSpec;
+use k8s_openapi::api::core::v1::PreferredSchedulingTerm;
 use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::api::core::v1::SecretVolumeSource;
 use k8s_openapi::api::core::v1::Service;
@@ -32,8 +35,10 @@ use crate::ensemble::adoption::source::SourceServer;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::security_settings::SECRETS_DIR;
+use crate::ensemble::security::CLIENT;
 use crate::manifest;
 use crate::manifest::Objects;
+use crate::manifest::adoption::inherited_names::NO_PORT;
 use crate::manifest::config_maps;
 use crate::manifest::credential_secrets;
 use crate::manifest::disruption_budget;
@@ -86,7 +91,7 @@ pub(crate) fn adoption_objects(ensemble: &Ensemble, adoption: &Adoption) -> Obje
 
 /// Builds a peer Service that leads to an old server. The new servers' member lists thus have their
 /// final addresses from the start, and do not depend on DNS.
-fn old_peer_service(
+pub(crate) fn old_peer_service(
     ensemble: &Ensemble,
     adoption: &Adoption,
     id: u8,
@@ -100,9 +105,13 @@ fn old_peer_service(
         .insert(ADOPTING.to_owned(), adoption.source.name.clone());
     let spec = service.spec.get_or_insert_default();
     spec.selector = Some(server.selector.clone());
-    // The client port stays, for clients that follow a new server's member list.
+    // The client port closes before the server stops, because an endpoint outlasts its pod's address.
     for port in spec.ports.iter_mut().flatten() {
-        port.target_port = Some(IntOrString::Int(port.port));
+        port.target_port = Some(if port.port == CLIENT.1 && adoption.stopped.contains(&id) {
+            IntOrString::String(NO_PORT.to_owned())
+        } else {
+            IntOrString::Int(port.port)
+        });
     }
     service
 }
@@ -211,6 +220,7 @@ pub(crate) fn adoption_server(ensemble: &Ensemble, adoption: &Adoption, id: u8) 
         .filter(|_| FIRST_TEMPORARY_ID <= id)
     {
         variables.extend(mount_source_disk(pod, disk));
+        prefer_old_node(pod, adoption);
     }
     if !variables.is_empty() || peers.contains(&ServerId::any(0)) {
         let scripts = ConfigMapVolumeSource {
@@ -307,6 +317,29 @@ fn spread_separately(pod: &mut PodSpec, final_ids: &BTreeSet<u8>, id: u8) {
             .get_or_insert_default()
             .push(requirement.clone());
     }
+}
+
+/// That node can reach the old disk, and has pulled the image.
+fn prefer_old_node(pod: &mut PodSpec, adoption: &Adoption) {
+    let Some(node) = &adoption.node else { return };
+    let preference = NodeSelectorTerm {
+        match_expressions: None,
+        match_fields: Some(vec![NodeSelectorRequirement {
+            key: "metadata.name".to_owned(),
+            operator: "In".to_owned(),
+            values: Some(vec![node.clone()]),
+        }]),
+    };
+    pod.affinity
+        .get_or_insert_default()
+        .node_affinity
+        .get_or_insert_default()
+        .preferred_during_scheduling_ignored_during_execution
+        .get_or_insert_default()
+        .push(PreferredSchedulingTerm {
+            preference,
+            weight: 100,
+        });
 }
 
 /// Mounts the stopped source's claims read-only, and returns the variables that name its directories.

@@ -20,6 +20,7 @@ use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::FIRST_TEMPORARY_ID;
 use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::Phase;
+use crate::ensemble::adoption::PodNames;
 use crate::ensemble::adoption::describe_ids;
 use crate::ensemble::adoption::observed::AdoptionState;
 use crate::ensemble::adoption::observed::NewServer;
@@ -36,6 +37,10 @@ const MAX_LAG: u64 = 10_000;
 
 /// The time allowed for kube-proxy and load balancers to remove an endpoint.
 const ENDPOINT_DELAY: Duration = Duration::from_secs(10);
+
+/// The time allowed for a changed selector to take effect. It is short, because a closed server's
+/// Services refuse new clients meanwhile.
+pub(crate) const SELECTOR_DELAY: Duration = Duration::from_secs(2);
 
 /// What a run of `adopt` is asked to do.
 #[derive(Clone, Debug)]
@@ -186,7 +191,12 @@ impl Planner<'_> {
         if self.adoption.stopped.is_empty() {
             self.voters_are_in_sync()?;
             self.test_dns()?;
-            return Ok(AdoptStep::StopSource {
+            self.once(AdoptStep::PullImage, true)?;
+            self.pin_names()?;
+            if self.adoption.has_pinned_names() {
+                self.routing_has_spread()?;
+            }
+            return Ok(AdoptStep::CloseSource {
                 servers: self.adoption.source.ids(),
             });
         }
@@ -196,19 +206,11 @@ impl Planner<'_> {
 
     fn swap(&self) -> Result<AdoptStep, AdoptNext> {
         // An attempt that failed has left the gate on, so a deleted old pod cannot return.
-        let is_held_back = self
-            .state
-            .old
-            .values()
-            .any(|it| it.is_gated && it.pod == OldPod::Gone);
+        let is_held_back = self.state.holds_back_old_pod();
         first(
             AdoptStep::UngateSource,
-            is_held_back
-                && self.newest_member_list().is_some()
-                && !self.has_swapped()
-                && self.state.has_old_leader(),
+            is_held_back && self.has_certainly_not_swapped(),
         )?;
-        // Without a quorum, no server can tell whether the swap took place.
         wait_unless(!is_held_back || self.newest_member_list().is_some(), || {
             "no new server serves, and a scheduling gate holds back old pods; if this lasts, see docs/migrate.md#if-it-does-not-finish".to_owned()
         })?;
@@ -254,23 +256,22 @@ impl Planner<'_> {
             return Ok(AdoptStep::MoveNames);
         };
         self.servers_are_in_sync()?;
+        self.pin_names()?;
         // Clients use the side that has more servers after the next stop.
         self.move_clients(remaining.count() <= seats.len() + 1)?;
         wait_unless(
             !self.state.old.values().any(|it| it.has_stale_revision),
             || "the old StatefulSet has not finished its rollout".to_owned(),
         )?;
-        // The old servers must be able to find a new leader by its name. Before the first seat, only
-        // the Services' endpoints have changed.
-        if seats.is_empty() {
-            wait_unless(
-                ENDPOINT_DELAY.min(self.goal.dns_delay) <= self.run.routing_age,
-                || format!("old server {id} is leaving the client Services"),
-            )?;
-        } else {
+        // Pinned names change their address before the first seat, and others with each seat.
+        if self.adoption.has_pinned_names() == seats.is_empty() {
             self.routing_has_spread()?;
         }
-        Ok(AdoptStep::StopSource {
+        wait_unless(
+            ENDPOINT_DELAY.min(self.goal.dns_delay) <= self.run.routing_age,
+            || format!("old server {id} is leaving the client Services"),
+        )?;
+        Ok(AdoptStep::CloseSource {
             servers: [id].into(),
         })
     }
@@ -305,6 +306,13 @@ impl Planner<'_> {
         )
     }
 
+    fn pin_names(&self) -> Gate {
+        first(
+            AdoptStep::PinNames,
+            self.adoption.pod_names == Some(PodNames::Unpinned),
+        )
+    }
+
     fn move_clients(&self, is_time: bool) -> Gate {
         let has_service = self
             .adoption
@@ -328,7 +336,7 @@ impl Planner<'_> {
         })
     }
 
-    /// Stops an old server again if something has started it.
+    /// Stops an old server that was closed, or that something has started again.
     fn stopped_servers_are_gone(&self) -> Gate {
         let adoption = self.adoption;
         let matching = |is_it: fn(&OldServer) -> bool| -> BTreeSet<u8> {
@@ -341,12 +349,8 @@ impl Planner<'_> {
         };
         let servers = matching(|it| !it.is_fenced || it.pod == OldPod::Present);
         if !servers.is_empty() {
-            // A run that was interrupted after it recorded the stop may have left a voter running.
-            if adoption.method == Method::Seats
-                && servers.is_disjoint(&adoption.seats)
-                && matching(|it| it.serving.is_some()) == servers
-            {
-                self.voters_are_in_sync()?;
+            if matching(|it| it.pod == OldPod::Present) == servers {
+                self.closed_servers_may_stop(&servers)?;
             }
             return Err(if adoption.can_undo() && !adoption.temporary.is_empty() {
                 AdoptNext::Refuse(
@@ -363,10 +367,39 @@ impl Planner<'_> {
         })
     }
 
+    /// A closed server keeps its vote until it stops, so the other voters must be able to spare it.
+    fn closed_servers_may_stop(&self, servers: &BTreeSet<u8>) -> Gate {
+        let is_serving = servers.iter().all(|id| {
+            self.state
+                .old
+                .get(id)
+                .is_some_and(|it| it.serving.is_some())
+        });
+        match self.adoption.method {
+            Method::Seats if servers.is_disjoint(&self.adoption.seats) => {
+                if is_serving {
+                    self.voters_are_in_sync()?;
+                }
+                wait_unless(self.missing_voters() <= servers.len(), || {
+                    "several voters are not serving".to_owned()
+                })?;
+            }
+            Method::Copy if self.adoption.temporary.is_empty() => {}
+            _ => return Ok(()),
+        }
+        wait_unless(SELECTOR_DELAY <= self.run.routing_age, || {
+            format!("closing old {}", describe_ids(servers))
+        })
+    }
+
+    fn missing_voters(&self) -> usize {
+        self.voters().iter().filter(|(_, it)| it.is_none()).count()
+    }
+
     /// A server that cannot start or cannot join gets another try if its template has changed.
     fn no_server_is_stuck(&self) -> Gate {
         let servers = self.servers();
-        let missing_voters = self.voters().iter().filter(|(_, it)| it.is_none()).count();
+        let missing_voters = self.missing_voters();
         for (&server, it) in &self.state.new {
             let is_joining = self.adoption.phase == Phase::Joining
                 || self.adoption.phase == Phase::MovingVotes
@@ -436,6 +469,18 @@ impl Planner<'_> {
                 .map(|(id, _)| id.get())
                 .eq(self.adoption.temporary.iter().copied())
         })
+    }
+
+    /// A swap takes effect only when the temporary servers have acknowledged it, and each of them
+    /// first writes the proposed member list to its disk.
+    fn has_certainly_not_swapped(&self) -> bool {
+        if self.newest_member_list().is_some() {
+            return !self.has_swapped() && self.state.has_old_leader();
+        }
+        self.adoption
+            .temporary
+            .iter()
+            .all(|id| self.state.new.get(id).and_then(|it| it.has_vote_on_disk) == Some(false))
     }
 
     /// Returns the name and the response of each voter.

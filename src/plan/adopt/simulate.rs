@@ -80,7 +80,10 @@ pub(crate) fn remaining_steps<T: PartialEq>(
             _ => {}
         }
         adoption = step.advance(&adoption);
-        run.steps.push(step);
+        run.steps.push(step.clone());
+        if let AdoptStep::CloseSource { servers } = step {
+            run.steps.push(AdoptStep::StopSource { servers });
+        }
     }
     run.steps
 }

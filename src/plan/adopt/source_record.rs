@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::Method;
+use crate::ensemble::adoption::PodNames;
 use crate::ensemble::adoption::source::Owner;
 use crate::ensemble::adoption::source::Source;
 use crate::ensemble::adoption::source::SourceDisk;
@@ -99,12 +100,37 @@ pub(crate) fn initial_record(found: &Inspection, new_pod: &Labels) -> Adoption {
     };
     let quorum_sasl =
         method != Method::Copy && leader.config.has_true_entry("quorum.auth.enableSasl");
+    // After a swap, the names lead to the new servers before any old one stops.
+    let pins_names = method != Method::Swap
+        && source.headless_service().is_some()
+        && !found.servers.iter().any(binds_by_dns);
     Adoption {
         method,
         quorum_sasl,
+        pod_names: pins_names.then_some(PodNames::Unpinned),
+        node: leader.facts.node.clone().filter(|_| method == Method::Copy),
         source,
         ..Adoption::default()
     }
+}
+
+/// Whether a server asks DNS for the address to listen on, so that it could not restart while its
+/// name is pinned. A pod's `/etc/hosts` has only its bare and its fully qualified name.
+fn binds_by_dns(server: &InspectedServer) -> bool {
+    let hostname = server
+        .pod
+        .spec
+        .as_ref()
+        .and_then(|it| it.hostname.as_deref());
+    let is_from_dns = |host: &str| {
+        host.split_once('.')
+            .is_some_and(|(first, _)| Some(first) == hostname)
+            && (!host.contains(".svc.") || host.ends_with('.'))
+    };
+    let members = server.config.members().unwrap_or_default();
+    !server.is_standalone
+        && !server.config.has_true_entry("quorumListenOnAllIPs")
+        && members.servers.values().any(|it| is_from_dns(&it.host))
 }
 
 /// Returns the labels by which the workload selects its pods, or all labels of a bare pod.

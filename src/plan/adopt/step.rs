@@ -10,6 +10,7 @@ use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::FIRST_TEMPORARY_ID;
 use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::Phase;
+use crate::ensemble::adoption::PodNames;
 use crate::ensemble::adoption::describe_ids;
 
 /// A step of `adopt`.
@@ -26,6 +27,10 @@ pub(crate) enum AdoptStep {
     CopyDisk,
     /// Test that the cluster's DNS can lead the source's pod names to other servers.
     TestDns,
+    /// Pull the new image on the node of a single server, while that server still runs.
+    PullImage,
+    /// Lead the source's pod names to Services that select those pods.
+    PinNames,
     /// Take an exact backup from a temporary server.
     BackUpSource,
     /// Record that the adoption can no longer be undone.
@@ -44,6 +49,11 @@ pub(crate) enum AdoptStep {
     },
     /// Let the source's pods start again after a swap that did not take place.
     UngateSource,
+    /// Make the Services of servers that are about to stop refuse new clients.
+    CloseSource {
+        /// The source's servers.
+        servers: BTreeSet<u8>,
+    },
     /// Stop servers of the source, and keep them from starting again.
     StopSource {
         /// The source's servers.
@@ -79,6 +89,8 @@ pub(crate) enum AdoptStep {
     RestartSource,
     /// Delete the new ensemble and its disks, for `--undo`.
     DeleteNewEnsemble,
+    /// Lead the source's pod name to its pod again, for `--undo`.
+    UnpinNames,
 }
 
 impl AdoptStep {
@@ -92,15 +104,24 @@ impl AdoptStep {
             Self::Detach if next.method == Method::Copy => next.phase = Phase::StoppingSource,
             Self::Detach => next.phase = Phase::MovingVotes,
             Self::MoveClients => next.clients_moved = true,
-            Self::StopSource { servers } => next.stopped.extend(servers),
+            Self::PinNames => next.pod_names = Some(PodNames::Pinned),
+            Self::CloseSource { servers } | Self::StopSource { servers } => {
+                next.stopped.extend(servers);
+            }
             Self::TakeSeat { server } => next.seats.extend([server]),
             Self::MoveNames => next.phase = Phase::StoppingSource,
             Self::EnableReconfig => next.phase = Phase::EnablingReconfig,
             Self::StartFinalServers => next.phase = Phase::Resizing,
             Self::DropQuorumSasl => next.phase = Phase::DroppingQuorumSasl,
             Self::UseFinalTemplate => next.phase = Phase::Finishing,
-            Self::Finish => next.phase = Phase::Done,
+            Self::Finish => {
+                next.phase = Phase::Done;
+                // Earlier releases cannot read a record that has these fields.
+                (next.pod_names, next.node, next.dns_delay) = (None, None, None);
+            }
             Self::TestDns
+            | Self::PullImage
+            | Self::UnpinNames
             | Self::BackUpSource
             | Self::UngateSource
             | Self::Swap { .. }
@@ -117,7 +138,12 @@ impl AdoptStep {
     pub(crate) fn changes_routing(&self) -> bool {
         matches!(
             self,
-            Self::Detach | Self::MoveClients | Self::TakeSeat { .. } | Self::MoveNames
+            Self::Detach
+                | Self::PinNames
+                | Self::CloseSource { .. }
+                | Self::MoveClients
+                | Self::TakeSeat { .. }
+                | Self::MoveNames
         )
     }
 }
@@ -136,6 +162,16 @@ impl fmt::Display for AdoptStep {
             ),
             Self::TestDns => {
                 f.write_str("test that DNS can lead the old pods' names to other servers")
+            }
+            Self::PullImage => f.write_str("pull the new image on the old server's node"),
+            Self::PinNames => {
+                f.write_str("give the old pods' names addresses that outlast the pods")
+            }
+            Self::UnpinNames => {
+                f.write_str("lead the old pod's name to that pod again, and wait for --dns-delay")
+            }
+            Self::CloseSource { servers } => {
+                write!(f, "close old {} to new clients", describe_ids(servers))
             }
             Self::BackUpSource => f.write_str("take a backup"),
             Self::Commit => {

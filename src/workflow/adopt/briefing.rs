@@ -132,16 +132,18 @@ fn client_effects(found: &Inspection, adoption: &Adoption) -> Vec<String> {
         .and_then(|it| it.termination_grace_period_seconds)
         .unwrap_or(30);
     let effect = match adoption.method {
-        Method::Copy => format!("they have no server while the old pod stops (at most {grace}s) and a new pod pulls its image, attaches the disks and loads the data: expect 15s to 2m, or a client's connect timeout if that is longer; a session survives only if its timeout is longer than that"),
+        Method::Copy => format!("they have no server while the old pod stops (at most {grace}s) and a new pod attaches the disks and loads the data: expect 10s to 2m; a session survives only if its timeout is longer than that"),
         Method::Swap | Method::Seats => "they reconnect several times and keep their sessions; writes pause for a second or two at each election".to_owned(),
     };
-    let old_libraries = source.headless_service().map(|_| "a client that uses the pods' names may wait for its connect timeout at a stopped pod's address, and one that never resolves them again (ZooKeeper's Java client before 3.4.13 or 3.5.5) needs a restart".to_owned());
+    let old_libraries = source.headless_service().map(|_| "a client that uses the pods' names and never resolves them again (ZooKeeper's Java client before 3.4.13 or 3.5.5) needs a restart".to_owned());
+    let dead_addresses = source.headless_service().filter(|_| adoption.method != Method::Swap && adoption.pod_names.is_none()).map(|_| "a client that uses the pods' names may wait for its connect timeout at a stopped pod's address, because the old servers listen on the address that DNS gives for their name; to prevent that, first set quorumListenOnAllIPs=true on them".to_owned());
     [
         format!("these names keep working: {}", names.join(", ")),
         effect,
     ]
     .into_iter()
     .chain(old_libraries)
+    .chain(dead_addresses)
     .collect()
 }
 

@@ -75,7 +75,7 @@ pub(crate) async fn run(
     require_permissions(context).await?;
     let (ensemble, logins) = match existing.as_ref().map(|it| (it, it.adoption_record())) {
         Some((existing, adoption))
-            if adoption.phase != Phase::Joining || !adoption.stopped.is_empty() =>
+            if adoption.phase != Phase::Joining || !adoption.is_source_untouched() =>
         {
             check_resumable(context, options, existing).await?;
             let ensemble = preflight::with_flags(context, options, existing, flags)?;
@@ -96,6 +96,7 @@ pub(crate) async fn run(
         .await
         .map(|(it, logins)| (it, Some(logins)))?,
     };
+    let ensemble = options.remembered_in(ensemble);
     let (name, outcome) = (
         &ensemble.name,
         if options.observe_only {

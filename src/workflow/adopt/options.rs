@@ -6,6 +6,7 @@ use std::time::Duration;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::adoption::Adoption;
 use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
@@ -25,13 +26,14 @@ use crate::rights::requirement::required;
 use crate::workflow::create::permissions::LIST_LIMIT_RANGES;
 use crate::workflow::create::permissions::LIST_QUOTAS;
 
-pub(crate) const DEFAULT_DNS_DELAY: &str = "60s";
+const DEFAULT_DNS_DELAY: Duration = Duration::from_secs(60);
 
 const ENDPOINT_SLICES: &str = "endpointslices.discovery.k8s.io";
 const NEW_OBJECTS: &str = "the new ensemble's objects";
 const TEMPORARY_OBJECTS: &str = "temporary objects, and all new ones with --undo";
 const WHY_EXEC: &str = "reads the old servers' configuration, tests DNS, and takes the backup";
 const WHY_SLICES: &str = "leads the old pods' DNS names to the new servers";
+const WHY_ENDPOINTS: &str = "publishes the old pods' names as Endpoints; required with kube-dns";
 const WHY_LIST: &str = "the objects of both ensembles";
 
 pub(crate) const ADOPT_NEEDS: &[Need] = &[
@@ -78,7 +80,16 @@ pub(crate) const ADOPT_NEEDS: &[Need] = &[
     required("services", "delete", TEMPORARY_OBJECTS),
     required(ENDPOINT_SLICES, "create", WHY_SLICES),
     required(ENDPOINT_SLICES, "patch", WHY_SLICES),
-    required(ENDPOINT_SLICES, "delete", "the record of the DNS test"),
+    required(
+        ENDPOINT_SLICES,
+        "delete",
+        "the record of the DNS test, and the old pods' addresses",
+    ),
+    optional(ENDPOINT_SLICES, "list", WHY_ENDPOINTS),
+    optional("endpoints", "get", WHY_ENDPOINTS),
+    optional("endpoints", "create", WHY_ENDPOINTS),
+    optional("endpoints", "patch", WHY_ENDPOINTS),
+    optional("endpoints", "delete", "removes those Endpoints with --undo"),
     required(DISKS, "list", WHY_LIST),
     required(DISKS, "get", WHY_LIST),
     required(
@@ -138,7 +149,7 @@ pub(crate) struct AdoptOptions {
     pub(crate) controller_stopped: bool,
     /// The directory for the backup, unless none is taken.
     pub(crate) backup_folder: Option<PathBuf>,
-    pub(crate) dns_delay: Duration,
+    pub(crate) dns_delay: Option<Duration>,
     pub(crate) steps: StepFlags,
     pub(crate) timeout: Duration,
 }
@@ -154,8 +165,22 @@ impl AdoptOptions {
             voters: ensemble.replicas.get(),
             observe_only: self.observe_only,
             backs_up: self.backup_folder.is_some(),
-            dns_delay: self.dns_delay,
+            dns_delay: self.dns_delay(&ensemble.adoption_record()),
         }
+    }
+
+    pub(super) fn dns_delay(&self, adoption: &Adoption) -> Duration {
+        self.dns_delay
+            .or(adoption.dns_delay)
+            .unwrap_or(DEFAULT_DNS_DELAY)
+    }
+
+    /// Adds `--dns-delay` to the record, for later runs.
+    pub(super) fn remembered_in(&self, mut ensemble: Ensemble) -> Ensemble {
+        if let Some(adoption) = ensemble.adoption.as_mut().filter(|it| it.is_in_progress()) {
+            adoption.dns_delay = self.dns_delay.or(adoption.dns_delay);
+        }
+        ensemble
     }
 
     pub(super) fn refusal(&self, why: &str) -> Error {
@@ -165,20 +190,19 @@ impl AdoptOptions {
         )
     }
 
-    /// Returns the flags that a later run must repeat, because the record does not have them.
+    /// Returns the flags that a later run must repeat, because the record may not have them.
     pub(super) fn flags(&self, observe_only: bool) -> String {
         let backup = match self.backup_folder.as_ref().map(|it| it.to_string_lossy()) {
             Some(folder) => (folder != ".").then(|| format!("--save-to {}", shell::quote(&folder))),
             None => Some("--no-backup".to_owned()),
         };
-        let delay =
-            Some(format!("{}s", self.dns_delay.as_secs())).filter(|it| it != DEFAULT_DNS_DELAY);
         let flags = [
             observe_only.then(|| "--observe".to_owned()),
             self.controller_stopped
                 .then(|| "--controller-stopped".to_owned()),
             backup,
-            delay.map(|it| format!("--dns-delay {it}")),
+            self.dns_delay
+                .map(|it| format!("--dns-delay {}s", it.as_secs())),
         ];
         flags
             .into_iter()

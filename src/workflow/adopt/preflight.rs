@@ -232,6 +232,8 @@ fn refreshed(
     }
     Ok(existing.with_adoption(Adoption {
         source: now.source,
+        pod_names: now.pod_names,
+        node: now.node,
         ..before
     }))
 }

@@ -29,6 +29,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::FIRST_TEMPORARY_ID;
 use crate::ensemble::adoption::Method;
+use crate::ensemble::adoption::Phase;
 use crate::ensemble::adoption::observed::AdoptionState;
 use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::intent::security_settings::TlsStage;
@@ -75,6 +76,7 @@ pub(super) async fn drive(
         pace: &pace,
         waiting_for: &waiting_for,
         applied: None,
+        has_warned_of_endpoints: false,
         routing_changed: None,
         progress: Progress::new(context.ui),
     };
@@ -112,6 +114,7 @@ struct AdoptReconciler<'a> {
     applied: Option<Ensemble>,
     /// When the current routing was applied.
     routing_changed: Option<Instant>,
+    has_warned_of_endpoints: bool,
     progress: Progress<'a>,
 }
 
@@ -149,10 +152,13 @@ impl Reconciler for AdoptReconciler<'_> {
             Ok(old) => old,
             Err(fault) => return self.retry_after(fault),
         };
-        let state = AdoptionState {
+        let mut state = AdoptionState {
             old,
             new: new_servers(&seen),
         };
+        if (adoption.method, adoption.phase) == (Method::Swap, Phase::MovingVotes) {
+            Box::pin(self.read_votes_on_disks(&seen, &mut state)).await;
+        }
         let run = AdoptRun {
             steps: self.steps.borrow().clone(),
             routing_age: self.routing_changed.get_or_insert(at).elapsed(),
@@ -221,6 +227,22 @@ impl Reconciler for AdoptReconciler<'_> {
 }
 
 impl AdoptReconciler<'_> {
+    /// Without a quorum, only the new servers' disks show whether the old pods may return.
+    async fn read_votes_on_disks(&self, seen: &Observed, state: &mut AdoptionState) {
+        if !state.holds_back_old_pod() || state.new.values().any(|it| it.member_list.is_some()) {
+            return;
+        }
+        for (id, server) in &mut state.new {
+            if let Some(pod) = seen
+                .members
+                .get(&ServerId::any(*id))
+                .and_then(|it| it.pod.as_ref())
+            {
+                server.has_vote_on_disk = self.context.cluster.has_vote_on_disk(pod, *id).await;
+            }
+        }
+    }
+
     /// A step that stops a server is recorded before it is performed, and any other afterwards.
     async fn perform_and_record(
         &mut self,
@@ -274,7 +296,16 @@ impl AdoptReconciler<'_> {
         );
         match step {
             AdoptStep::TestDns => {
-                Box::pin(long_steps::test_dns(context, self.options, &adoption)).await?;
+                Box::pin(long_steps::test_dns(context, self.options, ensemble)).await?;
+            }
+            AdoptStep::PullImage => {
+                Box::pin(long_steps::pull_image(
+                    context,
+                    self.options,
+                    ensemble,
+                    seen,
+                ))
+                .await?;
             }
             AdoptStep::BackUpSource => Box::pin(long_steps::back_up(context, self.options)).await?,
             AdoptStep::Resize => {
@@ -286,7 +317,9 @@ impl AdoptReconciler<'_> {
                 ))
                 .await?;
             }
-            AdoptStep::Commit if adoption.method != Method::Copy => {
+            AdoptStep::Commit | AdoptStep::CloseSource { .. }
+                if adoption.can_undo() && adoption.stopped.is_empty() =>
+            {
                 if let Some(workload) = context.cluster.changing_workload(&adoption.source).await? {
                     return Err(self.options.refusal(&format!(
                         "{workload} was scaled, or has not finished a rollout"
@@ -400,12 +433,18 @@ impl AdoptReconciler<'_> {
             force: true,
             ..ApplyOptions::default()
         };
-        Box::pin(self.context.cluster.apply_adoption(
+        let denial = Box::pin(self.context.cluster.apply_adoption(
             &ensemble,
             &ensemble.adoption_record(),
             options,
         ))
         .await?;
+        if let Some(denial) = denial.filter(|_| !self.has_warned_of_endpoints) {
+            self.has_warned_of_endpoints = true;
+            self.context
+                .ui
+                .warning(&long_steps::without_endpoints(self.context, &denial));
+        }
         self.applied = Some(ensemble);
         Ok(())
     }

@@ -1,5 +1,9 @@
 //! Undoes an adoption that has not passed its point of no return.
 
+use std::time::Duration;
+
+use k8s_openapi::api::core::v1::Service;
+
 use crate::cluster::Cluster;
 use crate::cluster::change::delete;
 use crate::cluster::change::delete::OwnedObject;
@@ -11,10 +15,12 @@ use crate::engine::ensemble_lookup::require_intent;
 use crate::engine::lease::ChangeLease;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::adoption::ADOPTING;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::Phase;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::plan::adopt::SELECTOR_DELAY;
 use crate::plan::adopt::step::AdoptStep;
 use crate::poll;
 use crate::workflow::adopt::options::AdoptOptions;
@@ -24,6 +30,7 @@ pub(super) fn undo_steps(adoption: &Adoption) -> Vec<AdoptStep> {
     restart
         .into_iter()
         .chain([AdoptStep::DeleteNewEnsemble])
+        .chain(adoption.has_pinned_names().then_some(AdoptStep::UnpinNames))
         .collect()
 }
 
@@ -78,17 +85,36 @@ pub(super) async fn undo(
     {
         return Err(options.refusal("another command has taken over"));
     }
-    for step in undo_steps(&adoption) {
-        context.ui.status(&step.to_string());
-        poll::until(options.timeout, || async {
-            let result = match step {
-                AdoptStep::RestartSource => cluster
-                    .restart_source(&adoption, lease.fence_token(&id))
-                    .await
-                    .map(Some),
-                _ => delete_remaining(cluster, &adoption, lease.fence_token(&id)).await,
-            };
-            match result {
+    let (fence, dns_delay) = (lease.fence_token(&id), options.dns_delay(&adoption));
+    let perform = async |step: Option<&AdoptStep>| match step {
+        Some(AdoptStep::RestartSource) => {
+            cluster.restart_source(&adoption, fence).await?;
+            cluster
+                .reopen_source(&ensemble, &adoption, fence)
+                .await
+                .map(Some)
+        }
+        Some(AdoptStep::UnpinNames) => unpin_names(cluster, &adoption, dns_delay, fence)
+            .await
+            .map(Some),
+        Some(_) => delete_remaining(cluster, &adoption, fence).await,
+        // The intent is deleted after the last step, so that another run can continue until then.
+        None => {
+            let objects = cluster.owned_objects(name).await?;
+            cluster.check_fence(fence).await?;
+            cluster.remove_all(&objects).await.map(Some)
+        }
+    };
+    for step in undo_steps(&adoption).iter().map(Some).chain([None]) {
+        let mut timeout = options.timeout;
+        if let Some(step) = step {
+            context.ui.status(&step.to_string());
+            if *step == AdoptStep::UnpinNames {
+                timeout = timeout.saturating_add(dns_delay);
+            }
+        }
+        poll::until(timeout, || async {
+            match Box::pin(perform(step)).await {
                 Err(fault) if fault.is_transient() || fault.is_stale() && lease.is_held().await => {
                     Ok(None)
                 }
@@ -100,7 +126,29 @@ pub(super) async fn undo(
     Ok(())
 }
 
-/// Deletes the intent last, when the old server serves again, so that another run can continue until then.
+/// The name resolves throughout, and its pinned address serves until no client has it cached.
+async fn unpin_names(
+    cluster: &Cluster,
+    adoption: &Adoption,
+    dns_delay: Duration,
+    fence: Fence<'_>,
+) -> Result<(), Fault> {
+    for (name, service) in &adoption.source.services {
+        if service.is_headless {
+            cluster.restore_selector(name, fence).await?;
+            tokio::time::sleep(SELECTOR_DELAY).await;
+            cluster.check_fence(fence).await?;
+            cluster.delete_records(name).await?;
+        }
+    }
+    tokio::time::sleep(dns_delay).await;
+    cluster.check_fence(fence).await?;
+    cluster
+        .delete_if_labelled::<Service>(&fence.name.inherited_service(), ADOPTING)
+        .await
+}
+
+/// Deletes all but the intent. Returns a value when that is done, and the old server serves again.
 async fn delete_remaining(
     cluster: &Cluster,
     adoption: &Adoption,
@@ -112,9 +160,10 @@ async fn delete_remaining(
         cluster.delete_gated_pods(adoption).await?;
     }
     let has_pods = !cluster.remaining_pods(fence.name).await?.is_empty();
-    let (intent, others): (Vec<OwnedObject>, Vec<OwnedObject>) = objects
+    let others: Vec<OwnedObject> = objects
         .into_iter()
-        .partition(|it| it.kind == delete::Kind::ConfigMap && it.name == fence.name.intent());
+        .filter(|it| it.kind != delete::Kind::ConfigMap || it.name != fence.name.intent())
+        .collect();
     for object in others
         .iter()
         .filter(|it| !it.going && (!has_pods || it.kind == delete::Kind::StatefulSet))
@@ -133,6 +182,5 @@ async fn delete_remaining(
     {
         return Ok(None);
     }
-    cluster.delete_test_record(adoption).await?;
-    cluster.remove_all(&intent).await.map(Some)
+    cluster.delete_trials(fence.name, adoption).await.map(Some)
 }

@@ -37,7 +37,7 @@ pub(crate) fn pod_name(id: u8) -> String {
 /// Names every member by the DNS name of its old pod.
 pub(crate) fn with_pod_names(mut list: MemberList) -> MemberList {
     for (id, line) in &mut list.lines {
-        line.host = format!("{}.old-headless", pod_name(*id));
+        line.host = format!("{}.old-headless.default.svc.cluster.local", pod_name(*id));
     }
     list
 }
@@ -157,7 +157,7 @@ pub(crate) fn script_output(pod: &Value, list: &str, argument: &str) -> Option<S
             .as_str()
             .unwrap()
             .to_owned(),
-        host if host.contains(".old-headless.") => "0".to_owned(),
+        host if host.contains(".zk-adoption.") => "0".to_owned(),
         _ => return None,
     };
     Some(text + "\0")

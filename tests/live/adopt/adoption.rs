@@ -119,6 +119,13 @@ impl<'a> Adoption<'a> {
         println!("the command was killed {kills} times");
     }
 
+    /// Kills the command at every step, until it has printed a line that contains `text`.
+    #[track_caller]
+    pub(super) fn kill_at(&self, text: &str) {
+        let mut runner = self.runner();
+        while !runner.run_until_killed().expect(text).contains(text) {}
+    }
+
     #[track_caller]
     fn runner(&self) -> StepRunner {
         StepRunner::new(&self.command(&[]), &self.run(&["--dry-run"]).ok())
@@ -137,6 +144,14 @@ impl<'a> Adoption<'a> {
             .iter()
             .flat_map(|it| acknowledged(&it.written))
             .collect()
+    }
+
+    /// Stops the writers, and reads their writes under every old name.
+    #[track_caller]
+    pub(super) fn assert_no_write_is_lost(self) {
+        for (written, _) in self.writers.map(Writing::stop_and_count_expired_sessions) {
+            assert_old_names_serve(self.source, &written);
+        }
     }
 
     /// Stops the writers, reads their writes from every new server and under every old name,
@@ -222,6 +237,7 @@ pub(super) fn assert_taken_over(source: &Source<'_>, zk: &Ensemble<'_>) {
             "{name} is not inherited: {status}"
         );
     }
+    assert_endpoints_have_pod_names(source, zk);
     assert_eq!(zk.namespace.zk(&["diff", zk.name]).ok(), "");
     for pod in list(zk.namespace, "pod") {
         let is_new = pod["metadata"]["labels"]["app.kubernetes.io/managed-by"] == "kubectl-zk";
@@ -230,6 +246,31 @@ pub(super) fn assert_taken_over(source: &Source<'_>, zk: &Ensemble<'_>) {
             "{} runs",
             pod["metadata"]["name"]
         );
+    }
+}
+
+/// The test bed's DNS does not read Endpoints, so this checks the objects that kube-dns would read.
+#[track_caller]
+fn assert_endpoints_have_pod_names(source: &Source<'_>, zk: &Ensemble<'_>) {
+    let namespace = source.namespace;
+    for (pod, service) in source
+        .server_names
+        .iter()
+        .filter_map(|it| it.split_once('.'))
+    {
+        let path = format!("-o=jsonpath={{.subsets[*].addresses[?(@.hostname=='{pod}')].ip}}");
+        assert_eq!(
+            namespace
+                .kubectl(&["get", "endpoints", service, &path])
+                .exits_with(0)
+                .stdout,
+            namespace.field(
+                "service",
+                &format!("{}-inherited", zk.name),
+                ".spec.clusterIP"
+            )
+        );
+        assert!(namespace.get("service", service)["spec"]["selector"].is_null());
     }
 }
 

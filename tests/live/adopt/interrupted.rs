@@ -55,6 +55,63 @@ fn seats_killed_at_every_step_while_old_servers_die_and_return() {
     );
 }
 
+#[live_test(tier = full, area = adopt, minutes = 4)]
+fn a_swap_continues_after_the_gate_has_held_back_a_majority() {
+    let namespace = Namespace::new("adopt-gate");
+    let source = helm::install(&namespace, 3, &["reconfig=true"]);
+    let mut adoption = Adoption::prepare(&source);
+    adoption.sessions_may_expire = true;
+    adoption.kill_at("lead the old client Services");
+    // This is the last request before the swap.
+    let gate = r#"--patch={"spec": {
+        "updateStrategy": {"type": "OnDelete", "rollingUpdate": null},
+        "template": {"spec": {"schedulingGates": [{"name": "kubectl-zk/adopted"}]}}}}"#;
+    namespace
+        .kubectl(&["patch", "statefulset", source.name, "--type=merge", gate])
+        .ok();
+    namespace
+        .kubectl(&["delete", "pod", "bn-zookeeper-0", "bn-zookeeper-1"])
+        .ok();
+    adoption
+        .run(&[])
+        .exits_with(0)
+        .stderr_contains("let the old pods start again");
+    adoption.verify(
+        "a Helm release that lost two pods just before the swap",
+        "swap",
+    );
+}
+
+#[live_test(tier = full, area = adopt, minutes = 2)]
+fn a_copy_fails_early_without_its_image_and_can_be_undone() {
+    let namespace = Namespace::new("adopt-pull");
+    let source = helm::install(&namespace, 1, &[]);
+    let adoption = Adoption::prepare(&source);
+    let before = objects(&namespace);
+    adoption
+        .run(&["--image=registry.invalid/zookeeper:3.9.5"])
+        .exits_with(1)
+        .stderr_contains("cannot be pulled")
+        .stderr_contains("the old server still serves");
+    adoption.run(&["--undo"]).ok();
+    await_until("only the untouched source is left", || {
+        objects(&namespace) == before
+    });
+
+    let services = || {
+        ["bn-zookeeper", "bn-zookeeper-headless"]
+            .map(|it| namespace.get("service", it)["spec"].take())
+    };
+    let before = services();
+    adoption.kill_at("start temporary server");
+    assert_ne!(services(), before);
+    adoption.run(&["--undo"]).ok();
+    assert_eq!(services(), before);
+    assert!(namespace.get("service", "zk-inherited").is_null());
+    adoption.await_writes();
+    adoption.assert_no_write_is_lost();
+}
+
 /// Joins without a vote, takes an exact backup of the source, and leaves everything as it was.
 #[track_caller]
 fn observe_and_undo(source: &Source<'_>, adoption: &Adoption<'_>) {

@@ -77,6 +77,7 @@ fn adoption_may_need(ensemble: &Ensemble, object: &str) -> bool {
         None | Some(Phase::Undoing) => false,
         Some(Phase::Done) => {
             object.starts_with("endpointslice.")
+                || object.starts_with("endpoints/")
                 || object == format!("service/{}", ensemble.name.inherited_service())
         }
         Some(_) => true,

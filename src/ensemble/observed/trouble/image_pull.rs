@@ -21,7 +21,7 @@ impl Pod {
     }
 
     /// A failed pull is final if the registry refused it or cannot be found. Throttling, timeouts and unknown errors are not.
-    pub(super) fn diagnose_image_pull(&self, seen: &Observed) -> Option<Trouble> {
+    pub(crate) fn diagnose_image_pull(&self, seen: &Observed) -> Option<Trouble> {
         let (reason, message) = self.waiting.as_ref()?;
         let why = self.pull_error(if message.is_empty() { reason } else { message });
         let lasting = match reason.as_str() {

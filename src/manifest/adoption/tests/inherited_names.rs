@@ -10,8 +10,9 @@ use crate::ensemble::adoption::Phase;
 use crate::ensemble::adoption::tests::fixture::new_ensemble;
 use crate::ensemble::adoption::tests::fixture::record;
 use crate::ensemble::intent::labels;
+use crate::manifest::adoption::dns_records::endpoint_slice;
 use crate::manifest::adoption::inherited_names::alias_service;
-use crate::manifest::adoption::inherited_names::endpoint_slice;
+use crate::manifest::adoption::inherited_names::closing_patch;
 use crate::manifest::adoption::inherited_names::mixed_service_patch;
 use crate::manifest::adoption::inherited_names::moved_pod_names;
 use crate::manifest::adoption::inherited_names::service_patch;
@@ -150,4 +151,19 @@ fn a_shared_service_never_selects_the_old_pods_that_stop_first() {
     );
     assert_eq!(patch["spec"]["ports"][0]["targetPort"], 2181);
     assert_eq!(patch["spec"]["ports"][1]["targetPort"], "closed");
+}
+
+#[test]
+fn the_service_of_a_closed_voter_keeps_its_quorum_ports() {
+    let adoption = with_one_seat();
+    let closed = |id: u8| {
+        let mut service = adoption.source.services["old"].clone();
+        service.servers = [id].into();
+        closing_patch(&new_ensemble(3).name, &adoption, &service, &live())
+    };
+    assert_eq!(closed(1), None);
+    assert_eq!(
+        closed(2).unwrap()["spec"],
+        json!({"ports": [{"port": 2181, "nodePort": 30181, "targetPort": "closed"}, {"port": 2888}, {"port": 3888}]})
+    );
 }

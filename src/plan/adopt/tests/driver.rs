@@ -13,6 +13,7 @@ use crate::ensemble::adoption::Phase;
 use crate::plan::adopt;
 use crate::plan::adopt::AdoptNext;
 use crate::plan::adopt::AdoptRun;
+use crate::plan::adopt::ENDPOINT_DELAY;
 use crate::plan::adopt::step::AdoptStep;
 use crate::plan::adopt::tests::invariants;
 use crate::plan::adopt::tests::invariants::Verdict;
@@ -96,8 +97,10 @@ impl State {
     pub(super) fn planner_run(&self) -> AdoptRun {
         AdoptRun {
             steps: self.steps.clone(),
-            routing_age: if self.world.has_cached_names {
+            routing_age: if self.world.closed.values().any(|is_known| !is_known) {
                 Duration::ZERO
+            } else if self.world.has_cached_names {
+                ENDPOINT_DELAY
             } else {
                 Duration::MAX
             },
@@ -167,6 +170,10 @@ impl State {
                     .filter(|it| it.side == Side::New)
                     .for_each(Server::remove);
                 self.is_deleted = self.world.is_settled();
+                if self.is_deleted && self.record.has_pinned_names() {
+                    self.world.publishes_pod_addresses = true;
+                    self.world.name_targets.clear();
+                }
                 Action::DeleteNew
             }
             Action::RecordUndo | Action::Exit => Action::Exit,
@@ -180,6 +187,13 @@ impl State {
             AdoptNext::Do(step @ AdoptStep::StopSource { .. }) => Action::Record(step),
             AdoptNext::Refuse(_) if self.record.phase == Phase::Undoing => Action::Exit,
             AdoptNext::Refuse(_) if is_back && self.record.can_undo() => Action::RecordUndo,
+            AdoptNext::Wait(reason) if reason.starts_with("closing ") => {
+                self.world
+                    .closed
+                    .values_mut()
+                    .for_each(|is_known| *is_known = true);
+                Action::Decide
+            }
             _ if is_back => return Err("an old server that comes back is stopped first"),
             AdoptNext::Refuse(_) | AdoptNext::Stuck(_) => {
                 return Err("the planner does not give up");

@@ -29,8 +29,11 @@ pub(super) fn check_request(
     let is_copy = scenario.first_record.method == Method::Copy;
     if phase <= Phase::Joining {
         require(
-            after.clients == Side::Old && after.name_targets.is_empty() && !after.is_detached,
-            "no name moves before the point of no return",
+            after.clients == Side::Old
+                && !after.is_detached
+                && (after.name_targets.is_empty()
+                    || is_copy && after.name_targets == "zk-inherited"),
+            "no name leaves the old servers before the point of no return",
         )?;
         require(
             is_copy || before.on(Side::Old).eq(after.on(Side::Old)),
@@ -51,12 +54,35 @@ pub(super) fn check_request(
         )?;
     }
     check_votes(is_copy, before, after)?;
+    check_names(scenario, before, after)?;
     require(
         has_backend(after)
             || !has_backend(before) && before.clients == after.clients
             || after.voters().count() == 1 && !after.has_quorum(),
         "the client Service has a backend, unless the only voter restarts",
     )
+}
+
+/// A client that dials the address of a deleted pod waits for its connect timeout.
+fn check_names(scenario: &Scenario, before: &World, after: &World) -> Verdict {
+    let record = &scenario.first_record;
+    let is_swap = record.method == Method::Swap;
+    for (was, is) in before.servers.iter().zip(&after.servers) {
+        if (was.side, was.pod, is.pod) != (Side::Old, Pod::InSync, Pod::Terminating) {
+            continue;
+        }
+        if is_swap || record.pod_names.is_some() {
+            require(
+                !before.publishes_pod_addresses && !before.has_cached_names,
+                "no server stops while a name leads to its pod's address",
+            )?;
+        }
+        require(
+            is_swap || before.closed.get(&was.id) == Some(&true),
+            "no server stops while its Service sends it new clients",
+        )?;
+    }
+    Ok(())
 }
 
 fn check_votes(is_copy: bool, before: &World, after: &World) -> Verdict {
@@ -157,6 +183,10 @@ pub(super) fn check_undone(scenario: &Scenario, world: &World) -> Verdict {
     require(
         serving.count() == scenario.first_record.source.servers.len(),
         "all old servers serve after an undo",
+    )?;
+    require(
+        world.publishes_pod_addresses && world.name_targets.is_empty() && world.closed.is_empty(),
+        "all names lead to the old pods after an undo",
     )?;
     require(
         world.on(Side::New).count() == 0,

@@ -1,8 +1,10 @@
 //! A model of the old and the new servers: their pods, votes and Services, and what a probe sees.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::Service;
+use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
 use crate::ensemble::Membership;
 use crate::ensemble::Mode;
@@ -19,7 +21,9 @@ use crate::ensemble::adoption::observed::Serving;
 use crate::ensemble::adoption::tests::fixture::old_workload;
 use crate::ensemble::membership::ServerLine;
 use crate::manifest::adoption::inherited_names::moved_pod_names;
+use crate::manifest::adoption::inherited_names::old_alias_service;
 use crate::manifest::adoption::inherited_names::service_patch;
+use crate::manifest::adoption::servers::old_peer_service;
 use crate::manifest::adoption::source_patches::fence_patch;
 use crate::plan::adopt::tests::scenario::Scenario;
 use crate::plan::adopt::tests::scenario::Template;
@@ -64,6 +68,10 @@ pub(super) struct World {
     /// The Services to which the old pods' names lead.
     pub(super) name_targets: String,
     pub(super) has_cached_names: bool,
+    /// Whether the headless Service selects the old pods, so that DNS has their addresses.
+    pub(super) publishes_pod_addresses: bool,
+    /// The old servers whose own Service refuses new clients, and whether kube-proxy knows that yet.
+    pub(super) closed: BTreeMap<u8, bool>,
     pub(super) is_detached: bool,
 }
 
@@ -123,6 +131,8 @@ impl World {
             clients: Side::Old,
             name_targets: String::new(),
             has_cached_names: false,
+            publishes_pod_addresses: true,
+            closed: BTreeMap::new(),
             is_detached: false,
         }
     }
@@ -201,6 +211,12 @@ impl World {
                 self.server(Side::New, *id).remove();
             }
         }
+        if record.phase != Phase::Undoing {
+            self.move_names(scenario, record);
+        }
+    }
+
+    fn move_names(&mut self, scenario: &Scenario, record: &Adoption) {
         let (name, services) = (&scenario.ensemble.name, &record.source.services);
         if self.clients == Side::Old
             && service_patch(name, record, &services["old"], &Service::default()).is_some()
@@ -211,6 +227,25 @@ impl World {
         let targets: String = names.into_iter().map(|(_, target)| target).collect();
         self.has_cached_names |= targets != self.name_targets;
         self.name_targets = targets;
+        self.publishes_pod_addresses =
+            service_patch(name, record, &services["old-headless"], &Service::default()).is_none();
+        for (id, server) in &record.source.servers {
+            let own = match record.method {
+                _ if self.closed.contains_key(id) => continue,
+                Method::Swap => continue,
+                Method::Seats => old_peer_service(&scenario.ensemble, record, *id, server),
+                Method::Copy => old_alias_service(&scenario.ensemble, record),
+            };
+            let spec = own.spec.unwrap();
+            let has_client_port = spec
+                .ports
+                .unwrap()
+                .iter()
+                .any(|it| it.target_port == Some(IntOrString::Int(2181)));
+            if !has_client_port || spec.selector.as_ref() != Some(&server.selector) {
+                self.closed.insert(*id, false);
+            }
+        }
     }
 
     /// Follows `Cluster::fence_source`. A StatefulSet keeps its lowest ordinals, whatever the record says.
@@ -227,6 +262,7 @@ impl World {
 
     pub(super) fn restart_source(&mut self, record: &Adoption) {
         for id in &record.stopped {
+            self.closed.remove(id);
             let server = self.server(Side::Old, *id);
             (server.desired, server.is_brought_back) = (Some(Template::default()), false);
             if server.pod == Pod::Stray {
@@ -302,6 +338,7 @@ impl World {
                         is_ready: serving.is_some(),
                         is_outdated,
                         is_stuck: false,
+                        has_vote_on_disk: None,
                     },
                 );
             }

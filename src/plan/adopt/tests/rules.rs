@@ -11,6 +11,8 @@ use crate::ensemble::adoption::observed::Serving;
 use crate::ensemble::membership::ServerLine;
 use crate::plan::adopt;
 use crate::plan::adopt::AdoptNext;
+use crate::plan::adopt::inspection::Inspection;
+use crate::plan::adopt::source_record::initial_record;
 use crate::plan::adopt::step::AdoptStep;
 use crate::plan::adopt::tests::driver::State;
 use crate::plan::adopt::tests::model::Side;
@@ -78,6 +80,7 @@ fn a_voter_that_responds_without_being_in_sync_holds_up_every_disruption() {
                 it,
                 AdoptStep::Commit
                     | AdoptStep::Swap { .. }
+                    | AdoptStep::CloseSource { .. }
                     | AdoptStep::StopSource { .. }
                     | AdoptStep::RestartServer { .. }
             )
@@ -138,7 +141,7 @@ fn a_member_list_that_someone_changed_is_not_swapped() {
 
 #[test]
 fn no_seat_is_vacated_during_a_rollout() {
-    let stop = AdoptStep::StopSource {
+    let stop = AdoptStep::CloseSource {
         servers: [3].into(),
     };
     assert_waits(
@@ -222,5 +225,63 @@ fn an_outdated_seat_that_cannot_join_is_restarted_only_while_the_others_serve() 
             next == AdoptNext::Do(AdoptStep::RestartServer { server: 3 }),
             others_serve
         );
+    }
+}
+
+#[test]
+fn without_a_quorum_the_gate_is_removed_only_if_no_disk_has_the_swap() {
+    for on_last_disk in [Some(false), Some(true), None] {
+        let next = instead_of(Method::Swap, &swap(), |state| {
+            for server in state.old.values_mut() {
+                *server = OldServer {
+                    is_gated: true,
+                    ..OldServer::default()
+                };
+            }
+            for server in state.new.values_mut() {
+                *server = NewServer {
+                    has_vote_on_disk: Some(false),
+                    ..NewServer::default()
+                };
+            }
+            new(state, 93).has_vote_on_disk = on_last_disk;
+        });
+        if on_last_disk == Some(false) {
+            assert_eq!(next, AdoptNext::Do(AdoptStep::UngateSource));
+        } else {
+            assert_waits(&next, "scheduling gate");
+        }
+    }
+}
+
+#[test]
+fn a_closed_server_is_not_stopped_during_an_election() {
+    let stop = AdoptStep::StopSource {
+        servers: [3].into(),
+    };
+    let next = instead_of(Method::Seats, &stop, |state| {
+        for server in state.old.values_mut() {
+            server.serving = None;
+        }
+    });
+    assert_waits(&next, "several voters");
+}
+
+#[test]
+fn names_are_pinned_unless_a_server_would_bind_to_the_pinned_address() {
+    for (host, listens_on_all, is_pinned) in [
+        ("old-0.old-headless.demo.svc.cluster.local", false, true),
+        ("0.0.0.0", false, true),
+        ("old-0.old-headless", true, true),
+        ("old-0.old-headless", false, false),
+        ("old-0.old-headless.demo.svc", false, false),
+        ("old-0.old-headless.demo.svc.cluster.local.", false, false),
+    ] {
+        let mut found = Inspection::chart(3);
+        found.servers[0].config.add_entries(&format!(
+            "server.1={host}:2888:3888\nquorumListenOnAllIPs={listens_on_all}"
+        ));
+        let record = initial_record(&found, &[].into());
+        assert_eq!(record.pod_names.is_some(), is_pinned, "{host}");
     }
 }

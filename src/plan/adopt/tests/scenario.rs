@@ -11,6 +11,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::Phase;
+use crate::ensemble::adoption::PodNames;
 use crate::ensemble::adoption::tests::fixture;
 use crate::manifest::adoption::servers::adoption_server;
 use crate::plan::adopt::AdoptGoal;
@@ -36,7 +37,10 @@ impl Scenario {
     pub(super) fn new(method: Method, old_ids: RangeInclusive<u8>, voters: u8) -> Self {
         Self {
             ensemble: fixture::new_ensemble(voters),
-            first_record: fixture::record(method, old_ids),
+            first_record: Adoption {
+                pod_names: (method != Method::Swap).then_some(PodNames::Unpinned),
+                ..fixture::record(method, old_ids)
+            },
             goal: AdoptGoal {
                 final_ids: (1..=voters).collect(),
                 voters,
@@ -51,6 +55,12 @@ impl Scenario {
 
     fn with_quorum_sasl(mut self) -> Self {
         self.first_record.quorum_sasl = true;
+        self
+    }
+
+    /// The servers bind by DNS, or an earlier release wrote the record.
+    fn without_pinning(mut self) -> Self {
+        self.first_record.pod_names = None;
         self
     }
 
@@ -77,6 +87,11 @@ impl Scenario {
                 of(1..=5, 5),
                 of(0..=4, 3),
             ]);
+        }
+        match method {
+            Method::Swap => {}
+            Method::Seats => all.push(of(1..=3, 3).without_pinning()),
+            Method::Copy => all.push(of(1..=1, 1).without_pinning()),
         }
         all
     }

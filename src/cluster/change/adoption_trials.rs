@@ -1,0 +1,61 @@
+//! Creates and deletes the objects with which an adoption tests DNS and pulls its image.
+
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::Service;
+use k8s_openapi::api::discovery::v1::EndpointSlice;
+use kube::api::DeleteParams;
+
+use crate::cluster::Cluster;
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::fault::Fault;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::adoption::Adoption;
+use crate::manifest::adoption::dns_records::DnsRecord;
+use crate::manifest::adoption::dns_records::endpoint_slice;
+use crate::manifest::adoption::dns_records::endpoints;
+use crate::manifest::adoption::dns_records::slice_name;
+use crate::manifest::adoption::trials::TRIAL;
+
+impl Cluster {
+    /// Publishes a record in the same ways as the old pods' names. Returns the reason if Endpoints
+    /// are denied.
+    pub(crate) async fn add_test_record(
+        &self,
+        mut service: Service,
+        record: DnsRecord,
+        uses_endpoints: bool,
+    ) -> Result<Option<Fault>, Fault> {
+        let (records, options) = ([record], ApplyOptions::default());
+        (service.metadata, _) = self.apply_one(&service, options).await?;
+        self.apply_one(&endpoint_slice(&service, &records), options)
+            .await?;
+        if !uses_endpoints {
+            return Ok(None);
+        }
+        let denial = self.endpoints_denial(&service, &records).await?;
+        if denial.is_none() {
+            self.apply_one(&endpoints(&service, &records), options)
+                .await?;
+        }
+        Ok(denial)
+    }
+
+    pub(crate) async fn delete_trials(
+        &self,
+        name: &EnsembleName,
+        adoption: &Adoption,
+    ) -> Result<(), Fault> {
+        let name = name.adoption();
+        if let Some(service) = adoption.source.headless_service() {
+            self.delete_records(&name).await?;
+            self.delete_if_labelled::<Service>(&name, TRIAL).await?;
+            // An interrupted run of an earlier release may have left this record.
+            self.delete_if_exists::<EndpointSlice>(
+                &(slice_name(service) + "-test"),
+                &DeleteParams::default(),
+            )
+            .await?;
+        }
+        self.delete_if_labelled::<StatefulSet>(&name, TRIAL).await
+    }
+}
