@@ -207,11 +207,12 @@ async fn write_subtree(
 
 /// Ends a change that took the session's own permission to list the subtree.
 fn finish_unverified(client: &ZnodeClient<'_>, has_new_children: bool) -> Result<(), Error> {
+    let flags = client.privileged_flags();
     if has_new_children {
         let text = "clients created znodes meanwhile, and this session may no longer list them to replace their ACLs";
-        return Err(Error::new(Kind::Refused, text).hint("use --superuser"));
+        return Err(Error::new(Kind::Refused, text).hint(format!("use {flags}")));
     }
-    client.context.ui.warning("the subtree was not listed again for new znodes, because this session may no longer read it; to check, repeat the command with --superuser");
+    client.context.ui.warning(&format!("the subtree was not listed again for new znodes, because this session may no longer read it; to check, repeat the command with {flags}"));
     Ok(())
 }
 

@@ -65,6 +65,15 @@ impl<'a> ZnodeClient<'a> {
         !self.flags.superuser && self.flags.login.is_none()
     }
 
+    /// Returns the flags that a hint offers to a session that lacks permissions.
+    pub(super) fn privileged_flags(&self) -> &'static str {
+        if self.seen.is_third_party() {
+            errors::THIRD_PARTY_LOGIN
+        } else {
+            "--superuser"
+        }
+    }
+
     /// Whether an ACL entry matches the credentials of `--login`. They are known once a session was opened.
     pub(super) fn is_named_by(&self, entry: &Acl) -> bool {
         let login = self.credentials.as_ref().zip(self.flags.login.as_ref());
@@ -189,7 +198,11 @@ impl<'a> ZnodeClient<'a> {
                 Kind::Usage,
                 "the auth scheme stands for the session's login, and this session is anonymous",
             )
-            .hint("use --login USER, or --superuser"));
+            .hint(if self.seen.is_third_party() {
+                format!("use {}", errors::THIRD_PARTY_LOGIN)
+            } else {
+                "use --login USER, or --superuser".to_owned()
+            }));
         }
         self.session().await?;
         let identities = match &self.credentials {
@@ -280,6 +293,7 @@ impl<'a> ZnodeClient<'a> {
             guard,
             acl.as_deref(),
             identities.as_deref(),
+            self.seen.is_third_party(),
         );
         let stale = stale_hashes::explain_refusal(
             self.context,

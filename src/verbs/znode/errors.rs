@@ -17,6 +17,9 @@ use crate::zookeeper::message::stat_and_acl::Acl;
 
 pub(super) const CONTINUE_HINT: &str = "run the same command again to continue";
 
+/// The plugin has no passwords for a third-party ensemble.
+pub(super) const THIRD_PARTY_LOGIN: &str = "--login USER --password-file FILE";
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
     Read,
@@ -124,6 +127,7 @@ pub(super) fn with_access_hints(
     guard: &ZnodePath,
     acl: Option<&[Acl]>,
     identities: Option<&[(String, String)]>,
+    is_third_party: bool,
 ) -> Error {
     let who = match &flags.login {
         Some(user) => format!("user {user}"),
@@ -147,6 +151,7 @@ pub(super) fn with_access_hints(
         .collect();
     let advice = match users.iter().find(|it| Some(**it) != flags.login.as_deref() && **it != "super") {
 _ if flags.superuser => "the server does not accept the superuser's password, which it reads only when it starts".to_owned(),
+_ if is_third_party => third_party_advice(flags, acl),
 Some(user) => format!("use --login {}, or --superuser", quote(&escape::name(user))),
 None if acl.is_none() && flags.login.is_none() => "use --login USER, or --superuser".to_owned(),
 None if flags.password_file.is_some() => "check the password and --auth-scheme, or use --superuser".to_owned(),
@@ -160,4 +165,25 @@ None => "use --superuser".to_owned(),
         .hint(format!("the ACL of {:?} is {acl}", guard.as_str()))
         .hint(format!("this session is {who} ({identities})"))
         .hint(advice)
+}
+
+fn third_party_advice(flags: &SessionFlags, acl: Option<&[Acl]>) -> String {
+    let login = acl.unwrap_or_default().iter().find_map(|it| {
+        let user = it.id.split(':').next()?;
+        let has_password = ["digest", "sasl"].contains(&it.scheme.as_str());
+        (has_password && Some(user) != flags.login.as_deref()).then_some((user, &it.scheme))
+    });
+    match (login, &flags.login, acl) {
+        (Some((user, scheme)), ..) => {
+            let user = quote(&escape::name(user));
+            format!("use --login {user} --password-file FILE --auth-scheme {scheme}")
+        }
+        (None, Some(_), _) => "check the user, the password and --auth-scheme".to_owned(),
+        (None, None, None) => {
+            format!("use {THIRD_PARTY_LOGIN}, with --auth-scheme sasl for a SASL user")
+        }
+        (None, None, Some(_)) => {
+            format!("if the servers have a superuser, name it with {THIRD_PARTY_LOGIN}")
+        }
+    }
 }

@@ -161,5 +161,6 @@ pub(super) fn require_children_allowed(client: &ZnodeClient<'_>, acl: &[Acl]) ->
         "nothing was created: the ACL {} would not let this session create children",
         acl_text::format(acl)
     );
-    Err(Error::new(Kind::Refused, text).hint("use --superuser, or another --acl"))
+    let hint = format!("use {}, or another --acl", client.privileged_flags());
+    Err(Error::new(Kind::Refused, text).hint(hint))
 }

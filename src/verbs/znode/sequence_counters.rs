@@ -84,7 +84,10 @@ pub(super) async fn skip_forbidden(
             "{} cannot be kept, so sequence numbers may repeat: this session may not create and delete children of {:?}",
             count(1 + forbidden.count(), "sequence counter"), first.as_str()
         ));
-        ui.hint("to keep every counter, run the same command with --superuser");
+        ui.hint(&format!(
+            "to keep every counter, run the same command with {}",
+            client.privileged_flags()
+        ));
     }
     ops.retain(|op| !owner(op).is_some_and(|it| is_forbidden(&it)));
     Ok(())
