@@ -39,7 +39,7 @@ const LAYOUT_KEYS: &[&str] = &[
     "4lw.",
     "admin.",
     "authProvider.",
-    "clientPort",
+    "clientPortAddress",
     "dataDir",
     "dataLogDir",
     "db.autocreate",
@@ -77,6 +77,9 @@ const UNPORTABLE_KEYS: &[&str] = &[
     "ssl",
     "syncEnabled",
 ];
+
+/// Keys that charts and guides set, but that ZooKeeper does not read.
+const IGNORED_KEYS: &[&str] = &["jaasLoginRenew", "requireClientAuthScheme"];
 
 /// The least memory for a source without a limit. The new servers have one, and the JVM needs room beside its heap.
 const LEAST_DERIVED_MEBIBYTES: i128 = 512;
@@ -256,13 +259,14 @@ impl SourceDefaults {
             setting::effective(&BTreeMap::new()),
             self.ensemble.effective_config(),
         ];
-        let mut dropped = Vec::new();
+        let (mut dropped, mut ignored) = (Vec::new(), Vec::new());
         let mut settings = config.settings();
         settings.entry("tickTime").or_insert(DEFAULT_TICK_TIME);
         for (key, value) in settings {
             let is_taken_as_flag = self.ensemble.security.require_auth.is_some()
                 && has_prefix(key, &["enforce.auth.", "sessionRequire"]);
             if is_taken_as_flag
+                || key == "clientPort"
                 || has_prefix(key, LAYOUT_KEYS)
                 || defaults
                     .iter()
@@ -280,15 +284,21 @@ impl SourceDefaults {
                 && (key, value) != ("autopurge.purgeInterval", "0")
             {
                 self.ensemble = candidate;
+            } else if IGNORED_KEYS.contains(&key) || is_system_property(key) {
+                ignored.push(key.to_owned());
             } else {
                 dropped.push(key.to_owned());
             }
         }
         self.note("settings", dropped);
+        self.note(
+            "keys that had no effect, because ZooKeeper does not read them from zoo.cfg",
+            ignored,
+        );
         let properties = config
             .system_properties()
             .into_iter()
-            .filter(|(key, _)| *key == "jute.maxbuffer" || SYSTEM_PROPERTIES.contains(key));
+            .filter(|(key, _)| is_system_property(key));
         self.ensemble.jvm_flags = properties
             .map(|(key, value)| format!("-D{key}={value}"))
             .collect::<Vec<String>>()
@@ -357,6 +367,25 @@ impl SourceDefaults {
         );
         self.not_carried_over.push("the image, other JVM flags, pod labels, annotations and affinity to other pods, and the settings for metrics, the AdminServer and four-letter words".to_owned());
     }
+}
+
+/// Describes the memory, the heap and the CPU of each new server.
+pub(crate) fn describe_resources(ensemble: &Ensemble) -> String {
+    let (memory, heap) = (&ensemble.memory, ensemble.effective_heap_mebibytes());
+    let limit = ensemble.cpu_limit.as_ref();
+    // Kubernetes uses the limit as the default request.
+    let request = ensemble.cpu_request().or(limit);
+    let [request, limit] = [("request", request), ("limit", limit)].map(|(what, it)| {
+        it.map_or(format!("no CPU {what}"), |it| {
+            format!("a CPU {what} of {it}")
+        })
+    });
+    format!("{memory} of memory with a heap of {heap}Mi, {request} and {limit}")
+}
+
+/// Whether ZooKeeper reads a key only as a system property without the prefix `zookeeper.`.
+fn is_system_property(key: &str) -> bool {
+    key == "jute.maxbuffer" || SYSTEM_PROPERTIES.contains(&key)
 }
 
 fn quantity(

@@ -11,6 +11,7 @@ use crate::ensemble::formatting::format_member_counts;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::plan::adopt::inspection::Inspection;
+use crate::plan::adopt::source_defaults::describe_resources;
 use crate::plan::adopt::source_record::gitops_controller;
 
 pub(super) fn print(
@@ -73,8 +74,10 @@ pub(super) fn print(
 fn settings(ensemble: &Ensemble, adoption: &Adoption) -> Vec<String> {
     let members = format_member_counts(ensemble.replicas.get().into(), ensemble.observers.into());
     let mut lines = vec![format!(
-        "{}: {members}, image {}, {} of memory",
-        ensemble.name, ensemble.image, ensemble.memory
+        "{}: {members}, image {}, {}",
+        ensemble.name,
+        ensemble.image,
+        describe_resources(ensemble)
     )];
     if let Storage::Claim { size, class } = &ensemble.storage {
         lines.push(format!(

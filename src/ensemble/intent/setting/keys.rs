@@ -161,7 +161,8 @@ pub(crate) const KNOWN: &str = "
     X509AuthenticationProvider.superUser admin.commandURL admin.forceHttps admin.httpVersion admin.idleTimeout
     admin.needClientAuth admin.portUnification admin.rateLimiterIntervalInMS admin.restore.enabled
     admin.snapshot.enabled allowSaslFailedClients audit.enable audit.impl.class authProvider bitHashCacheSize
-    client.certReload client.portUnification clientPortListenBacklog closeSessionTxn.enabled cnxTimeout commitLogCount
+    client.certReload client.portUnification clientPortListenBacklog clientTcpKeepAlive closeSessionTxn.enabled
+    cnxTimeout commitLogCount
     commitProcessor.maxCommitBatchSize commitProcessor.maxReadBatchSize commitProcessor.numWorkerThreads
     commitProcessor.shutdownTimeout connectToLearnerMasterLimit connection_throttle_decrease_ratio
     connection_throttle_drop_decrease connection_throttle_drop_increase connection_throttle_fill_count

@@ -10,6 +10,7 @@ use crate::ensemble::intent::security_settings::TlsStage;
 use crate::manifest::pod::ensemble_pod_labels;
 use crate::plan::adopt::inspection::Inspection;
 use crate::plan::adopt::source_defaults::SourceDefaults;
+use crate::plan::adopt::source_defaults::describe_resources;
 use crate::plan::adopt::source_logins::SourceLogins;
 use crate::plan::adopt::tests::layout::object;
 use crate::plan::adopt::tests::layout::service;
@@ -60,6 +61,46 @@ fn only_portable_settings_are_taken() {
     assert_left(
         &found,
         "settings: autopurge.purgeInterval, leaderServes, skipACL, unknown",
+    );
+}
+
+#[test]
+fn settings_of_client_sockets_are_taken() {
+    let mut found = Inspection::pulsar()
+        .with_entries("clientPort=2181\nclientPortAddress=::\nclientPortListenBacklog=512");
+    found.servers[0].config.flags = vec!["-Dzookeeper.clientTcpKeepAlive=true".to_owned()];
+    let taken = defaults(&found);
+    assert_eq!(taken.ensemble.config["clientTcpKeepAlive"], "true");
+    assert_eq!(taken.ensemble.config["clientPortListenBacklog"], "512");
+    assert!(!taken.not_carried_over.concat().contains("clientPort"));
+}
+
+#[test]
+fn keys_without_an_effect_are_not_reported_as_lost_settings() {
+    let found = Inspection::chart(3)
+        .with_entries("requireClientAuthScheme=sasl\njaasLoginRenew=1\njute.maxbuffer=9");
+    assert_left(&found, "keys that had no effect");
+    assert_left(
+        &found,
+        "zoo.cfg: jaasLoginRenew, jute.maxbuffer, requireClientAuthScheme",
+    );
+    assert!(
+        !defaults(&found)
+            .not_carried_over
+            .concat()
+            .contains("settings:")
+    );
+}
+
+#[test]
+fn the_inherited_cpu_limit_and_the_new_heap_are_shown() {
+    let mut found = Inspection::chart(3);
+    found.leader_spec().containers[0].resources =
+        object(json!({"limits": {"memory": "384Mi", "cpu": "375m"}, "requests": {"cpu": "200m"}}));
+    found.servers[0].config.flags = vec!["-Xmx1024m".to_owned()];
+    assert_eq!(
+        describe_resources(&defaults(&found).ensemble),
+        "384Mi of memory with a heap of 230Mi, a CPU request of 200m and a CPU limit of 375m"
     );
 }
 
