@@ -1,6 +1,7 @@
 //! Third-party ensembles, including dangling Services and malicious pods. `tests/live` covers real
 //! layouts.
 
+mod hints;
 mod layouts;
 
 use std::time::Duration;

@@ -3,6 +3,7 @@
 //! shared table.
 
 pub(crate) mod deployment;
+mod disk_backup;
 mod layout;
 mod scenarios;
 mod unusual;

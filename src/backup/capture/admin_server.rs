@@ -43,8 +43,11 @@ const LISTEN_HINT: &str =
 /// The hint for a closed AdminServer port.
 const ADMIN_PORT_HINT: &str = "if admin.serverPort is another port, name it: --admin-port PORT";
 
-/// The hint for an ensemble in which no server can send its data.
-const COPY_DISK_HINT: &str = "copy the dataDir and dataLogDir of a server; backup --from, create --from and backup diff read such a folder";
+/// The hint for HTTP 403. `SnapshotCommand` requires all permissions on the root.
+const ROOT_ACL_HINT: &str = "the ACL of the root znode is restricted, and the AdminServer sends a snapshot only to a user with all permissions on it";
+
+/// The hint for an AdminServer that does not know the command.
+const VERSION_HINT: &str = "the AdminServer sends snapshots only from ZooKeeper 3.9 on";
 
 #[derive(Debug, thiserror::Error)]
 pub(super) enum AdminSnapshotError {
@@ -143,22 +146,24 @@ pub(super) fn fallback_error(
         Kind::Cluster,
         format!("cannot copy the data of server {id}: {cause}"),
     );
-    // The container runtime reports a closed port with several lines of internal detail.
-    let is_closed = match &second {
-        AdminSnapshotError::Admin(AdminError::Broken(why)) => {
-            why.kind() == io::ErrorKind::ConnectionRefused
+    let error = match &second {
+        // The container runtime reports a closed port with several lines of internal detail.
+        AdminSnapshotError::Admin(AdminError::Broken(why))
+            if why.kind() == io::ErrorKind::ConnectionRefused =>
+        {
+            let why = io::Error::other(format!("nothing listens at port {port}"));
+            error.caused_by(why).hint(ADMIN_PORT_HINT)
         }
-        _ => false,
-    };
-    let error = if is_closed {
-        let why = io::Error::other(format!("nothing listens at port {port}"));
-        error.caused_by(why).hint(ADMIN_PORT_HINT)
-    } else {
-        error.caused_by(second)
+        AdminSnapshotError::Admin(AdminError::Status { status: 403, .. }) => error
+            .caused_by("it denies access with HTTP 403")
+            .hint(ROOT_ACL_HINT),
+        AdminSnapshotError::Admin(AdminError::Command(why))
+            if why.starts_with("Unknown command") =>
+        {
+            error.caused_by(second).hint(VERSION_HINT)
+        }
+        _ => error.caused_by(second),
     };
     let listens = (!leader.is_standalone).then_some(LISTEN_HINT);
-    listens
-        .into_iter()
-        .chain([COPY_DISK_HINT])
-        .fold(error, Error::hint)
+    listens.into_iter().fold(error, Error::hint)
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use futures::future::join_all;
 
+use crate::backup::capture::disk_command::disk_command;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::servers_with_pods;
@@ -98,11 +99,10 @@ fn no_leader_error(
         None => error,
     };
     match (alone, failed) {
-        ([_, ..], _) => Error::new(
-            Kind::Refused,
-            format!("{begins}: {}", describe_standalone(alone)),
-        )
-        .hint(status),
+        ([_, ..], _) => {
+            let text = format!("{begins}: {}", describe_standalone(alone));
+            or_what_is_left(Error::new(Kind::Refused, text).hint(status))
+        }
         ([], Some(error)) if error.lacks.is_some() => error,
         ([], Some(error)) => {
             let text =
@@ -111,7 +111,7 @@ fn no_leader_error(
             or_what_is_left(error.hint(status))
         }
         ([], None) if seen.follows_unseen_leader() && !seen.external_voters().0.is_empty() => {
-            external_leader_error(seen, &begins)
+            or_what_is_left(external_leader_error(seen, &begins))
         }
         ([], None) => {
             let error = Error::new(Kind::Refused, format!("{begins}: no server leads"));
@@ -139,20 +139,22 @@ fn external_leader_error(seen: &Observed, begins: &str) -> Error {
             "back it up where the leader is; this shows its name there: kubectl zk status -n {it}"
         )
     });
-    let copy = "copy the dataDir and dataLogDir of a server; backup --from, create --from and backup diff read such a folder".to_owned();
-    hints
-        .chain([copy])
-        .fold(Error::new(Kind::Refused, text), Error::hint)
+    hints.fold(Error::new(Kind::Refused, text), Error::hint)
 }
 
-/// Returns a hint for copying a running server's disk. The hint uses `kubectl exec`, because no
-/// verb executes commands in a pod.
+/// Returns a hint for copying a running server's disk. The hint uses `kubectl exec`, which the Role
+/// of `backup` does not allow.
 fn disk_backup_hint(context: &Context<'_>, seen: &Observed) -> Option<String> {
     let name = &seen.name;
-    let ours = |pod: &Pod| pod.running && pod.name.starts_with(&format!("{name}-server-"));
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
-    let pod = &pods.find(|it| ours(it))?.name;
-    let exec = context.in_namespace(&format!("kubectl exec {pod}"));
+    let pod = pods.find(|it| it.running)?;
+    if seen.is_third_party() || !pod.name.starts_with(&format!("{name}-server-")) {
+        let command = disk_command(context, name, pod, None);
+        return Some(format!(
+            "to back up the files of one server, which may lack writes that the others have: {command}"
+        ));
+    }
+    let exec = context.in_namespace(&format!("kubectl exec {}", pod.name));
     let backup = context.in_namespace(&format!("kubectl zk backup {name} --from -"));
     Some(format!(
         "only if most of its servers are lost for good, back up the disk of each remaining server, and use the copy with the highest transaction: {exec} -- tar -C /data -cz version-2 | {backup}"

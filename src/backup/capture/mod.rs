@@ -2,6 +2,7 @@
 //! observer protocol, from an AdminServer as a fallback, or from a server's disk.
 
 mod admin_server;
+mod disk_command;
 mod find_leader;
 mod joined_server;
 mod observer;
@@ -14,6 +15,8 @@ use jiff::Timestamp;
 
 use crate::backup::archive_writer;
 use crate::backup::archive_writer::Backup;
+use crate::backup::capture::disk_command::data_directories;
+use crate::backup::capture::disk_command::disk_command;
 use crate::backup::capture::find_leader::Leader;
 use crate::backup::capture::find_leader::find_leader;
 use crate::backup::capture::observer::ReceiveError;
@@ -200,15 +203,21 @@ impl BackupCapture<'_> {
                 context.ui.status(says);
                 let snapshot =
                     admin_server::snapshot(context, self.name, server, self.folder).await;
-                let neither =
-                    |also| admin_server::fallback_error(&leader, server.admin_port(), &why, also);
-                let received = snapshot.map_err(neither)?;
-                return Ok((leader, received));
+                let error = match snapshot {
+                    Ok(received) => return Ok((leader, received)),
+                    Err(also) => {
+                        admin_server::fallback_error(&leader, server.admin_port(), &why, also)
+                    }
+                };
+                return Err(self.with_disk_hint(&leader, error).await);
             }
             let error = transfer_error(&leader, why);
             tries += 1;
-            if tries == TRIES || error.kind != Kind::Cluster {
+            if error.kind != Kind::Cluster {
                 return Err(error);
+            }
+            if tries == TRIES {
+                return Err(self.with_disk_hint(&leader, error).await);
             }
             // The retry after a first refusal is silent.
             if refused.is_none() || before.is_some() {
@@ -220,6 +229,19 @@ impl BackupCapture<'_> {
                 Err(_) => self.leader().await?,
             };
         }
+    }
+
+    async fn with_disk_hint(&self, leader: &Leader, error: Error) -> Error {
+        // A verb that only reads the tree may discard the error, and so executes nothing in the pod.
+        let directories = if self.with_settings {
+            data_directories(self.context, &leader.pod).await
+        } else {
+            None
+        };
+        let command = disk_command(self.context, self.name, &leader.pod, directories);
+        error.hint(format!(
+            "back up the server's files instead, and add any flags such as -o or --encrypt-to: {command}"
+        ))
     }
 
     async fn leader(&self) -> Result<Leader, Error> {

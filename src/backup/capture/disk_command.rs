@@ -1,0 +1,58 @@
+//! Builds the command with which a user backs up the files of a server that cannot send its data.
+
+use crate::engine::Context;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::observed::Pod;
+use crate::ensemble::shell::quote;
+
+/// Lists the files of a server whose directories are unknown. `backup --from` refuses the result if
+/// it mixes the data of several servers.
+const FIND_FILES: &str = r#"$(for f in snapshot log; do find . -path ./proc -prune -o -path "*/version-2/$f.*" -print 2>/dev/null; done)"#;
+
+/// Returns the directories of the snapshots and of the logs, if the user may read them in the pod.
+pub(super) async fn data_directories(context: &Context<'_>, pod: &Pod) -> Option<[String; 2]> {
+    let cluster = context.cluster;
+    if !cluster.may("create", ("", "pods/exec"), None).await.ok()? {
+        return None;
+    }
+    let config = Box::pin(cluster.running_config(pod)).await.ok()?;
+    Some(config.data_directories())
+}
+
+/// Returns a pipeline from `kubectl exec` to `backup --from`.
+pub(super) fn disk_command(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    pod: &Pod,
+    directories: Option<[String; 2]>,
+) -> String {
+    let exec = context.in_namespace(&format!("kubectl exec {} -c {}", pod.name, pod.container));
+    let backup = context.in_namespace(&format!("kubectl zk backup {name} --from -"));
+    format!(
+        "{exec} -- sh -c {} | {backup}",
+        quote(&pack_script(directories))
+    )
+}
+
+/// Packs the snapshots before the logs, so that the logs have every transaction that a snapshot has.
+/// tar fails whenever a client writes, so its exit code is dropped and the reader judges the copy.
+fn pack_script(directories: Option<[String; 2]>) -> String {
+    let files = directories.map_or(FIND_FILES.to_owned(), |all| {
+        let [snapshots, logs] = all.map(|it| quote(&format!(".{it}/version-2")));
+        format!("{snapshots}/snapshot.* {logs}/log.*")
+    });
+    format!("cd / && tar -chf - {files} | gzip -1")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn directories_are_quoted_and_snapshots_come_first() {
+        assert_eq!(
+            pack_script(Some(["/zk data/$a", "/log"].map(str::to_owned))),
+            "cd / && tar -chf - './zk data/$a/version-2'/snapshot.* ./log/version-2/log.* | gzip -1"
+        );
+    }
+}
