@@ -42,6 +42,14 @@ impl EnsembleList {
     }
 }
 
+/// Counts the ready servers, without those that are known not to be members.
+fn ready_members(item: &EnsembleStatus) -> usize {
+    let servers = item.servers.iter();
+    servers
+        .filter(|it| it.ready && it.member != Some("none"))
+        .count()
+}
+
 /// Counts the servers that should be ready: all voters and observers in this namespace.
 fn expected_ready(item: &EnsembleStatus) -> usize {
     let members = item.servers.iter().filter(|server| {
@@ -85,7 +93,7 @@ impl EnsembleList {
             let cells = [
                 Cell::new(&item.name),
                 Cell::new(format!("{}{mark}", item.verdict)).tone(item.verdict_tone()),
-                Cell::new(format!("{}/{}", item.ready, expected_ready(item))),
+                Cell::new(format!("{}/{}", ready_members(item), expected_ready(item))),
                 optional_cell(item.leader.map(|id| id.to_string())),
                 optional_cell(item.version.clone()),
                 Cell::new(units::age(item.age_seconds.map(SignedDuration::from_secs))),
