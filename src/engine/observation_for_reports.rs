@@ -111,11 +111,17 @@ pub(crate) async fn refresh(
     let cluster = context.cluster;
     let backups = (depth >= Depth::Diagnostics).then(|| cluster.backups(&cluster.namespace, name));
     let policies = (depth >= Depth::Status).then(|| Box::pin(cluster.list_all()));
-    let (seen, identity, backups, policies) = join!(
+    let surroundings = Box::pin(async {
+        (
+            OptionFuture::from(policies).await,
+            cluster.heirs(Some(&cluster.namespace)).await,
+        )
+    });
+    let (seen, identity, backups, (policies, heirs)) = join!(
         cluster.observe_and_prefetch_tls(name, depth.probe_options()),
         cluster.identity(&cluster.namespace, name),
         OptionFuture::from(backups),
-        OptionFuture::from(policies)
+        surroundings
     );
     let (Some(mut seen), tls) = seen? else {
         return Err(not_found(context, name).await);
@@ -123,6 +129,12 @@ pub(crate) async fn refresh(
     if let Some(Ok(policies)) = policies {
         Box::pin(cluster.add_policies(slice::from_mut(&mut seen), policies)).await;
     }
+    Box::pin(cluster.add_inheritances(
+        slice::from_mut(&mut seen),
+        &heirs,
+        depth >= Depth::Diagnostics,
+    ))
+    .await;
     let prefetched = Prefetched::Named {
         identity,
         backups,
@@ -188,17 +200,24 @@ pub(crate) async fn observe_all(
     depth: Depth,
 ) -> Result<Vec<Observed>, Error> {
     let cluster = context.cluster;
-    let (all, third_party, identities, policies) = join!(
+    let surroundings = Box::pin(async {
+        (
+            cluster.policies(scope).await,
+            cluster.heirs(scope.namespace.as_deref()).await,
+        )
+    });
+    let (all, third_party, identities, (policies, heirs)) = join!(
         cluster.observe_all(scope, depth.probe_options()),
         cluster.observe_all_third_party(scope, depth.probe_options()),
         cluster.identities(scope),
-        Box::pin(cluster.policies(scope))
+        surroundings
     );
     let mut all = all?;
     if let Some(policies) = policies {
         Box::pin(cluster.add_policies(&mut all, policies)).await;
     }
     all.extend(third_party?);
+    Box::pin(cluster.add_inheritances(&mut all, &heirs, depth >= Depth::Diagnostics)).await;
     fill(context, &mut all, depth, Prefetched::Listed(identities)).await;
     all.sort_by(|one, other| (&one.namespace, &one.name).cmp(&(&other.namespace, &other.name)));
     Ok(all)
@@ -206,6 +225,13 @@ pub(crate) async fn observe_all(
 
 /// Adds the details of `depth` to a basic observation, such as a poller's. Keeps its probe results.
 pub(crate) async fn add_details(context: &Context<'_>, seen: &mut Observed, depth: Depth) {
+    let heirs = context.cluster.heirs(Some(&seen.namespace)).await;
+    Box::pin(
+        context
+            .cluster
+            .add_inheritances(slice::from_mut(seen), &heirs, false),
+    )
+    .await;
     fill(
         context,
         slice::from_mut(seen),
@@ -241,7 +267,6 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
             };
             Box::pin(cluster.add_users(seen, logins)).await;
             Box::pin(cluster.add_old_members(seen)).await;
-            Box::pin(cluster.add_inherited_routes(seen)).await;
             let data = Box::pin(cluster.compare_data(seen, is_single && seen.is_managed())).await;
             seen.extension_mut().data = data;
             let state =

@@ -63,7 +63,7 @@ async fn world_in(state: fn(&World)) -> World {
     world
 }
 
-async fn adopted() -> World {
+pub(crate) async fn adopted() -> World {
     let world = world_in(committed).await;
     world.zk("adopt old").await.succeeded();
     world
@@ -79,7 +79,7 @@ async fn refusals(world: &World, lines: &[&str]) -> String {
 }
 
 /// The findings of `status` and their fixes, one per line.
-async fn findings(world: &World) -> String {
+pub(crate) async fn findings(world: &World) -> String {
     let view: Value = serde_json::from_str(&world.zk("status zk -o json").await.stdout).unwrap();
     let line = |finding: &Value| {
         ["id", "severity", "message", "fix"]

@@ -8,7 +8,6 @@ use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::Secret;
-use k8s_openapi::api::core::v1::Service;
 use kube::Api;
 use kube::ResourceExt as _;
 use kube::api::ApiResource;
@@ -45,10 +44,8 @@ use crate::ensemble::adoption::source::SourceServer;
 use crate::ensemble::adoption::source::SourceWorkload;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
-use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::observed::Route;
 use crate::ensemble::security::CLIENT_PORT;
 use crate::manifest::services;
 use crate::zookeeper::four_letter::mntr::Mntr;
@@ -318,35 +315,6 @@ impl Cluster {
             }
         }))
         .await;
-    }
-
-    /// Adds the inherited Services that still exist to an adopted ensemble's routes.
-    pub(crate) async fn add_inherited_routes(&self, seen: &mut Observed) {
-        let Some(adoption) = seen.ensemble().and_then(|it| it.adoption.clone()) else {
-            return;
-        };
-        let api: Api<Service> = Api::namespaced(self.client.clone(), &seen.namespace);
-        let (Ok(all), Fact::Known(routes)) = (
-            lists::list(&api, &ListParams::default()).await,
-            &mut seen.routes,
-        ) else {
-            return;
-        };
-        for service in all {
-            let name = service.name_any();
-            if adoption.source.services.contains_key(&name) || name == seen.name.inherited_service()
-            {
-                let selector =
-                    labels::query(&service.spec.and_then(|it| it.selector).unwrap_or_default());
-                routes.insert(
-                    name,
-                    Route {
-                        selector,
-                        ..Route::default()
-                    },
-                );
-            }
-        }
     }
 
     pub(crate) async fn list_labelled<K: Object>(&self, selector: &str) -> Result<Vec<K>, Fault> {

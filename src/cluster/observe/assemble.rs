@@ -27,6 +27,7 @@ use crate::ensemble::observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::inheritance::RETIRED;
 use crate::manifest::config_maps;
 use crate::manifest::peer_address_config_map;
 use crate::manifest::scheduled_backup_objects;
@@ -128,6 +129,8 @@ pub(crate) fn assemble_ensemble(
     add_objects(&mut seen, listed, &of_it);
     if seen.is_managed() {
         add_launches(&mut seen, listed, &of_it);
+        let retired = named(seen.name.intent()).flatten().map(retired_services);
+        seen.extension_mut().retired_services = retired.unwrap_or_default();
     } else {
         add_manual_members(&mut seen, listed);
     }
@@ -142,6 +145,15 @@ pub(crate) fn is_updating(map: &ConfigMap) -> bool {
     let annotations = map.metadata.annotations.as_ref();
     annotations.is_some_and(|all| all.contains_key(labels::UPDATING))
         || matches!(intent(Some(map)), Intent::Known(it) if it.security.tls_goal.is_some())
+}
+
+/// Returns the inherited Services that the intent ConfigMap's annotations declare unneeded.
+pub(crate) fn retired_services(intent: &ConfigMap) -> BTreeSet<String> {
+    let annotations = intent.metadata.annotations.iter().flatten();
+    annotations
+        .filter(|(_, value)| *value == "true")
+        .filter_map(|(key, _)| Some(key.strip_prefix(RETIRED)?.to_owned()))
+        .collect()
 }
 
 /// Returns the announcement on the intent ConfigMap. An unparsable one still counts as a change in

@@ -16,6 +16,7 @@ pub(crate) mod failure_causes;
 pub(crate) mod group_by_ensemble;
 pub(crate) mod handshakes;
 pub(crate) mod identity_secret;
+pub(crate) mod inheritance;
 pub(crate) mod known_users;
 pub mod lists;
 pub(crate) mod load_sampler;

@@ -9,6 +9,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::data_comparison::Comparison;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
+use crate::ensemble::observed::inheritance::Inheritance;
 use crate::ensemble::observed::launch::Launches;
 use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::security_state::SecurityState;
@@ -43,6 +44,10 @@ pub struct ObservedExtension {
     pub(crate) schedule_access: Option<ScheduleAccess>,
     /// Observed only by `check`, and only if it could open a session.
     pub(crate) hard_quotas: Option<HardQuotas>,
+    /// What a finished adoption by or of this ensemble has left. Observed only for reports.
+    pub(crate) inheritance: Option<Inheritance>,
+    /// The inherited Services that the user has declared unneeded.
+    pub(crate) retired_services: BTreeSet<String>,
     /// Whether the StorageClass allows expansion. Observed only if the disks are too small.
     pub(crate) can_expand_disks: Option<bool>,
 }

@@ -1,13 +1,19 @@
-//! Rules for an adoption in progress, and for the names that an ensemble inherited.
+//! Rules for an adoption in progress, and for what a finished one has left.
+
+use serde_json::json;
 
 use crate::ensemble::Observed;
 use crate::ensemble::adoption::ADOPTED_BY;
 use crate::ensemble::adoption::Phase;
 use crate::ensemble::intent::labels;
-use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::inheritance::Inheritance;
+use crate::ensemble::observed::inheritance::InheritedRoute;
+use crate::ensemble::observed::inheritance::retire_command;
+use crate::ensemble::security::CLIENT;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
+use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
@@ -32,7 +38,7 @@ fn unfinished_adoption(seen: &Observed) -> Vec<Case> {
         ];
     }
     let Some(adoption) = seen.unfinished_adoption() else {
-        return Vec::new();
+        return Vec::from_iter(adopted_source(seen));
     };
     let state = match adoption.phase {
         Phase::Undoing => "the adoption is being undone",
@@ -63,6 +69,62 @@ fn unfinished_adoption(seen: &Observed) -> Vec<Case> {
     ]
 }
 
+/// Reports a source that was started again, in its own status and in its adopter's.
+fn adopted_source(seen: &Observed) -> Option<Case> {
+    let found = inheritance(seen)?;
+    let (adopter, source) = (&found.adopter, found.source());
+    let is_source = *adopter != seen.name;
+    if !found.is_source_started {
+        let case = Case::new(format!(
+            "it was adopted as ensemble {adopter}, and its servers are stopped for good"
+        ));
+        let fix = in_namespace(seen, &format!("kubectl zk status {adopter}"));
+        return is_source.then(|| case.with_severity(Severity::Info).with_fix(fix));
+    }
+    let subject = if is_source {
+        format!("it was adopted as ensemble {adopter}, and")
+    } else {
+        format!("ensemble {}, which it adopted,", source.name)
+    };
+    let owner = source.owner.as_ref().map(|it| {
+        format!(
+            "; if {it} exists again, stop whatever creates it and the operator that runs it first"
+        )
+    });
+    let what = format!(
+        "{subject} was started again; writes that the old servers accept do not reach {adopter}{}",
+        owner.unwrap_or_default()
+    );
+    Some(Case::new(what).with_fix(repair_command(seen, found)))
+}
+
+fn inheritance(seen: &Observed) -> Option<&Inheritance> {
+    seen.extension()?.inheritance.as_ref()
+}
+
+/// `adopt` changes no object without the label, because it may belong to a new ensemble.
+fn repair_command(seen: &Observed, found: &Inheritance) -> String {
+    let adopt = in_namespace(seen, &found.record.command(&found.adopter));
+    if found.recreated.is_empty() {
+        return adopt;
+    }
+    let label = format!(
+        "kubectl label {} {ADOPTED_BY}={}",
+        found.recreated.join(" "),
+        found.adopter
+    );
+    format!("{} && {adopt}", in_namespace(seen, &label))
+}
+
+pub(super) const PRECONDITIONS: Preconditions = Preconditions {
+    rules: &[ADOPTION, INHERITED_NAMES],
+    applies: |_, _| true,
+    unknown_reason: |_, seen| {
+        (seen.ensemble()?.adoption.is_some() && inheritance(seen).is_none())
+            .then(|| "the adopted objects could not be listed".to_owned())
+    },
+};
+
 pub(super) const INHERITED_NAMES: Rule = Rule {
     id: "inherited-names",
     severity: Severity::Info,
@@ -71,52 +133,75 @@ pub(super) const INHERITED_NAMES: Rule = Rule {
     check: inherited_names,
 };
 
-/// Lists the inherited names, and reports a Service that no longer leads to the servers.
+/// Lists the inherited names, and reports those through which clients cannot work.
 fn inherited_names(seen: &Observed) -> Vec<Case> {
-    let adoption = seen
-        .ensemble()
-        .and_then(|it| it.adoption.as_ref())
-        .filter(|it| !it.is_in_progress());
-    let (Some(adoption), Fact::Known(routes)) = (adoption, &seen.routes) else {
+    let (Some(ensemble), Some(found)) = (seen.ensemble(), inheritance(seen)) else {
         return Vec::new();
     };
-    let source = &adoption.source;
-    let selects_servers = |name: &String| {
-        routes
-            .get(name)
-            .is_some_and(|it| it.selector == labels::query(&labels::selector(&seen.name)))
-    };
-    let (mut cases, mut names): (Vec<Case>, Vec<String>) = (Vec::new(), Vec::new());
-    for (name, service) in &source.services {
-        let Some(route) = routes.get(name) else {
-            continue;
+    let source = found.source();
+    let retire = |services: &[String]| in_namespace(seen, &retire_command(&seen.name, services));
+    let mut cases: Vec<Case> = Vec::new();
+    for (name, route) in &found.routes {
+        let state = match route {
+            InheritedRoute::ClientPort => continue,
+            InheritedRoute::Elsewhere => "no longer leads to its servers".to_owned(),
+            InheritedRoute::Deleted => format!(
+                "was deleted; restore it, or retire it with `{}`",
+                retire(std::slice::from_ref(name))
+            ),
         };
-        let works = if service.is_headless {
-            route.selector.contains(ADOPTED_BY) && selects_servers(&seen.name.inherited_service())
-        } else {
-            selects_servers(name)
-        };
-        if works {
-            names.extend(source.client_names(name));
-        } else {
-            let case = Case::new(format!(
-                "Service {name}, which it inherited from {}, no longer leads to its servers",
-                source.name
-            ));
-            cases.push(
-                case.with_severity(Severity::Critical)
-                    .with_fix(in_namespace(seen, &adoption.command(&seen.name))),
-            );
-        }
+        let case = Case::new(format!(
+            "Service {name}, which it inherited from {}, {state}",
+            source.name
+        ));
+        cases.push(
+            case.with_severity(Severity::Critical)
+                .with_fix(repair_command(seen, found)),
+        );
     }
-    cases.extend((!names.is_empty()).then(|| {
-        Case::new(format!(
-            "it inherited these names from {}: {}",
-            source.name,
-            names.join(", ")
-        ))
-    }));
+    let services = found.client_services();
+    let names: Vec<String> = services
+        .iter()
+        .flat_map(|it| source.client_names(it))
+        .collect();
+    let names = names.join(", ");
+    if !ensemble.security.tls.client_ports().contains(&CLIENT) {
+        let case = Case::new(format!(
+            "TLS mode only has closed the port to which these inherited names lead: {names}; open it again, or retire them with `{}`",
+            retire(&services)
+        ));
+        let fix = in_namespace(seen, &format!("kubectl zk update {} --tls=both", seen.name));
+        cases.extend(
+            (!names.is_empty()).then(|| case.with_severity(Severity::Warning).with_fix(fix)),
+        );
+        return cases;
+    }
+    cases.extend(
+        found
+            .egress_policies
+            .iter()
+            .map(|it| stale_egress(seen, &source.name, it)),
+    );
+    if !names.is_empty() {
+        cases.push(Case::new(format!(
+            "it inherited these names from {}: {names}",
+            source.name
+        )));
+    }
+    if found.has_unread_records {
+        cases.push(Case::new("the addresses of the inherited pod names are unknown without the right to list endpointslices.discovery.k8s.io"));
+    }
     cases
+}
+
+fn stale_egress(seen: &Observed, source: &str, policy: &str) -> Case {
+    let servers = json!({"podSelector": {"matchLabels": labels::selector(&seen.name)}});
+    let rule = json!({"to": [servers], "ports": [{"port": CLIENT.1}]});
+    let patch = json!([{"op": "add", "path": "/spec/egress/-", "value": rule}]);
+    let fix = format!("kubectl patch networkpolicy {policy} --type json -p '{patch}'");
+    Case::new(format!("NetworkPolicy {policy} lets clients connect to the pods of {source}, but not to the servers that replaced them"))
+        .with_severity(Severity::Warning)
+        .with_fix(in_namespace(seen, &fix))
 }
 
 #[cfg(test)]

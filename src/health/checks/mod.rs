@@ -214,6 +214,7 @@ const PRECONDITIONS: &[Preconditions] = &[
     // The first match counts, and the group of `security` includes this rule.
     users::PRECONDITIONS,
     security::PRECONDITIONS,
+    adoption::PRECONDITIONS,
     backups::PRECONDITIONS,
     defaults::PRECONDITIONS,
     quotas::PRECONDITIONS,

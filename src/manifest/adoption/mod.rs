@@ -4,6 +4,7 @@ pub(crate) mod dns_records;
 pub(crate) mod helm_release;
 pub(crate) mod inherited_names;
 pub(crate) mod network_policies;
+pub(crate) mod restored_service;
 pub(crate) mod servers;
 pub(crate) mod source_patches;
 pub(crate) mod trials;

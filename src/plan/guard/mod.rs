@@ -39,6 +39,8 @@ pub(crate) struct Transition {
 pub(crate) struct Evidence {
     pub(crate) data: Data,
     pub(crate) clients: Vec<Client>,
+    /// The inherited Services that lead to the plaintext port.
+    pub(crate) inherited_services: Vec<String>,
     /// The newest release that a server reports.
     pub(crate) version: Option<Version>,
 }
@@ -114,6 +116,12 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
             }
         }
     }
+    if transition.closes_plaintext_port() && !evidence.inherited_services.is_empty() {
+        review.warnings.push(format!(
+            "the inherited Services and their pod names lead only to the plaintext port, and will serve no client: {}; give their clients the address that `connection-string` prints, or use --tls=both; `status` reports these Services until you retire them",
+            evidence.inherited_services.join(", ")
+        ));
+    }
     review
 }
 
@@ -167,6 +175,11 @@ impl Transition {
     pub(crate) fn restrictions(&self, id: ServerId) -> Vec<Restriction> {
         let added = |it: &Ensemble| Restriction::added(&it.security, &self.wanted.security);
         self.running.get(&id).map(added).unwrap_or_default()
+    }
+
+    pub(crate) fn closes_plaintext_port(&self) -> bool {
+        let mut all = self.running.keys().flat_map(|id| self.restrictions(*id));
+        all.any(|it| matches!(it, Restriction::NoPlaintext))
     }
 
     fn lowered(&self) -> BTreeSet<Setting> {

@@ -1,6 +1,7 @@
 //! Takes over an ensemble that the plugin did not create, while its clients keep writing.
 
 mod briefing;
+mod healing;
 mod inspection;
 mod login_secrets;
 mod long_steps;
@@ -58,6 +59,7 @@ use crate::rights::requirement::IfDenied;
 use crate::ui::Format;
 use crate::view::status::EnsembleStatus;
 use crate::view::steps::StepsView;
+use crate::workflow::adopt::healing::Healing;
 use crate::workflow::adopt::options::ADOPT_NEEDS;
 use crate::workflow::adopt::options::AdoptOptions;
 use crate::workflow::guard;
@@ -73,6 +75,8 @@ pub(crate) async fn run(
 ) -> Result<Exit, Error> {
     let existing = find_adopter(context, options).await?;
     require_permissions(context).await?;
+    let healing = Box::pin(Healing::find(context, options, existing.as_ref())).await?;
+    let existing = healing.as_ref().map(Healing::ensemble).or(existing);
     let (ensemble, logins) = match existing.as_ref().map(|it| (it, it.adoption_record())) {
         Some((existing, adoption))
             if adoption.phase != Phase::Joining || !adoption.is_source_untouched() =>
@@ -124,6 +128,9 @@ pub(crate) async fn run(
     };
     let steps: RefCell<Vec<AdoptStep>> = RefCell::default();
     let work = async {
+        if let Some(healing) = &healing {
+            Box::pin(healing.apply(context, options, &lease)).await?;
+        }
         save_settings(context, options, existing.as_ref(), &ensemble, &lease).await?;
         if let Some(logins) = &logins {
             context

@@ -128,6 +128,7 @@ impl<'a> Guard<'a> {
         })?;
         let evidence = Evidence {
             clients,
+            inherited_services: Box::pin(self.inherited_services(seen, transition)).await,
             version: seen.serving().filter_map(|(_, it)| it.version).max(),
             ..Evidence::default()
         };
@@ -176,6 +177,16 @@ impl<'a> Guard<'a> {
             Ok::<bool, Error>(false)
         };
         Box::pin(drive.run_checked(lease, is_cleared)).await
+    }
+
+    async fn inherited_services(&self, seen: &Observed, transition: &Transition) -> Vec<String> {
+        if !transition.closes_plaintext_port() {
+            return Vec::new();
+        }
+        let cluster = self.context.cluster;
+        let heirs = cluster.heirs(Some(&seen.namespace)).await;
+        let found = cluster.inheritance_of(seen, &heirs).await;
+        found.map(|it| it.client_services()).unwrap_or_default()
     }
 
     async fn examine(

@@ -59,7 +59,12 @@ async fn status_finds_a_new_address_in_its_only_list_of_services() {
         .api
         .store(|store| store.put("services", "default", service));
     assert_eq!(findings(&world, "status zk").await, ["certificate-names"]);
-    assert_eq!(world.api.log().matches("list services").count(), 1);
+    let log =
+        world
+            .api
+            .log()
+            .replacen("list services labelSelector=kubectl-zk/adopted-by\n", "", 1);
+    assert_eq!(log.matches("list services").count(), 1);
     world.zk("tls rotate zk").await.succeeded();
     assert_eq!(findings(&world, "status zk").await, [""; 0]);
 }

@@ -2,6 +2,7 @@
 
 mod diverged_data;
 mod evicted;
+mod inheritance;
 mod join_failures;
 mod list;
 mod narrow_terminal;
@@ -32,6 +33,7 @@ async fn healthy() {
     list pods labelSelector=name=zookeeper-pod,instance=zk
     get secrets/zk-identity
     list networkpolicies
+    list services labelSelector=kubectl-zk/adopted-by
     list configmaps labelSelector=managed-by=kubectl-zk,instance=zk
     list statefulsets labelSelector=managed-by=kubectl-zk,instance=zk
     list persistentvolumeclaims labelSelector=managed-by=kubectl-zk,instance=zk

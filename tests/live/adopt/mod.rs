@@ -2,6 +2,7 @@
 //! DNS names. Each adoption prints a line that begins with `adopted`.
 
 pub(crate) mod adoption;
+mod healing;
 pub(crate) mod helm;
 mod helm_releases;
 mod interrupted;

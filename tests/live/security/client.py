@@ -1,4 +1,4 @@
-"""client.py get PATH | create PATH VALUE | hold: one kazoo session, with the keyword arguments in $OPTIONS.
+"""client.py get PATH | create PATH VALUE | reconfig LINE | hold: one kazoo session, with the keyword arguments in $OPTIONS.
 
 Prints the znode's value, or the name of the error with which the server refused. A new znode is for the
 session's identities alone. `hold` prints the session's id and source address, and stays connected.
@@ -35,6 +35,9 @@ def main(action, path=None, value=None):
         if action == "hold":
             print(hex(client.client_id[0]), client._connection._socket.getsockname()[0], flush=True)
             threading.Event().wait()
+        if action == "reconfig":
+            client.reconfig(joining=path, leaving=None, new_members=None)
+            finish("reconfigured")
         if action == "create":
             client.create(path, value.encode(), acl=CREATOR_ALL_ACL)
         result = client.retry(client.get, path)[0].decode()

@@ -89,6 +89,15 @@ impl<'a> Client<'a> {
             .to_owned()
     }
 
+    /// Asks to add or change a line of the member list, and returns the result.
+    #[track_caller]
+    pub(crate) fn reconfig(&self, line: &str) -> String {
+        run(self.command(&["reconfig", line]), None)
+            .ok()
+            .trim()
+            .to_owned()
+    }
+
     /// Creates a znode for this client's identities alone.
     #[track_caller]
     pub(crate) fn create(&self, path: &str, value: &str) {

@@ -76,9 +76,11 @@ fn adoption_may_need(ensemble: &Ensemble, object: &str) -> bool {
     match ensemble.adoption.as_ref().map(|it| it.phase) {
         None | Some(Phase::Undoing) => false,
         Some(Phase::Done) => {
+            let inherited = ensemble.adoption_record().source.services;
             object.starts_with("endpointslice.")
                 || object.starts_with("endpoints/")
                 || object == format!("service/{}", ensemble.name.inherited_service())
+                || inherited.keys().any(|it| object == format!("service/{it}"))
         }
         Some(_) => true,
     }

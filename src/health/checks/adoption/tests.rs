@@ -4,9 +4,9 @@ use super::*;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::tests::fixture::record;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::ManagedBy;
-use crate::ensemble::observed::Route;
 use crate::ensemble::observed::fixture;
 use crate::health::assess;
 use crate::health::checks::tests::finding_lines;
@@ -26,26 +26,27 @@ fn command(seen: &Observed, flags: &str) -> String {
     in_namespace(seen, &format!("kubectl zk adopt old --name zk{flags}"))
 }
 
-/// Returns an adopted ensemble, one of whose Services has another selector or is deleted.
-fn with_service(changed: &str, selector: Option<&str>) -> Observed {
+/// Returns an adopted ensemble, one of whose Services has this route.
+fn with_service(changed: &str, route: InheritedRoute) -> Observed {
     let mut seen = adopter(Phase::Done, &[1]);
-    let servers = labels::query(&labels::selector(&seen.name));
-    let services = [
-        ("old", servers.as_str()),
-        ("zk-inherited", servers.as_str()),
-        ("old-headless", "app=old,kubectl-zk/adopted-by=zk"),
-    ];
-    let routes = services.into_iter().filter_map(|(name, usual)| {
-        let selector = if name == changed { selector? } else { usual }.to_owned();
-        Some((
-            name.to_owned(),
-            Route {
-                selector,
-                ..Route::default()
-            },
-        ))
+    let route_of = |name| {
+        if name == changed {
+            route
+        } else {
+            InheritedRoute::ClientPort
+        }
+    };
+    seen.extension_mut().inheritance = Some(Inheritance {
+        adopter: seen.name.clone(),
+        record: seen.ensemble().unwrap().adoption_record(),
+        routes: ["old", "old-headless"]
+            .map(|it| (it.to_owned(), route_of(it)))
+            .into(),
+        is_source_started: false,
+        recreated: Vec::new(),
+        egress_policies: Vec::new(),
+        has_unread_records: false,
     });
-    seen.routes = Fact::Known(routes.collect());
     seen
 }
 
@@ -99,7 +100,8 @@ fn an_unfinished_adoption_names_its_state_and_the_next_command() {
 
 #[test]
 fn objects_that_differ_on_purpose_are_reported_only_afterwards() {
-    let mut seen = with_service("old", Some("app=old"));
+    let mut seen = with_service("old", InheritedRoute::Elsewhere);
+    seen.routes = Fact::Known([].into());
     let ids =
         |seen: &Observed| -> Vec<&str> { assess(seen).findings.iter().map(|it| it.id).collect() };
     assert!(1 < ids(&seen).len());
@@ -132,22 +134,26 @@ fn inherited_names_are_listed_until_their_service_is_deleted() {
         ("old-headless", "old"),
     ] {
         assert_eq!(
-            finding_lines(&INHERITED_NAMES, &with_service(deleted, None)),
-            [format!(
+            finding_lines(
+                &INHERITED_NAMES,
+                &with_service(deleted, InheritedRoute::Deleted)
+            )
+            .pop(),
+            Some(format!(
                 "inherited-names: it inherited these names from old: {names} [-]"
-            )]
+            ))
         );
     }
 }
 
 #[test]
 fn an_inherited_name_that_leads_elsewhere_is_critical() {
-    for (changed, selector, broken) in [
-        ("old", Some("app=old"), "old"),
-        ("old-headless", Some("app=old"), "old-headless"),
-        ("zk-inherited", None, "old-headless"),
+    for (broken, route) in [
+        ("old", InheritedRoute::Elsewhere),
+        ("old-headless", InheritedRoute::Elsewhere),
+        ("old", InheritedRoute::Deleted),
     ] {
-        let seen = with_service(changed, selector);
+        let seen = with_service(broken, route);
         let finding = INHERITED_NAMES.findings(&seen).remove(0);
         assert!(
             finding.what.starts_with(&format!("Service {broken}, ")),

@@ -1,0 +1,184 @@
+//! Decides where the inherited names lead, and whether the source has stayed stopped. Pure.
+
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::Service;
+use k8s_openapi::api::networking::v1::NetworkPolicy;
+use kube::ResourceExt as _;
+
+use crate::cluster::observe::inheritance::record::Remains;
+use crate::cluster::observe::inheritance::record::adopter;
+use crate::cluster::observe::inheritance::record::ports;
+use crate::cluster::observe::inheritance::record::targets_client_port;
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::preflight::network_policies::egress_policy_for_only;
+use crate::ensemble::Ensemble;
+use crate::ensemble::adoption::ADOPTED_BY;
+use crate::ensemble::adoption::Adoption;
+use crate::ensemble::adoption::SCHEDULING_GATE;
+use crate::ensemble::adoption::source::Source;
+use crate::ensemble::adoption::source::SourceWorkload;
+use crate::ensemble::intent::labels;
+use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::observed::inheritance::Inheritance;
+use crate::ensemble::observed::inheritance::InheritedRoute;
+use crate::ensemble::security::CLIENT;
+use crate::ensemble::selectors::selects;
+use crate::manifest::pod::ensemble_pod_labels;
+use crate::manifest::services;
+
+pub(super) fn assess(
+    ensemble: &Ensemble,
+    record: Adoption,
+    remains: &Remains,
+    has_old_pod: bool,
+) -> Inheritance {
+    let (name, source) = (ensemble.name.as_str(), &record.source);
+    // No tool of the source deletes the plugin's own Service, so a user has deleted them by label.
+    // The source's names are then free for another ensemble.
+    let is_retired = source.services.is_empty()
+        || ensemble
+            .adoption_record()
+            .source
+            .headless_service()
+            .is_some()
+            && remains.services.iter().all(|it| adopter(it) != Some(name));
+    let watched = source.services.keys().filter(|_| !is_retired);
+    let is_of_source = |it: &&StatefulSet| {
+        source
+            .workloads()
+            .contains(&SourceWorkload::StatefulSet(it.name_any()))
+    };
+    let (sets, unrelated): (Vec<&StatefulSet>, Vec<&StatefulSet>) = remains
+        .sets
+        .iter()
+        .filter(is_of_source)
+        .partition(|it| adopter(*it).map_or(!is_retired, |it| it == name));
+    let owns_pods = !sets.is_empty() || !is_retired && unrelated.is_empty();
+
+    let new_sets = sets.iter().filter(|it| adopter(**it).is_none());
+    let new_services = watched
+        .clone()
+        .filter(|it| remains.service(it).is_some_and(|it| adopter(it).is_none()));
+    let template = sets.iter().find_map(|it| {
+        it.spec
+            .as_ref()?
+            .template
+            .metadata
+            .as_ref()?
+            .labels
+            .as_ref()
+    });
+    let policies: &[NetworkPolicy] = if owns_pods { &remains.policies } else { &[] };
+    Inheritance {
+        adopter: ensemble.name.clone(),
+        routes: watched
+            .map(|it| (it.clone(), route(ensemble, source, it, remains)))
+            .collect(),
+        is_source_started: owns_pods && has_old_pod || sets.iter().any(|it| starts_pods(it)),
+        recreated: new_sets
+            .map(|it| format!("statefulset/{}", it.name_any()))
+            .chain(new_services.map(|it| format!("service/{it}")))
+            .collect(),
+        egress_policies: stale_egress(
+            policies,
+            template.unwrap_or(&source.labels),
+            &ensemble_pod_labels(ensemble),
+        ),
+        has_unread_records: !is_retired
+            && remains.slices.is_none()
+            && source.headless_service().is_some(),
+        record,
+    }
+}
+
+fn route(ensemble: &Ensemble, source: &Source, name: &str, remains: &Remains) -> InheritedRoute {
+    let (Some(service), Some(live)) = (source.services.get(name), remains.service(name)) else {
+        return InheritedRoute::Deleted;
+    };
+    let opens = |service: &Service, port: i32| {
+        ports(service).any(|it| it.port == port && targets_client_port(it))
+    };
+    let works = if service.is_headless {
+        let alias = remains.service(&ensemble.name.inherited_service());
+        let alias = alias.filter(|it| selects_servers(ensemble, it) && opens(it, CLIENT.1));
+        let (address, records) = (
+            alias.and_then(object_facts::cluster_ip),
+            remains.records(name),
+        );
+        let mut servers = service
+            .servers
+            .iter()
+            .filter_map(|id| source.servers.get(id));
+        let is_published = remains.slices.is_none()
+            || servers.all(|server| {
+                records.iter().any(|it| {
+                    it.hostname == server.hostname && it.addresses.first() == address.as_ref()
+                })
+            });
+        let selector = selector(live);
+        address.is_some()
+            && is_published
+            && (selector.is_empty() || selector.contains_key(ADOPTED_BY))
+    } else {
+        let mut targets = service.targets.iter();
+        selects_servers(ensemble, live)
+            && targets.all(|(port, target)| *target != CLIENT.1 || opens(live, *port))
+    };
+    if works {
+        InheritedRoute::ClientPort
+    } else {
+        InheritedRoute::Elsewhere
+    }
+}
+
+fn selector(service: &Service) -> Labels {
+    service
+        .spec
+        .as_ref()
+        .and_then(|it| it.selector.clone())
+        .unwrap_or_default()
+}
+
+/// Whether the Service selects this ensemble's pods, and no others.
+fn selects_servers(ensemble: &Ensemble, service: &Service) -> bool {
+    let selector = selector(service);
+    services::selects(&selector, &ensemble_pod_labels(ensemble))
+        && services::selects(&labels::selector(&ensemble.name), &selector)
+}
+
+fn starts_pods(set: &StatefulSet) -> bool {
+    set.spec.as_ref().is_some_and(|spec| {
+        let mut gates = spec
+            .template
+            .spec
+            .iter()
+            .flat_map(|it| it.scheduling_gates.iter().flatten());
+        spec.replicas != Some(0) && gates.all(|it| it.name != SCHEDULING_GATE)
+    })
+}
+
+/// Policies add up, so each is judged together with the others that select the same clients.
+fn stale_egress(policies: &[NetworkPolicy], old: &Labels, new: &Labels) -> Vec<String> {
+    let stale = |policy: &NetworkPolicy| {
+        egress_policy_for_only(std::slice::from_ref(policy), old, new)?;
+        let mut combined = policy.clone();
+        let spec = combined.spec.as_mut()?;
+        let clients = spec
+            .pod_selector
+            .clone()
+            .and_then(|it| it.match_labels)
+            .unwrap_or_default();
+        let all = policies.iter().filter_map(|it| it.spec.as_ref());
+        let covering = all.filter(|it| {
+            it.pod_selector == spec.pod_selector || selects(it.pod_selector.as_ref(), &clients)
+        });
+        spec.egress = Some(
+            covering
+                .filter_map(|it| it.egress.clone())
+                .flatten()
+                .collect(),
+        );
+        egress_policy_for_only(&[combined], old, new)
+    };
+    policies.iter().filter_map(stale).collect()
+}

@@ -1,0 +1,166 @@
+//! Observes what a finished adoption has left, for the reports on the adopter and on its source.
+
+mod assessment;
+mod record;
+
+use std::collections::BTreeSet;
+
+use futures::StreamExt as _;
+use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::api::core::v1::Service;
+use kube::ResourceExt as _;
+
+use crate::cluster::Cluster;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::DIAGNOSIS_CONCURRENCY;
+use crate::cluster::observe::assemble;
+use crate::cluster::observe::inheritance::record::Remains;
+use crate::cluster::observe::lists;
+use crate::cluster::observe::lists::Scope;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::adoption::ADOPTED_BY;
+use crate::ensemble::intent::labels;
+use crate::ensemble::observed::Intent;
+use crate::ensemble::observed::inheritance::Inheritance;
+use crate::manifest::adoption::dns_records::SLICE_MANAGER;
+
+/// The namespace and name of each ensemble that the label of an inherited Service names.
+pub(crate) type Heirs = BTreeSet<(String, String)>;
+
+impl Cluster {
+    /// Finds the ensembles with inherited Services in one namespace or in all. An ensemble that was
+    /// created from a backup has no other trace of its adoption. Empty if the list fails.
+    pub(crate) async fn heirs(&self, namespace: Option<&str>) -> Heirs {
+        let scope = Scope {
+            namespace: namespace.map(str::to_owned),
+            ..Scope::default()
+        };
+        let found = lists::list(&scope.api(&self.client), &scope.params().labels(ADOPTED_BY)).await;
+        let heir = |it: &Service| Some((it.namespace()?, it.labels().get(ADOPTED_BY)?.clone()));
+        found.iter().flatten().filter_map(heir).collect()
+    }
+
+    /// Adds the inheritance to each adopter and each source. Other ensembles cost no request.
+    pub(crate) async fn add_inheritances(
+        &self,
+        all: &mut [Observed],
+        heirs: &Heirs,
+        is_check: bool,
+    ) {
+        let each = futures::stream::iter(all).for_each_concurrent(
+            DIAGNOSIS_CONCURRENCY,
+            |seen| async move {
+                if let Some(mut found) = Box::pin(self.inheritance_of(seen, heirs)).await {
+                    found.has_unread_records &= is_check;
+                    seen.extension_mut().inheritance = Some(found);
+                }
+            },
+        );
+        each.await;
+    }
+
+    /// Returns the inheritance of an adopter or a source, if it has one that could be read.
+    pub(crate) async fn inheritance_of(
+        &self,
+        seen: &Observed,
+        heirs: &Heirs,
+    ) -> Option<Inheritance> {
+        let cluster = Self {
+            namespace: seen.namespace.clone(),
+            ..self.clone()
+        };
+        if let Some(ensemble) = seen.ensemble() {
+            let retired = seen.extension().map(|it| it.retired_services.clone());
+            return cluster
+                .inheritance(ensemble, &retired.unwrap_or_default(), heirs)
+                .await
+                .ok()?;
+        }
+        if seen.is_managed() || heirs.iter().all(|(it, _)| *it != seen.namespace) {
+            return None;
+        }
+        let all = cluster
+            .inheritances_from(seen.name.as_str(), heirs)
+            .await
+            .ok()?;
+        all.into_iter()
+            .map(|(_, it)| it)
+            .find(|it| it.is_source_started || !it.routes.is_empty())
+    }
+
+    /// Returns the stored intent and the inheritance of each ensemble that has adopted `source`.
+    pub(crate) async fn inheritances_from(
+        &self,
+        source: &str,
+        heirs: &Heirs,
+    ) -> Result<Vec<(Ensemble, Inheritance)>, Fault> {
+        let ours = format!("{}={}", labels::MANAGED_BY, labels::MANAGER);
+        let mut all = Vec::new();
+        for map in self.list_labelled::<ConfigMap>(&ours).await? {
+            if let Intent::Known(ensemble) = assemble::intent(Some(&map))
+                && ensemble
+                    .adoption
+                    .as_ref()
+                    .is_none_or(|it| it.source.name == source)
+                && let Some(found) =
+                    Box::pin(self.inheritance(&ensemble, &assemble::retired_services(&map), heirs))
+                        .await?
+                && found.source().name == source
+            {
+                all.push((*ensemble, found));
+            }
+        }
+        Ok(all)
+    }
+
+    async fn inheritance(
+        &self,
+        ensemble: &Ensemble,
+        retired: &BTreeSet<String>,
+        heirs: &Heirs,
+    ) -> Result<Option<Inheritance>, Fault> {
+        let name = &ensemble.name;
+        let claims = match &ensemble.adoption {
+            Some(record) if !record.is_in_progress() => Vec::new(),
+            None if heirs.contains(&(self.namespace.clone(), name.to_string())) => {
+                permitted(self.list_labelled(&format!("{ADOPTED_BY}={name}")).await)?
+            }
+            _ => return Ok(None),
+        };
+        let foreign = format!("{}!={}", labels::MANAGED_BY, labels::MANAGER);
+        let published = format!("{SLICE_MANAGER}={}", labels::MANAGER);
+        let (services, sets, slices, policies) = futures::join!(
+            self.list_all(),
+            self.list_labelled(&foreign),
+            self.list_labelled(&published),
+            self.list_all()
+        );
+        let remains = Remains {
+            services: services?,
+            sets: permitted(sets)?,
+            slices: slices.ok(),
+            policies: policies.unwrap_or_default(),
+            claims,
+        };
+        let record = record::current(ensemble, retired, &remains);
+        let pods = self.source_pods(&record.source).await?;
+        let has_old_pod = pods
+            .iter()
+            .any(|(_, it)| it.metadata.deletion_timestamp.is_none());
+        Ok(Some(assessment::assess(
+            ensemble,
+            record,
+            &remains,
+            has_old_pod,
+        )))
+    }
+}
+
+/// The basic observation lists the same kinds, and names the missing right.
+fn permitted<T>(listed: Result<Vec<T>, Fault>) -> Result<Vec<T>, Fault> {
+    match listed {
+        Err(fault) if fault.is_forbidden() => Ok(Vec::new()),
+        other => other,
+    }
+}

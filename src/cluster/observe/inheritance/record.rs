@@ -1,0 +1,187 @@
+//! Brings the record of a finished adoption up to date with the objects that have its label. Pure.
+
+use std::collections::BTreeSet;
+
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Service;
+use k8s_openapi::api::core::v1::ServicePort;
+use k8s_openapi::api::discovery::v1::Endpoint;
+use k8s_openapi::api::discovery::v1::EndpointSlice;
+use k8s_openapi::api::networking::v1::NetworkPolicy;
+use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
+use kube::Resource;
+use kube::ResourceExt;
+
+use crate::cluster::observe::object_facts;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::adoption::ADOPTED_BY;
+use crate::ensemble::adoption::Adoption;
+use crate::ensemble::adoption::Phase;
+use crate::ensemble::adoption::source::Source;
+use crate::ensemble::adoption::source::SourceServer;
+use crate::ensemble::adoption::source::SourceService;
+use crate::ensemble::adoption::source::SourceWorkload;
+use crate::ensemble::security::CLIENT;
+use crate::manifest::adoption::dns_records::SERVICE_NAME;
+
+/// The namespace's objects among which those of the source are.
+pub(super) struct Remains {
+    pub(super) services: Vec<Service>,
+    pub(super) sets: Vec<StatefulSet>,
+    /// The slices that the plugin wrote, if they could be listed.
+    pub(super) slices: Option<Vec<EndpointSlice>>,
+    pub(super) policies: Vec<NetworkPolicy>,
+    /// The old disks. Listed only if there is no record.
+    pub(super) claims: Vec<PersistentVolumeClaim>,
+}
+
+impl Remains {
+    pub(super) fn service(&self, name: &str) -> Option<&Service> {
+        self.services.iter().find(|it| it.name_any() == name)
+    }
+
+    /// Returns the DNS records that the plugin has published for a headless Service.
+    pub(super) fn records(&self, service: &str) -> Vec<&Endpoint> {
+        let slices = self.slices.iter().flatten();
+        slices
+            .filter(|it| object_facts::label(&it.metadata, SERVICE_NAME) == Some(service))
+            .flat_map(|it| &it.endpoints)
+            .collect()
+    }
+
+    fn inherited_by(&self, name: &EnsembleName) -> Vec<&Service> {
+        let is_inherited = |it: &&Service| {
+            adopter(*it) == Some(name.as_str()) && it.name_any() != name.inherited_service()
+        };
+        self.services.iter().filter(is_inherited).collect()
+    }
+}
+
+pub(super) fn adopter(object: &impl Resource) -> Option<&str> {
+    object_facts::label(object.meta(), ADOPTED_BY)
+}
+
+pub(super) fn ports(service: &Service) -> impl Iterator<Item = &ServicePort> {
+    service.spec.iter().flat_map(|it| it.ports.iter().flatten())
+}
+
+pub(super) fn targets_client_port(port: &ServicePort) -> bool {
+    match &port.target_port {
+        Some(IntOrString::String(name)) => name == CLIENT.0,
+        Some(IntOrString::Int(number)) => *number == CLIENT.1,
+        None => port.port == CLIENT.1,
+    }
+}
+
+/// Returns the record with every Service that has the label, and without those that were retired,
+/// that another ensemble has adopted since, or that have become a DNS alias.
+pub(super) fn current(
+    ensemble: &Ensemble,
+    retired: &BTreeSet<String>,
+    remains: &Remains,
+) -> Adoption {
+    let name = &ensemble.name;
+    let stored = ensemble.adoption.as_deref().cloned();
+    let mut record = stored.unwrap_or_else(|| recovered(name, remains));
+    // A guess must not replace pod names that are published but could not be read.
+    let may_publish =
+        remains.slices.is_some() || remains.service(&name.inherited_service()).is_none();
+    let servers = if may_publish {
+        record.source.ids()
+    } else {
+        BTreeSet::new()
+    };
+    let services = &mut record.source.services;
+    for live in remains.inherited_by(name) {
+        let target = |it: &ServicePort| {
+            if targets_client_port(it) {
+                CLIENT.1
+            } else {
+                it.port
+            }
+        };
+        services
+            .entry(live.name_any())
+            .or_insert_with(|| SourceService {
+                servers: servers.clone(),
+                targets: ports(live).map(|it| (it.port, target(it))).collect(),
+                ..SourceService::default()
+            });
+    }
+    services.retain(|it, _| !retired.contains(it));
+    services.retain(|it, service| {
+        let Some(live) = remains.service(it) else {
+            return service.is_headless || service.has_client_port();
+        };
+        service.is_headless = object_facts::cluster_ip(live).is_none();
+        adopter(live).is_none_or(|it| it == name.as_str())
+            && live
+                .spec
+                .as_ref()
+                .is_none_or(|it| it.external_name.is_none())
+    });
+    record
+}
+
+/// Recovers the source's name and servers. A backup does not contain the record.
+fn recovered(name: &EnsembleName, remains: &Remains) -> Adoption {
+    let services: Vec<String> = remains
+        .inherited_by(name)
+        .into_iter()
+        .map(ResourceExt::name_any)
+        .collect();
+    let records = services.iter().flat_map(|it| remains.records(it));
+    let mut pods: BTreeSet<String> = records.filter_map(|it| it.hostname.clone()).collect();
+    let labelled = remains
+        .sets
+        .iter()
+        .filter(|it| adopter(*it) == Some(name.as_str()));
+    let stems = pods.iter().filter_map(|it| Some(it.rsplit_once('-')?.0));
+    let stems = stems.chain(
+        services
+            .iter()
+            .map(|it| it.trim_end_matches("-headless").trim_end_matches("-client")),
+    );
+    let mut names = labelled
+        .map(ResourceExt::name_any)
+        .chain(stems.map(str::to_owned));
+    let source = names
+        .find(|it| it != name.as_str())
+        .unwrap_or_else(|| name.inherited_service());
+
+    let set = remains.sets.iter().find(|it| it.name_any() == source);
+    let claims: BTreeSet<String> = remains.claims.iter().map(ResourceExt::name_any).collect();
+    if pods.is_empty() {
+        let prefix = format!("{source}-");
+        pods.extend(
+            claims
+                .iter()
+                .filter_map(|it| Some(it[it.rfind(&prefix)?..].to_owned())),
+        );
+        pods.extend(set.map(|_| format!("{prefix}0")));
+    }
+    let server = |pod: String| SourceServer {
+        selector: [("statefulset.kubernetes.io/pod-name".to_owned(), pod.clone())].into(),
+        workload: Some(SourceWorkload::StatefulSet(source.clone())),
+        hostname: Some(pod),
+        ..SourceServer::default()
+    };
+    let source = Source {
+        servers: (1..=u8::MAX).zip(pods.into_iter().map(server)).collect(),
+        // Without the StatefulSet, the labels are unknown. No pod has this one.
+        labels: set
+            .and_then(|it| it.spec.as_ref()?.selector.match_labels.clone())
+            .unwrap_or_else(|| [(ADOPTED_BY.to_owned(), name.to_string())].into()),
+        name: source,
+        claims,
+        ..Source::default()
+    };
+    Adoption {
+        phase: Phase::Done,
+        stopped: source.ids(),
+        source,
+        ..Adoption::default()
+    }
+}

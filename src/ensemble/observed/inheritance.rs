@@ -1,0 +1,65 @@
+//! The state of what a finished adoption has left: the inherited names and the stopped source.
+
+use std::collections::BTreeMap;
+
+use crate::ensemble::EnsembleName;
+use crate::ensemble::adoption::Adoption;
+use crate::ensemble::adoption::source::Source;
+
+/// The prefix of the intent ConfigMap's annotations that each name a Service which no client needs.
+pub(crate) const RETIRED: &str = "retired.kubectl-zk/";
+
+#[derive(Clone, Debug)]
+pub(crate) struct Inheritance {
+    pub(crate) adopter: EnsembleName,
+    /// The stored or recovered record, with the Services that should lead to the servers now.
+    pub(crate) record: Adoption,
+    pub(crate) routes: BTreeMap<String, InheritedRoute>,
+    /// Whether an old server runs or is about to.
+    pub(crate) is_source_started: bool,
+    /// The objects that have the name of an adopted one but not its label, as `service/NAME`.
+    pub(crate) recreated: Vec<String>,
+    /// The policies that let clients connect to the old pods, but not to the new ones.
+    pub(crate) egress_policies: Vec<String>,
+    /// Whether to report that the pod names' addresses could not be read.
+    pub(crate) has_unread_records: bool,
+}
+
+/// Where the names of an inherited Service lead.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum InheritedRoute {
+    /// To the servers' plaintext client port, which TLS mode `only` closes.
+    ClientPort,
+    Elsewhere,
+    Deleted,
+}
+
+impl Inheritance {
+    pub(crate) fn source(&self) -> &Source {
+        &self.record.source
+    }
+
+    /// Returns the Services through which clients reach the plaintext port.
+    pub(crate) fn client_services(&self) -> Vec<String> {
+        let routes = self.routes.iter();
+        routes
+            .filter(|(name, it)| {
+                **it == InheritedRoute::ClientPort && !self.source().client_names(name).is_empty()
+            })
+            .map(|(name, _)| name.clone())
+            .collect()
+    }
+}
+
+/// Returns the command after which these Services are neither examined nor restored.
+pub(crate) fn retire_command(name: &EnsembleName, services: &[String]) -> String {
+    let marks: Vec<String> = services
+        .iter()
+        .map(|it| format!("{RETIRED}{it}=true"))
+        .collect();
+    format!(
+        "kubectl annotate configmap {} {}",
+        name.intent(),
+        marks.join(" ")
+    )
+}
