@@ -75,6 +75,9 @@ pub(crate) struct AdoptArgs {
     /// Confirm that the source's operator or GitOps controller is stopped, and will not revert changes
     #[arg(long)]
     controller_stopped: bool,
+    /// Confirm that nobody will uninstall or roll back a Helm release whose revisions are stored elsewhere
+    #[arg(long)]
+    keep_release: bool,
     /// Directory for the backup that is taken before the votes move
     #[arg(long, default_value = ".", value_name = "FOLDER", value_hint = clap::ValueHint::DirPath)]
     save_to: PathBuf,
@@ -119,6 +122,7 @@ pub(crate) async fn run(context: &Context<'_>, args: AdoptArgs) -> Result<Exit, 
         name: args.new_name,
         observe_only: args.observe,
         controller_stopped: args.controller_stopped,
+        keep_release: args.keep_release,
         backup_folder: (!args.no_backup).then_some(args.save_to),
         dns_delay: args.dns_delay,
         steps: args.steps,

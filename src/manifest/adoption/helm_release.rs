@@ -1,4 +1,4 @@
-//! Removes objects from a stored revision of a Helm release.
+//! Reads a stored revision of a Helm release, and removes objects from it.
 //!
 //! `helm uninstall` and `helm rollback` act on the stored manifests, and ignore the annotations of
 //! live objects. A revision is JSON, compressed with gzip and encoded in base64.
@@ -23,15 +23,8 @@ pub(crate) fn without_source(
 ) -> Result<Option<String>, &'static str> {
     let mut release = decode(revision).ok_or("it is not a release of Helm 3 or 4")?;
     let manifest = release["manifest"].as_str().unwrap_or_default();
-    let mut documents: Vec<String> = Vec::new();
-    for line in manifest.split_inclusive('\n') {
-        match documents.last_mut() {
-            Some(document) if !line.starts_with("---") => document.push_str(line),
-            _ => documents.push(line.to_owned()),
-        }
-    }
     let mut kept = String::new();
-    for document in documents {
+    for document in documents(manifest) {
         if !is_of_source(&document, source)? {
             kept.push_str(&document);
         }
@@ -61,11 +54,7 @@ fn is_of_source(document: &str, source: &Source) -> Result<bool, &'static str> {
     if candidates.is_empty() {
         return Ok(false);
     }
-    // Charts often repeat a key, and Helm takes the last value.
-    let options =
-        serde_saphyr::options! { duplicate_keys: serde_saphyr::DuplicateKeyPolicy::LastWins };
-    let object: Value = serde_saphyr::from_str_with_options(document, options)
-        .map_err(|_| "its manifest is not valid YAML")?;
+    let object = parse(document).ok_or("its manifest is not valid YAML")?;
     let is_candidate = |object: &Value| {
         candidates
             .iter()
@@ -80,7 +69,44 @@ fn is_of_source(document: &str, source: &Source) -> Result<bool, &'static str> {
     Ok(is_candidate(&object))
 }
 
-fn decode(revision: &[u8]) -> Option<Value> {
+/// Returns the path of each template with its object, which is empty if it cannot be parsed.
+pub(crate) fn objects(release: &Value) -> Vec<(String, Value)> {
+    let object = |document: &String| {
+        let mut lines = document.lines().map(str::trim);
+        let path = lines.clone().find_map(|it| it.strip_prefix("# Source: "));
+        let has_content = lines.any(|it| !it.is_empty() && !it.starts_with('#') && it != "---");
+        has_content.then(|| {
+            (
+                path.unwrap_or_default().to_owned(),
+                parse(document).unwrap_or_default(),
+            )
+        })
+    };
+    documents(release["manifest"].as_str().unwrap_or_default())
+        .iter()
+        .filter_map(object)
+        .collect()
+}
+
+fn documents(manifest: &str) -> Vec<String> {
+    let mut documents: Vec<String> = Vec::new();
+    for line in manifest.split_inclusive('\n') {
+        match documents.last_mut() {
+            Some(document) if !line.starts_with("---") => document.push_str(line),
+            _ => documents.push(line.to_owned()),
+        }
+    }
+    documents
+}
+
+fn parse(document: &str) -> Option<Value> {
+    // Charts often repeat a key, and Helm takes the last value.
+    let options =
+        serde_saphyr::options! { duplicate_keys: serde_saphyr::DuplicateKeyPolicy::LastWins };
+    serde_saphyr::from_str_with_options(document, options).ok()
+}
+
+pub(crate) fn decode(revision: &[u8]) -> Option<Value> {
     let mut text: Vec<u8> = Vec::new();
     GzDecoder::new(&BASE64_STANDARD.decode(revision).ok()?[..])
         .read_to_end(&mut text)

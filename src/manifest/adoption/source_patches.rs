@@ -22,6 +22,7 @@ pub(crate) fn detach_patch(name: &EnsembleName) -> Value {
             "meta.helm.sh/release-namespace": null,
             "helm.sh/resource-policy": "keep",
             "argocd.argoproj.io/tracking-id": null,
+            "argocd.argoproj.io/compare-options": "IgnoreExtraneous",
             "argocd.argoproj.io/sync-options": "Prune=false,Delete=false",
             "kustomize.toolkit.fluxcd.io/prune": "disabled",
             "kustomize.toolkit.fluxcd.io/reconcile": "disabled",

@@ -3,6 +3,8 @@
 //! No voter stops and no vote moves unless every voter is in sync. An id or a disk goes to a new
 //! server only after the old server's pod is gone and cannot come back.
 
+pub(crate) mod advice;
+pub(crate) mod briefing;
 pub(crate) mod inspection;
 pub(crate) mod obstacles;
 pub(crate) mod simulate;

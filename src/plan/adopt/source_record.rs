@@ -87,7 +87,7 @@ pub(crate) fn initial_record(found: &Inspection, new_pod: &Labels) -> Adoption {
         helm_release: metadata["annotations"][HELM_RELEASE]
             .as_str()
             .map(str::to_owned),
-        owner: owner(&metadata["ownerReferences"][0])
+        owner: owner(&metadata["ownerReferences"])
             .or_else(|| is_of_pravega.then(|| Owner::pravega(&found.name))),
         disk: snapshots
             .zip(logs)
@@ -217,33 +217,16 @@ fn is_inherited(service: &SourceService) -> bool {
     service.is_headless || service.has_client_port() || service.has_quorum_port()
 }
 
-fn owner(reference: &Value) -> Option<Owner> {
+/// Returns the controlling owner, or else the first.
+fn owner(references: &Value) -> Option<Owner> {
+    let reference = references
+        .as_array()?
+        .iter()
+        .min_by_key(|it| it["controller"] != true)?;
     let field = |name: &str| reference[name].as_str().map(str::to_owned);
     Some(Owner {
         api_version: field("apiVersion")?,
         kind: field("kind")?,
         name: field("name")?,
-    })
-}
-
-/// Names the GitOps controller that applies the source's workload, if there is one.
-pub(crate) fn gitops_controller(found: &Inspection) -> Option<&'static str> {
-    let metadata = &found.leader().workload.as_ref()?.1["metadata"];
-    let keys = ["labels", "annotations"]
-        .into_iter()
-        .filter_map(|it| metadata[it].as_object())
-        .flat_map(|it| it.keys().map(String::as_str));
-    let managers = metadata["managedFields"]
-        .as_array()
-        .into_iter()
-        .flatten()
-        .filter_map(|it| it["manager"].as_str());
-    keys.chain(managers).find_map(|it| match it {
-        "argocd.argoproj.io/tracking-id"
-        | "argocd.argoproj.io/instance"
-        | "argocd-controller"
-        | "argocd-application-controller" => Some("Argo CD"),
-        "helm.toolkit.fluxcd.io/name" | "kustomize.toolkit.fluxcd.io/name" => Some("Flux"),
-        _ => None,
     })
 }

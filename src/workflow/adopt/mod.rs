@@ -1,6 +1,5 @@
 //! Takes over an ensemble that the plugin did not create, while its clients keep writing.
 
-mod briefing;
 mod healing;
 mod inspection;
 mod login_secrets;
@@ -52,6 +51,7 @@ use crate::flags::dry_run::StepFlags;
 use crate::health;
 use crate::manifest::adoption::servers::adoption_server;
 use crate::manifest::config_maps;
+use crate::plan::adopt::advice::preconditions::owner_deletion;
 use crate::plan::adopt::simulate;
 use crate::plan::adopt::step::AdoptStep;
 use crate::plan::conflict::Resolution;
@@ -91,14 +91,19 @@ pub(crate) async fn run(
             guard::check_adoption(context, holder, existing, &ensemble).await?;
             (ensemble, None)
         }
-        _ => Box::pin(preflight::prepare(
-            context,
-            options,
-            flags,
-            existing.as_ref(),
-        ))
-        .await
-        .map(|(it, logins)| (it, Some(logins)))?,
+        _ => {
+            let prepared = Box::pin(preflight::prepare(
+                context,
+                options,
+                flags,
+                existing.as_ref(),
+            ))
+            .await?;
+            if let Some(error) = prepared.refusal {
+                return Box::pin(refuse(context, options, &prepared.ensemble, error)).await;
+            }
+            (prepared.ensemble, Some(prepared.logins))
+        }
     };
     let ensemble = options.remembered_in(ensemble);
     let (name, outcome) = (
@@ -161,6 +166,21 @@ pub(crate) async fn run(
     Box::pin(print_result(context, options, &ensemble)).await
 }
 
+/// Fails with the preflight's obstacles. A dry run first shows the steps that they hold up.
+async fn refuse(
+    context: &Context<'_>,
+    options: &AdoptOptions,
+    ensemble: &Ensemble,
+    error: Error,
+) -> Result<Exit, Error> {
+    if options.is_dry_run()
+        && let Ok(steps) = remaining_steps(context, options, ensemble).await
+    {
+        return report(context, options, &ensemble.name, steps, Err(error));
+    }
+    Err(error)
+}
+
 /// Prints the status, and what is left for the user to do.
 async fn print_result(
     context: &Context<'_>,
@@ -192,8 +212,19 @@ async fn print_result(
             &EnsembleStatus::new(&seen, &health::assess(&seen)),
         )?;
     }
-    for duty in briefing::duties(context, &ensemble.adoption_record().source) {
-        context.ui.hint(&duty);
+    let source = &ensemble.adoption_record().source;
+    match Box::pin(context.cluster.surroundings(source)).await {
+        Ok(around) => {
+            for step in preflight::advice(&around, ensemble) {
+                context.ui.hint(&step);
+            }
+        }
+        Err(fault) => {
+            context.ui.warning(&format!(
+                "it is unknown what you can safely remove of the source: {fault}"
+            ));
+            context.ui.hint(&options.command(context, name, ""));
+        }
     }
     Ok(Exit::Success)
 }
@@ -349,6 +380,7 @@ async fn remaining_steps(
         .observe(&ensemble.name, ProbeOptions::default())
         .await?
         .as_ref()
+        .filter(|it| it.ensemble().is_some_and(|it| it.adoption.is_some()))
         .map(new_servers)
         .unwrap_or_default();
     let state = AdoptionState {
@@ -506,8 +538,17 @@ async fn take_ownership(
         Ok(true) => format!("{owner} still exists"),
         Err(fault) => format!("it is unknown whether {owner} still exists ({fault})"),
     };
-    Err(Error::new(Kind::Refused, format!("ensemble {name} serves all clients, but {why}, and its operator would start the old servers again"))
-        .hint(owner.deletion_advice(&context.cluster.namespace)).hint(format!("then delete it: {}", context.in_namespace(&format!("kubectl delete {owner}")))))
+    let error = Error::new(
+        Kind::Refused,
+        format!(
+            "ensemble {name} serves all clients, but {why}, and its operator would start the old servers again"
+        ),
+    );
+    let [first, then] = owner_deletion(&adoption.source, owner, &context.cluster.namespace);
+    let again = options.command(context, name, "");
+    Err(error.hint(first).hint(then).hint(format!(
+        "before you start any operator again, see the remaining steps: {again}"
+    )))
 }
 
 /// Adds the ways to go on. If the copy of a stopped server has failed, it starts that server again,
@@ -578,7 +619,7 @@ fn report(
         outcome.as_ref().err().map(Error::to_string),
     );
     view.dry_run = options.is_dry_run();
-    if outcome.is_err() && matches!(output, Format::Json | Format::Yaml) {
+    if outcome.is_err() && (view.dry_run || matches!(output, Format::Json | Format::Yaml)) {
         // A write error must not hide the original failure.
         drop(print_view(context, output, &view));
     }

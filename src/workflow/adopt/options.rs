@@ -147,6 +147,8 @@ pub(crate) struct AdoptOptions {
     pub(crate) observe_only: bool,
     /// The user's word that no operator or GitOps controller will revert changes to the source.
     pub(crate) controller_stopped: bool,
+    /// The user's word that Helm will not act on revisions that the plugin cannot edit.
+    pub(crate) keep_release: bool,
     /// The directory for the backup, unless none is taken.
     pub(crate) backup_folder: Option<PathBuf>,
     pub(crate) dns_delay: Option<Duration>,
@@ -200,6 +202,7 @@ impl AdoptOptions {
             observe_only.then(|| "--observe".to_owned()),
             self.controller_stopped
                 .then(|| "--controller-stopped".to_owned()),
+            self.keep_release.then(|| "--keep-release".to_owned()),
             backup,
             self.dns_delay
                 .map(|it| format!("--dns-delay {}s", it.as_secs())),

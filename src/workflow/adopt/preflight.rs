@@ -2,13 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::api::core::v1::Service;
-use k8s_openapi::api::networking::v1::NetworkPolicy;
 
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::preflight::network_policies::egress_policy_for_only;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::ensemble::Ensemble;
@@ -17,11 +15,8 @@ use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::Method;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
-use crate::ensemble::intent::network_policy::PolicyMode;
+use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::security_settings::TlsStage;
-use crate::ensemble::security::ELECTION_PORT;
-use crate::ensemble::security::PEER_PORT;
-use crate::ensemble::selectors::isolated_directions;
 use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
@@ -29,15 +24,21 @@ use crate::flags::create::EnsembleFlags;
 use crate::manifest;
 use crate::manifest::adoption::servers::adoption_server;
 use crate::manifest::pod::ensemble_pod_labels;
+use crate::plan::adopt::advice::next_steps::next_steps;
+use crate::plan::adopt::advice::preconditions;
+use crate::plan::adopt::advice::preconditions::Controllers;
+use crate::plan::adopt::advice::preconditions::Obstacle;
+use crate::plan::adopt::advice::preconditions::PolicyEffects;
+use crate::plan::adopt::advice::preconditions::Waivers;
+use crate::plan::adopt::advice::surroundings::Surroundings;
+use crate::plan::adopt::briefing;
 use crate::plan::adopt::inspection::Inspection;
 use crate::plan::adopt::obstacles::obstacles;
 use crate::plan::adopt::source_defaults::SourceDefaults;
 use crate::plan::adopt::source_logins::SourceLogins;
-use crate::plan::adopt::source_record::gitops_controller;
 use crate::plan::adopt::source_record::initial_record;
 use crate::plan::adopt::temporary_ids;
 use crate::plan::create::start_resume_or_refuse::object_conflict;
-use crate::workflow::adopt::briefing;
 use crate::workflow::adopt::inspection::inspect;
 use crate::workflow::adopt::login_secrets;
 use crate::workflow::adopt::options::AdoptOptions;
@@ -46,84 +47,274 @@ use crate::workflow::guard;
 use crate::workflow::restore::settings_for_data::require_references;
 use crate::workflow::security::required_secrets;
 
-/// Inspects the source, and prints what was found. Returns the intent with its record, and the
-/// logins to store. `existing` is the ensemble of an earlier run that has not stopped any old server.
+/// The result of the preflight for a source that can be adopted.
+pub(super) struct Prepared {
+    /// The intent with its record.
+    pub(super) ensemble: Ensemble,
+    pub(super) logins: SourceLogins,
+    /// All that the user must resolve first.
+    pub(super) refusal: Option<Error>,
+}
+
+/// Inspects the source, and prints what was found. `existing` is the ensemble of an earlier run that
+/// has not stopped any old server.
 pub(super) async fn prepare(
     context: &Context<'_>,
     options: &AdoptOptions,
-    mut flags: EnsembleFlags,
+    flags: EnsembleFlags,
     existing: Option<&Ensemble>,
-) -> Result<(Ensemble, SourceLogins), Error> {
+) -> Result<Prepared, Error> {
     let found = Box::pin(inspect(context, &options.source)).await?;
+    let source = initial_record(&found, &Labels::new()).source;
+    let around = Box::pin(context.cluster.surroundings(&source)).await?;
     let name = match existing.map(|it| &it.name).or(options.name.as_ref()) {
         Some(name) => name.clone(),
-        None => Box::pin(default_name(context, options, &found)).await?,
+        None => Box::pin(default_name(context, options, &found, &around)).await?,
     };
-    let new_pod = ensemble_pod_labels(&Ensemble::new(name.clone()));
-    let mut record = initial_record(&found, &new_pod);
+    let new_pod = ensemble_pod_labels(existing.unwrap_or(&Ensemble::new(name.clone())));
+    let record = initial_record(&found, &new_pod);
     let logins = SourceLogins::of(&found.leader().config, record.quorum_sasl);
-    let reasons: Vec<String> = obstacles(&found, &record)
-        .into_iter()
-        .chain(logins.as_ref().err().cloned())
-        .collect();
-    if !reasons.is_empty() {
-        let error = options.refusal(&reasons.join("; "));
-        return Err(if existing.is_some() {
-            error.hint(format!(
-                "to give up: {}",
-                options.command(context, &name, "--undo")
-            ))
-        } else {
-            with_offline_migration(context, &found, &name, error)
-        });
-    }
+    let login_obstacle = logins.as_ref().err().cloned();
     let logins = logins.unwrap_or_default();
-    let mut defaults = SourceDefaults::of(name, &new_pod, &found, &record, &logins);
-    let ensemble = if let Some(existing) = existing {
-        refreshed(context, options, existing, record, &logins)
-            .and_then(|it| with_flags(context, options, &it, flags))?
-    } else {
-        if flags.change.memory.is_some() {
-            defaults.ensemble.heap = None;
+    let defaults = SourceDefaults::of(name, &new_pod, &found, &record, &logins);
+    let ensemble = match existing {
+        Some(existing) => with_flags(
+            context,
+            options,
+            &refreshed(context, options, existing, record, &logins)?,
+            flags,
+        )?,
+        None => {
+            Box::pin(new_ensemble(
+                context,
+                &found,
+                &around,
+                defaults.ensemble,
+                flags,
+            ))
+            .await?
         }
-        // The flag would otherwise drop `jute.maxbuffer`. Its own values come last, and win.
-        flags.change.jvm_flags = flags.change.jvm_flags.map(|it| {
-            format!("{} {it}", defaults.ensemble.jvm_flags)
-                .trim()
-                .to_owned()
-        });
-        let omitted = flags.omitted();
-        let mut ensemble = flags.over(defaults.ensemble.clone())?;
-        check_flags(&defaults.ensemble, &ensemble)?;
-        record.enables_tls = std::mem::take(&mut ensemble.security.tls).is_on();
-        ensemble.adoption = Some(Box::new(record));
-        let ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
-        Box::pin(check_new_objects(context, options, &ensemble)).await?;
-        ensemble
     };
-    let adoption = ensemble.adoption_record();
-    if options.observe_only && adoption.method == Method::Copy {
-        return Err(options
-            .refusal("no server can join a standalone server, so --observe is not possible")
-            .hint(format!(
-                "to see the steps: {}",
-                options.command(context, &ensemble.name, "--dry-run")
-            )));
+    let (name, adoption) = (&ensemble.name, ensemble.adoption_record());
+    let review = Box::pin(review(
+        context,
+        options,
+        &found,
+        &around,
+        &ensemble,
+        existing.is_none(),
+    ))
+    .await?;
+    let (unmet, mut failures, controllers) = (review.unmet, review.failures, review.controllers);
+    let mut reasons = obstacles(&found, &adoption);
+    reasons.extend(login_obstacle);
+    if !reasons.is_empty() {
+        // Following the other obstacles' hints would change the source in vain.
+        reasons.extend(unmet.into_iter().map(|it| it.reason));
+        let error = options.refusal(&reasons.join("; "));
+        return Err(match existing {
+            Some(_) => error.hint(format!(
+                "to give up: {}",
+                options.command(context, name, "--undo")
+            )),
+            None if review.has_free_name => with_offline_migration(context, &found, name, error),
+            None => error.hint(
+                "with another --name, this error has the commands for a migration with downtime",
+            ),
+        });
     }
+    if review.has_free_name {
+        failures.extend(Box::pin(check_new_objects(context, &ensemble)).await.err());
+    }
+    let data = Box::pin(check_data(context, options, &found, &ensemble)).await;
+    let secrets = login_secrets::missing_secrets(context, &logins, &ensemble).await;
+    failures.extend(data.err().into_iter().chain(secrets.err()));
+    let (dropped, steps) = (&defaults.not_carried_over, advice(&around, &ensemble));
+    for line in briefing::lines(&found, &ensemble, dropped, &review.policies, steps) {
+        context.ui.status(&line);
+    }
+    let new_pod = ensemble_pod_labels(&ensemble);
+    let risks = preconditions::risks(&around, &ensemble, &new_pod, controllers);
+    for warning in briefing::warnings(&found, &ensemble).iter().chain(&risks) {
+        context.ui.warning(warning);
+    }
+    let mut refusal = combine(options, unmet, failures);
+    if review.has_free_name
+        && controllers.is_some_and(|it| it.owner_exists)
+        && !options.controller_stopped
+    {
+        refusal = refusal.map(|it| with_offline_migration(context, &found, name, it));
+    }
+    Ok(Prepared {
+        ensemble,
+        logins,
+        refusal,
+    })
+}
+
+/// What the cluster has against the new ensemble.
+struct Review {
+    unmet: Vec<Obstacle>,
+    failures: Vec<Error>,
+    has_free_name: bool,
+    controllers: Option<Controllers>,
+    policies: PolicyEffects,
+}
+
+async fn review(
+    context: &Context<'_>,
+    options: &AdoptOptions,
+    found: &Inspection,
+    around: &Surroundings,
+    ensemble: &Ensemble,
+    is_new: bool,
+) -> Result<Review, Error> {
+    let (name, adoption) = (&ensemble.name, ensemble.adoption_record());
+    let conflict = if is_new {
+        Box::pin(name_conflict(context, around, ensemble)).await?
+    } else {
+        None
+    };
+    let mut unmet = Vec::from_iter(
+        conflict
+            .map(|it| Obstacle::new(it, "choose another name for the new ensemble with --name")),
+    );
+    let has_free_name = is_new && unmet.is_empty();
+    if options.observe_only && adoption.method == Method::Copy {
+        unmet.push(Obstacle::new(
+            "no server can join a standalone server, so --observe is not possible",
+            format!(
+                "to see the steps: {}",
+                options.command(context, name, "--dry-run")
+            ),
+        ));
+    }
+    let mut failures: Vec<Error> = Vec::new();
+    let mut controllers = None;
+    if !options.observe_only {
+        failures.extend(
+            context
+                .cluster
+                .helm_edits(&adoption)
+                .await
+                .err()
+                .map(Error::from),
+        );
+        let observed = Box::pin(context.cluster.source_controllers(around)).await;
+        controllers = Some(
+            observed
+                .map_err(|it| failures.push(it.into()))
+                .unwrap_or_default(),
+        );
+    }
+    let policies = Box::pin(context.cluster.policy_effects(
+        around,
+        ensemble,
+        &found.leader().labels(),
+    ))
+    .await;
+    let waivers = Waivers {
+        controller_stopped: options.controller_stopped,
+        keep_release: options.keep_release,
+    };
+    unmet.extend(preconditions::unmet(
+        around,
+        name,
+        &policies,
+        controllers,
+        waivers,
+    ));
+    Ok(Review {
+        unmet,
+        failures,
+        has_free_name,
+        controllers,
+        policies,
+    })
+}
+
+/// Returns what is left to the user when the adoption is complete.
+pub(super) fn advice(around: &Surroundings, ensemble: &Ensemble) -> Vec<String> {
+    let server = serde_json::json!(manifest::build(ensemble).stateful_sets.first());
+    next_steps(around, ensemble, &server)
+}
+
+/// Joins the failed checks and the obstacles into one error, which has the kind of the first.
+fn combine(
+    options: &AdoptOptions,
+    unmet: Vec<Obstacle>,
+    mut failures: Vec<Error>,
+) -> Option<Error> {
+    let (reasons, hints): (Vec<_>, Vec<_>) =
+        unmet.into_iter().map(|it| (it.reason, it.hints)).unzip();
+    if !reasons.is_empty() {
+        failures.push(
+            hints
+                .into_iter()
+                .flatten()
+                .fold(options.refusal(&reasons.join("; ")), Error::hint),
+        );
+    }
+    failures.into_iter().reduce(|mut all, one| {
+        all.message = format!("{}; {}", all.message, one.message);
+        all.hints.extend(one.hints);
+        all
+    })
+}
+
+/// Applies the flags and the cluster's defaults to the source's settings, and adds the record.
+async fn new_ensemble(
+    context: &Context<'_>,
+    found: &Inspection,
+    around: &Surroundings,
+    mut defaults: Ensemble,
+    mut flags: EnsembleFlags,
+) -> Result<Ensemble, Error> {
+    if flags.change.memory.is_some() {
+        defaults.heap = None;
+    }
+    // The flag would otherwise drop `jute.maxbuffer`. Its own values come last, and win.
+    flags.change.jvm_flags = flags
+        .change
+        .jvm_flags
+        .map(|it| format!("{} {it}", defaults.jvm_flags).trim().to_owned());
+    let omitted = flags.omitted();
+    let mut ensemble = flags.over(defaults.clone())?;
+    if let Some(flag) = preconditions::harmful_flag(&defaults, &ensemble) {
+        let error = Error::new(
+            Kind::Usage,
+            format!("{flag} could cut off the source's clients"),
+        );
+        return Err(error.hint("leave it out, and use it with `kubectl zk update` after the adoption, which lists the affected clients"));
+    }
+    let new_pod = ensemble_pod_labels(&ensemble);
+    let mut record = initial_record(found, &new_pod);
+    record.enables_tls = std::mem::take(&mut ensemble.security.tls).is_on();
+    ensemble.adoption = Some(Box::new(record));
+    let mut ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
+    if omitted.policy != PolicyDetection::None && ensemble.network_policy {
+        ensemble.network_policy_mode = Some(preconditions::lasting_policy_mode(
+            around,
+            &ensemble.name,
+            &new_pod,
+        ));
+    }
+    Ok(ensemble)
+}
+
+async fn check_data(
+    context: &Context<'_>,
+    options: &AdoptOptions,
+    found: &Inspection,
+    ensemble: &Ensemble,
+) -> Result<(), Error> {
     let config = &found.leader().config;
     let running = Ensemble {
         config: config.entries.clone(),
         jvm_flags: config.flags.join(" "),
         ..ensemble.clone()
     };
-    guard::check_adoption(context, &options.source, &running, &ensemble).await?;
-    login_secrets::missing_secrets(context, &logins, &ensemble).await?;
-    Box::pin(check_network_policies(context, options, &found, &ensemble)).await?;
-    briefing::print(context, &found, &ensemble, &defaults.not_carried_over);
-    if !options.observe_only {
-        Box::pin(check_controllers(context, options, &found, &ensemble)).await?;
-    }
-    Ok((ensemble, logins))
+    guard::check_adoption(context, &options.source, &running, ensemble).await
 }
 
 /// Applies the flags of a later run, so that it can correct settings with which a server cannot start.
@@ -238,27 +429,11 @@ fn refreshed(
     }))
 }
 
-/// Refuses the flags of `create` that would cut off the source's clients or lose its data.
-fn check_flags(source: &Ensemble, desired: &Ensemble) -> Result<(), Error> {
-    let (before, after) = (&source.security, &desired.security);
-    let refused = [
-        (after.tls == TlsStage::Only, "--tls=only"),
-        (
-            after.require_auth.is_some() && after.require_auth != before.require_auth,
-            "--require-auth",
-        ),
-        (before.has_sasl() && !after.has_sasl(), "--sasl=false"),
-    ];
-    match refused.iter().find(|(holds, _)| *holds) {
-        Some((_, flag)) => Err(Error::new(Kind::Usage, format!("{flag} could cut off the source's clients")).hint("leave it out, and use it with `kubectl zk update` after the adoption, which lists the affected clients")),
-        None => Ok(()),
-    }
-}
-
 async fn default_name(
     context: &Context<'_>,
     options: &AdoptOptions,
     found: &Inspection,
+    around: &Surroundings,
 ) -> Result<EnsembleName, Error> {
     let names = [
         "zk".to_owned(),
@@ -277,6 +452,7 @@ async fn default_name(
         };
         match name_conflict(
             context,
+            around,
             &ensemble.with_adoption(initial_record(found, &Labels::new())),
         )
         .await?
@@ -293,8 +469,12 @@ async fn default_name(
 /// Returns the reason why the new ensemble cannot have its name. `--undo` deletes all that has it.
 async fn name_conflict(
     context: &Context<'_>,
+    around: &Surroundings,
     ensemble: &Ensemble,
 ) -> Result<Option<String>, Error> {
+    if let Some(conflict) = preconditions::label_conflict(around, &ensemble.name) {
+        return Ok(Some(conflict));
+    }
     let (cluster, name, adoption) = (context.cluster, &ensemble.name, ensemble.adoption_record());
     let mut existing = cluster
         .preflight(name, |_| ensemble.clone())
@@ -320,6 +500,11 @@ async fn name_conflict(
     }
     let is_taken = !cluster.owned_objects(name).await?.is_empty()
         || cluster.get::<ConfigMap>(&name.adoption()).await?.is_some()
+        || cluster.get::<Service>(&name.adoption()).await?.is_some()
+        || cluster
+            .get::<StatefulSet>(&name.adoption())
+            .await?
+            .is_some()
         || cluster.get::<Secret>(&name.adoption()).await?.is_some()
         || cluster
             .get::<Service>(&name.inherited_service())
@@ -328,16 +513,7 @@ async fn name_conflict(
     Ok(is_taken.then(|| format!("an ensemble named {name} exists, or has left objects behind")))
 }
 
-async fn check_new_objects(
-    context: &Context<'_>,
-    options: &AdoptOptions,
-    ensemble: &Ensemble,
-) -> Result<(), Error> {
-    if let Some(conflict) = name_conflict(context, ensemble).await? {
-        return Err(options
-            .refusal(&conflict)
-            .hint("choose another name for the new ensemble with --name"));
-    }
+async fn check_new_objects(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
     require_references(context, ensemble).await?;
     required_secrets::check(context, ensemble).await?;
     let mut found = context
@@ -357,87 +533,6 @@ async fn check_new_objects(
             .map(|id| adoption_server(ensemble, &adoption, id)),
     );
     Box::pin(admission::check_admission(context, &found)).await
-}
-
-/// Refuses if the namespace's policies would keep clients from the new servers, or those from each other.
-async fn check_network_policies(
-    context: &Context<'_>,
-    options: &AdoptOptions,
-    found: &Inspection,
-    ensemble: &Ensemble,
-) -> Result<(), Error> {
-    let (old, new) = (found.leader().labels(), ensemble_pod_labels(ensemble));
-    let selector = labels::query(&labels::selector(&ensemble.name));
-    let others: Vec<NetworkPolicy> = found
-        .policies
-        .iter()
-        .filter(|it| !object_facts::is_ours(&it.metadata, &ensemble.name))
-        .cloned()
-        .collect();
-    if let Some(policy) = egress_policy_for_only(&others, &old, &new) {
-        return Err(options.refusal(&format!("NetworkPolicy {policy} lets clients connect to the old pods, but not to the new ones")).hint(format!("add the pods with the labels {selector} to its egress rules")));
-    }
-    let (_, ingress) = context.cluster.current_policies(ensemble).await?;
-    let is_isolated = isolated_directions(&others, &new).contains(&"Ingress")
-        && ensemble.network_policy_mode != Some(PolicyMode::Open)
-        || ensemble.network_policy_mode == Some(PolicyMode::Isolated);
-    if is_isolated && !ingress.admits_clients && ensemble.allow_from.is_empty() {
-        return Err(options
-            .refusal("no NetworkPolicy would admit its clients to the new servers")
-            .hint("name the clients with --allow-from"));
-    }
-    let blocking = context
-        .cluster
-        .blocking_policies(&manifest::build(ensemble))
-        .await?;
-    match blocking.ingress.iter().chain(&blocking.egress).next() {
-        Some(policy) => Err(options.refusal(&format!("NetworkPolicy {policy} would keep the new servers from reaching each other")).hint(format!("allow the ports {PEER_PORT} and {ELECTION_PORT} between the pods with the labels {selector}"))),
-        None => Ok(()),
-    }
-}
-
-/// Refuses while something could start the old servers again.
-async fn check_controllers(
-    context: &Context<'_>,
-    options: &AdoptOptions,
-    found: &Inspection,
-    ensemble: &Ensemble,
-) -> Result<(), Error> {
-    let adoption = ensemble.adoption_record();
-    let source = &adoption.source;
-    context.cluster.helm_edits(&adoption).await?;
-    let revisions = match &source.helm_release {
-        Some(release) => context.cluster.helm_revisions(release).await?,
-        None => Vec::new(),
-    };
-    let newest = revisions.iter().max_by_key(|it| {
-        object_facts::label(&it.metadata, "version").and_then(|it| it.parse::<u64>().ok())
-    });
-    let status = newest.and_then(|it| object_facts::label(&it.metadata, "status"));
-    let owner = match &source.owner {
-        Some(owner) if context.cluster.owner_exists(owner).await? => Some(owner),
-        _ => None,
-    };
-    let confirm = "and then add --controller-stopped";
-    let error = match (owner, gitops_controller(found), &source.helm_release) {
-        (.., Some(release)) if status.is_some_and(|it| it.starts_with("pending") || it == "uninstalling") => {
-            return Err(options.refusal(&format!("Helm is changing release {release}")).hint(context.in_namespace(&format!("helm status {release}"))));
-        }
-        _ if options.controller_stopped => return Ok(()),
-        (Some(owner), ..) => options.refusal(&format!("the operator of {owner} would start the old servers again"))
-            .hint(owner.deletion_advice(&context.cluster.namespace)).hint(format!("then delete it without its objects: {}", context.in_namespace(&format!("kubectl delete {owner} --cascade=orphan"))))
-            .hint(format!("or stop the operator, {confirm}")),
-        (_, Some(controller), _) => options.refusal(&format!("{controller} would start the old servers again")).hint(format!("suspend its synchronisation, {confirm}")),
-        (.., Some(release)) if revisions.is_empty() => options.refusal(&format!("the revisions of Helm release {release} are not Secrets of this namespace, so `helm uninstall` would delete its Services"))
-            .hint(format!("make sure that nobody uninstalls the release or rolls it back before an upgrade has removed ZooKeeper from it, {confirm}")),
-        _ => return Ok(()),
-    };
-    Err(with_offline_migration(
-        context,
-        found,
-        &ensemble.name,
-        error,
-    ))
 }
 
 /// Adds the commands that migrate the data with downtime. Copying the leader's disk works for every source.

@@ -7,7 +7,7 @@ use crate::harness::subprocess::Run;
 use crate::harness::subprocess::run;
 use crate::harness::testbed;
 
-const CHART: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/live/adopt/chart");
+pub(crate) const CHART: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/live/adopt/chart");
 
 /// Installs the release with values such as `reconfig=true`, and waits until it serves.
 #[track_caller]

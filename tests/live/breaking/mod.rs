@@ -2,6 +2,7 @@
 //! on a separate cluster.
 
 mod adoption;
+mod adoption_advice;
 mod backup;
 mod busy_nodes;
 mod control_plane;

@@ -129,7 +129,10 @@ impl Cluster {
     }
 }
 
-fn effect(policies: &[NetworkPolicy], ensemble: &Ensemble) -> (BTreeSet<String>, Ingress) {
+pub(crate) fn effect(
+    policies: &[NetworkPolicy],
+    ensemble: &Ensemble,
+) -> (BTreeSet<String>, Ingress) {
     let objects = manifest::build(ensemble);
     let labels = &pod_labels(&objects);
     let blocking = ["Ingress", "Egress"]

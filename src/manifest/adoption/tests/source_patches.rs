@@ -79,4 +79,8 @@ fn a_detached_object_has_no_owner() {
     }
     assert_eq!(metadata["labels"]["kubectl-zk/adopted-by"], "zk");
     assert_eq!(metadata["annotations"]["helm.sh/resource-policy"], "keep");
+    assert_eq!(
+        metadata["annotations"]["argocd.argoproj.io/compare-options"],
+        "IgnoreExtraneous"
+    );
 }

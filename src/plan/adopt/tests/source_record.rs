@@ -3,8 +3,8 @@
 use serde_json::json;
 
 use crate::ensemble::adoption::Method;
+use crate::plan::adopt::advice::surroundings::GitOps;
 use crate::plan::adopt::inspection::Inspection;
-use crate::plan::adopt::source_record::gitops_controller;
 use crate::plan::adopt::tests::layout::object;
 use crate::plan::adopt::tests::layout::service;
 
@@ -108,10 +108,14 @@ fn only_a_budget_for_both_ensembles_overlaps() {
 #[test]
 fn the_tools_that_control_the_workload_are_found() {
     let mut found = Inspection::chart(3);
-    assert_eq!(gitops_controller(&found), None);
+    let gitops = |it: &mut Inspection| GitOps::of(&it.leader_workload()["metadata"], "default");
+    assert_eq!(gitops(&mut found), None);
     found.leader_workload()["metadata"] = json!({
         "annotations": {"meta.helm.sh/release-name": "bn"},
-        "ownerReferences": [{"apiVersion": "example.com/v1", "kind": "ZkCluster", "name": "pv"}],
+        "ownerReferences": [
+            {"apiVersion": "app.k8s.io/v1beta1", "kind": "Application", "name": "shop"},
+            {"apiVersion": "example.com/v1", "kind": "ZkCluster", "name": "pv", "controller": true},
+        ],
         "managedFields": [{"manager": "argocd-controller"}],
     });
     let source = found.record().source;
@@ -120,7 +124,7 @@ fn the_tools_that_control_the_workload_are_found() {
         source.owner.unwrap().to_string(),
         "zkcluster.example.com/pv"
     );
-    assert_eq!(gitops_controller(&found), Some("Argo CD"));
+    assert_eq!(gitops(&mut found), Some(GitOps::ArgoCd));
     found.leader_workload()["metadata"] = json!({"labels": {"helm.toolkit.fluxcd.io/name": "bn"}});
-    assert_eq!(gitops_controller(&found), Some("Flux"));
+    assert!(matches!(gitops(&mut found), Some(GitOps::Flux(_))));
 }

@@ -10,7 +10,8 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: {{ include "name" . }}, {{ include "metadata" . }} }
 spec:
-  podSelector: {matchLabels: { {{ include "selector" . }} } }
+  # As in bitnami's chart, this selector lacks the component.
+  podSelector: {matchLabels: {app.kubernetes.io/instance: {{ .Release.Name }}, app.kubernetes.io/name: zookeeper} }
   policyTypes: [Ingress, Egress]
   egress: [{}]
   ingress:

@@ -1,25 +1,26 @@
-//! Tells the user what the preflight found, what clients will notice, and what is left to do by hand.
+//! Describes what the preflight found, what clients will notice, and what is left to do by hand.
 
-use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::describe_ids;
-use crate::ensemble::adoption::source::Source;
-use crate::ensemble::adoption::source::SourceWorkload;
 use crate::ensemble::formatting::format_member_counts;
 use crate::ensemble::intent::Storage;
+use crate::ensemble::intent::labels;
+use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::plan::adopt::advice::preconditions::PolicyEffects;
 use crate::plan::adopt::inspection::Inspection;
 use crate::plan::adopt::source_defaults::describe_resources;
-use crate::plan::adopt::source_record::gitops_controller;
 
-pub(super) fn print(
-    context: &Context<'_>,
+/// Returns the lines that precede the prompt.
+pub(crate) fn lines(
     found: &Inspection,
     ensemble: &Ensemble,
     not_carried_over: &[String],
-) {
+    policies: &PolicyEffects,
+    next_steps: Vec<String>,
+) -> Vec<String> {
     let adoption = ensemble.adoption_record();
     let (source, leader) = (&adoption.source, found.leader());
     let version = leader
@@ -42,33 +43,60 @@ pub(super) fn print(
             "copy: no server can join this one, so it stops, and a new server starts with a copy of its disk; that disk stays unchanged, so no backup is taken"
         }
     };
-    let gitops = gitops_controller(found)
-        .map(|it| format!("keep {it} suspended until ZooKeeper is removed from what it applies"));
+    let mut all = Vec::new();
     for (title, lines) in [
         ("found", vec![summary]),
         ("method", vec![method.to_owned()]),
         ("new ensemble", settings(ensemble, &adoption)),
         ("not carried over", not_carried_over.to_vec()),
+        ("network", network(ensemble, policies)),
         ("clients", client_effects(found, &adoption)),
-        (
-            "left for you to do afterwards",
-            gitops.into_iter().chain(duties(context, source)).collect(),
-        ),
+        ("left for you to do afterwards", next_steps),
     ] {
-        context.ui.status(&format!("{title}:"));
-        for line in lines {
-            context.ui.status(&format!("  {line}"));
-        }
+        all.push(format!("{title}:"));
+        all.extend(lines.iter().map(|it| format!("  {it}")));
     }
+    all
+}
+
+pub(crate) fn warnings(found: &Inspection, ensemble: &Ensemble) -> Vec<String> {
+    let (leader, adoption) = (found.leader(), ensemble.adoption_record());
+    let mut all = Vec::new();
     if leader.config.get("skipACL") == Some("yes") {
-        context.ui.warning("the old servers ignore ACLs (skipACL=yes), and the new ones enforce them: a client that relies on that gets NoAuth");
+        all.push("the old servers ignore ACLs (skipACL=yes), and the new ones enforce them: a client that relies on that gets NoAuth".to_owned());
     }
     if adoption.quorum_sasl {
-        context.ui.warning("until TLS is on, the new servers accept peers without a login, so only an enforced NetworkPolicy protects their quorum ports");
+        all.push("until TLS is on, the new servers accept peers without a login, so only an enforced NetworkPolicy protects their quorum ports".to_owned());
     }
-    for warning in ensemble.warnings() {
-        context.ui.warning(&warning);
-    }
+    all.extend(ensemble.warnings());
+    all
+}
+
+fn network(ensemble: &Ensemble, policies: &PolicyEffects) -> Vec<String> {
+    let (mode, clients) = match ensemble.network_policy_mode {
+        Some(PolicyMode::Open) => ("open", "admits all clients"),
+        Some(PolicyMode::Isolated) => (
+            "isolated",
+            "leaves the clients to the namespace's other policies",
+        ),
+        None => ("true", "admits all clients"),
+    };
+    let policy = match (ensemble.network_policy, ensemble.allow_from.is_empty()) {
+        (false, _) => "the new ensemble has no NetworkPolicy".to_owned(),
+        (true, true) => format!("the new NetworkPolicy has mode {mode}, and {clients}"),
+        (true, false) => {
+            format!("the new NetworkPolicy has mode {mode}, and admits the clients of --allow-from")
+        }
+    };
+    let selector = labels::query(&labels::selector(&ensemble.name));
+    let egress = format!(
+        "a client's egress rules must allow the new pods, which have the labels {selector}"
+    );
+    let unexamined = policies
+        .unexamined
+        .iter()
+        .map(|it| format!("not examined: {it}"));
+    [policy, egress].into_iter().chain(unexamined).collect()
 }
 
 fn settings(ensemble: &Ensemble, adoption: &Adoption) -> Vec<String> {
@@ -148,29 +176,4 @@ fn client_effects(found: &Inspection, adoption: &Adoption) -> Vec<String> {
     .chain(old_libraries)
     .chain(dead_addresses)
     .collect()
-}
-
-/// Returns what the user must still do when the adoption is complete.
-pub(super) fn duties(context: &Context<'_>, source: &Source) -> Vec<String> {
-    let tool = match (&source.owner, &source.helm_release) {
-        (Some(owner), _) => format!("make sure that {owner} is deleted, and that no Helm release or other operator creates it again"),
-        (_, Some(release)) => format!("uninstall Helm release {release} if it has nothing else, or configure it for an external ZooKeeper at the same Service; that keeps the adopted objects, but deletes any Secret or StorageClass of the chart"),
-        _ => "remove the old Services and workloads from your manifests without deleting them: applying or deleting those Services cuts off their clients".to_owned(),
-    };
-    let workloads = source
-        .workloads()
-        .into_iter()
-        .map(SourceWorkload::kind_and_name)
-        .map(|(kind, name)| format!("{}/{name}", kind.to_lowercase()));
-    let objects: Vec<String> = workloads
-        .chain(source.claims.iter().map(|it| format!("pvc/{it}")))
-        .collect();
-    let delete = context.in_namespace(&format!("kubectl delete {}", objects.join(" ")));
-    [tool]
-        .into_iter()
-        .chain(
-            (!objects.is_empty())
-                .then(|| format!("after that, when you no longer need the old disks: {delete}")),
-        )
-        .collect()
 }

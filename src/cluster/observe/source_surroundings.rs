@@ -1,0 +1,282 @@
+//! Observes the tools that control the source of an adoption, and the policies of its clients.
+
+use k8s_openapi::api::core::v1::Namespace;
+use k8s_openapi::api::networking::v1::NetworkPolicy;
+use k8s_openapi::api::networking::v1::NetworkPolicyEgressRule;
+use k8s_openapi::api::networking::v1::NetworkPolicySpec;
+use kube::Api;
+use kube::ResourceExt as _;
+use kube::api::DynamicObject;
+
+use crate::cluster::Cluster;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::lists::Scope;
+use crate::cluster::observe::preflight::network_policies::effect;
+use crate::cluster::observe::preflight::network_policies::egress_policy_for_only;
+use crate::ensemble::Ensemble;
+use crate::ensemble::adoption::source::Source;
+use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::object_fields::label;
+use crate::ensemble::selectors::governs;
+use crate::ensemble::selectors::selects;
+use crate::manifest;
+use crate::manifest::adoption::helm_release;
+use crate::manifest::credential_secrets;
+use crate::manifest::pod::ensemble_pod_labels;
+use crate::plan::adopt::advice::preconditions::Controllers;
+use crate::plan::adopt::advice::preconditions::PolicyEffects;
+use crate::plan::adopt::advice::surroundings::FluxObject;
+use crate::plan::adopt::advice::surroundings::GitOps;
+use crate::plan::adopt::advice::surroundings::Release;
+use crate::plan::adopt::advice::surroundings::Surroundings;
+
+impl Cluster {
+    pub(crate) async fn surroundings(&self, source: &Source) -> Result<Surroundings, Fault> {
+        let mut workloads = Vec::new();
+        for workload in source.workloads() {
+            workloads.extend(self.source_workload(workload).await?);
+        }
+        Ok(Surroundings {
+            namespace: self.namespace.clone(),
+            source: source.clone(),
+            workloads,
+            release: match &source.helm_release {
+                Some(name) => self.newest_revision(name).await?,
+                None => None,
+            },
+            pods: self.list_all().await?,
+            services: self.list_all().await?,
+            claims: self.list_all().await?,
+            policies: self.list_all().await?,
+            budgets: self.list_all().await?,
+        })
+    }
+
+    async fn newest_revision(&self, name: &str) -> Result<Option<Release>, Fault> {
+        let revisions = self.helm_revisions(name).await?;
+        let newest = revisions
+            .iter()
+            .max_by_key(|it| label(&it.metadata, "version").and_then(|it| it.parse::<u64>().ok()));
+        Ok(newest.and_then(|secret| {
+            let release = helm_release::decode(credential_secrets::bytes(secret, "release"))?;
+            let hooks = release["hooks"].as_array().into_iter().flatten();
+            let mut events = hooks.filter_map(|it| it["events"].as_array()).flatten();
+            Some(Release {
+                status: label(&secret.metadata, "status")
+                    .unwrap_or_default()
+                    .to_owned(),
+                chart: release["chart"]["metadata"]["name"]
+                    .as_str()
+                    .unwrap_or_default()
+                    .to_owned(),
+                has_delete_hooks: events.any(|it| it == "pre-delete" || it == "post-delete"),
+                objects: helm_release::objects(&release),
+            })
+        }))
+    }
+
+    pub(crate) async fn source_controllers(
+        &self,
+        around: &Surroundings,
+    ) -> Result<Controllers, Fault> {
+        Ok(Controllers {
+            owner_exists: match &around.source.owner {
+                Some(owner) => self.owner_exists(owner).await?,
+                None => false,
+            },
+            is_suspended: match around.gitops() {
+                Some(GitOps::Flux(object)) => self.is_suspended(&object).await,
+                _ => None,
+            },
+        })
+    }
+
+    /// A missing object proves nothing, because Flux may run in another cluster.
+    async fn is_suspended(&self, object: &FluxObject) -> Option<bool> {
+        let group = kube::discovery::group(&self.client, object.group)
+            .await
+            .ok()?;
+        let (resource, _) = group.recommended_kind(object.kind)?;
+        let api: Api<DynamicObject> =
+            Api::namespaced_with(self.client.clone(), &object.namespace, &resource);
+        Some(api.get(&object.name).await.ok()?.data["spec"]["suspend"] == true)
+    }
+
+    /// Evaluates the policies of every namespace that may be read. `old` has an old pod's labels.
+    pub(crate) async fn policy_effects(
+        &self,
+        around: &Surroundings,
+        ensemble: &Ensemble,
+        old: &Labels,
+    ) -> PolicyEffects {
+        let mut effects = local_effects(around, ensemble, old);
+        let api: Api<Namespace> = Api::all(self.client.clone());
+        match (self.policies(&Scope::default()).await, api.get(&self.namespace).await) {
+            (Some(mut all), Ok(namespace)) => {
+                all.retain(|it| it.metadata.namespace.as_ref() != Some(&self.namespace));
+                let new = ensemble_pod_labels(ensemble);
+                effects.only_to_old_pods.extend(remote_policies_for_only(&all, namespace.labels(), old, &new));
+            }
+            _ => effects.unexamined.push("the NetworkPolicies of other namespaces (that takes the cluster-wide rights list networkpolicies and get namespaces)".to_owned()),
+        }
+        let apis = self.other_policy_apis().await;
+        effects
+            .unexamined
+            .extend(apis.iter().map(|it| format!("the policies of {it}")));
+        effects
+    }
+}
+
+fn local_effects(around: &Surroundings, ensemble: &Ensemble, old: &Labels) -> PolicyEffects {
+    let (leaving, mut later) = around.split_policies(&ensemble.name);
+    later.extend(manifest::build(ensemble).network_policy);
+    let (now, new) = (
+        [leaving, later.clone()].concat(),
+        ensemble_pod_labels(ensemble),
+    );
+    let (blocking, ingress) = effect(&now, ensemble);
+    PolicyEffects {
+        blocks_clients: ingress.blocks_clients || effect(&later, ensemble).1.blocks_clients,
+        blocking_peers: blocking.into_iter().collect(),
+        only_to_old_pods: now
+            .chunks(1)
+            .filter_map(|it| egress_policy_for_only(it, old, &new))
+            .collect(),
+        unexamined: Vec::new(),
+    }
+}
+
+/// Names the policies of other namespaces that let their pods connect to the `old` pods, while no
+/// policy for the same pods lets them connect to the `new` ones.
+fn remote_policies_for_only(
+    all: &[NetworkPolicy],
+    namespace: &Labels,
+    old: &Labels,
+    new: &Labels,
+) -> Vec<String> {
+    let cuts_off = |rules: Vec<NetworkPolicyEgressRule>| {
+        let spec = NetworkPolicySpec {
+            egress: Some(rules),
+            ..NetworkPolicySpec::default()
+        };
+        egress_policy_for_only(
+            &[NetworkPolicy {
+                spec: Some(spec),
+                ..NetworkPolicy::default()
+            }],
+            old,
+            new,
+        )
+        .is_some()
+    };
+    let selector =
+        |policy: &NetworkPolicy| policy.spec.as_ref().and_then(|it| it.pod_selector.clone());
+    let found = all
+        .iter()
+        .filter(|it| cuts_off(rules_towards(it, namespace)))
+        .filter(|policy| {
+            let pods = selector(policy)
+                .and_then(|it| it.match_labels)
+                .unwrap_or_default();
+            let same_pods = all.iter().filter(|it| {
+                it.namespace() == policy.namespace()
+                    && (selector(it) == selector(policy) || selects(selector(it).as_ref(), &pods))
+            });
+            cuts_off(
+                same_pods
+                    .flat_map(|it| rules_towards(it, namespace))
+                    .collect(),
+            )
+        });
+    found
+        .map(|it| format!("{}/{}", it.namespace().unwrap_or_default(), it.name_any()))
+        .collect()
+}
+
+/// Returns a policy's egress rules with only the peers that may be in another namespace with these labels.
+fn rules_towards(policy: &NetworkPolicy, namespace: &Labels) -> Vec<NetworkPolicyEgressRule> {
+    let spec = policy.spec.as_ref().filter(|it| governs(it, "Egress"));
+    let mut rules = spec.and_then(|it| it.egress.clone()).unwrap_or_default();
+    rules.retain_mut(|rule| {
+        rule.to
+            .as_mut()
+            .filter(|it| !it.is_empty())
+            .is_none_or(|peers| {
+                peers.retain(|it| {
+                    it.ip_block.is_some()
+                        || it
+                            .namespace_selector
+                            .as_ref()
+                            .is_some_and(|it| selects(Some(it), namespace))
+                });
+                !peers.is_empty()
+            })
+    });
+    rules
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ensemble::adoption::tests::fixture::new_ensemble;
+    use crate::ensemble::intent::network_policy::PolicyMode;
+    use serde_json::Value;
+    use serde_json::json;
+
+    fn policy(name: &str, spec: &Value) -> NetworkPolicy {
+        serde_json::from_value(
+            json!({"metadata": {"name": name, "namespace": "apps"}, "spec": spec}),
+        )
+        .unwrap()
+    }
+
+    fn app(name: &str) -> Labels {
+        [("app.kubernetes.io/name".to_owned(), name.to_owned())].into()
+    }
+
+    #[test]
+    fn an_egress_rule_in_the_namespace_of_a_client_is_found() {
+        let to = |namespace: Option<&str>, pod: &str| {
+            let peer = json!({"namespaceSelector": namespace.map(|it| json!({"matchLabels": app(it)})), "podSelector": {"matchLabels": app(pod)}});
+            policy(
+                pod,
+                &json!({"podSelector": {"matchLabels": app("kafka")}, "egress": [{"to": [peer]}]}),
+            )
+        };
+        for (policies, expected) in [
+            (vec![to(Some("ours"), "old")], "apps/old"),
+            (vec![to(Some("ours"), "old"), to(None, "new")], "apps/old"),
+            (vec![to(Some("ours"), "old"), to(Some("ours"), "new")], ""),
+            (vec![to(Some("other"), "old"), to(None, "old")], ""),
+        ] {
+            let found = remote_policies_for_only(&policies, &app("ours"), &app("old"), &app("new"));
+            assert_eq!(found.concat(), expected);
+        }
+    }
+
+    #[test]
+    fn a_policy_of_the_source_does_not_count_as_admitting_clients() {
+        let ensemble = Ensemble {
+            network_policy: true,
+            network_policy_mode: Some(PolicyMode::Isolated),
+            ..new_ensemble(3)
+        };
+        let spec = json!({"podSelector": {"matchLabels": app("zookeeper")}, "ingress": [{}]});
+        for (name, blocks) in [("old", true), ("platform", false)] {
+            let source = Source {
+                name: "old".to_owned(),
+                labels: app("zookeeper"),
+                ..Source::default()
+            };
+            let around = Surroundings {
+                source,
+                policies: vec![policy(name, &spec)],
+                ..Surroundings::default()
+            };
+            assert_eq!(
+                local_effects(&around, &ensemble, &app("zookeeper")).blocks_clients,
+                blocks
+            );
+        }
+    }
+}

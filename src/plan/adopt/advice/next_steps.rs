@@ -1,0 +1,145 @@
+//! The steps that are left to the user when an adoption is complete, in their order.
+
+use serde_json::Value;
+
+use crate::ensemble::Ensemble;
+use crate::plan::adopt::advice::dependencies::Dependencies;
+use crate::plan::adopt::advice::dependencies::dependencies;
+use crate::plan::adopt::advice::dependencies::endangered;
+use crate::plan::adopt::advice::dependencies::leftovers;
+use crate::plan::adopt::advice::parent_charts;
+use crate::plan::adopt::advice::surroundings::GitOps;
+use crate::plan::adopt::advice::surroundings::Surroundings;
+
+/// Returns the steps. A command ends its line. `server` is the StatefulSet of a new server.
+pub(crate) fn next_steps(
+    around: &Surroundings,
+    ensemble: &Ensemble,
+    server: &Value,
+) -> Vec<String> {
+    let used = dependencies(around, ensemble, server);
+    let endangered = endangered(around, ensemble, &used);
+    let mut steps = Vec::new();
+    if let Some(owner) = &around.source.owner {
+        steps.push(format!("make sure that {owner} is deleted, and that nothing creates it again: remove it from its chart or manifests, but keep a release that has anything else"));
+        steps.extend(solr_steps(around));
+        steps.extend(gitops_step(around));
+    } else {
+        steps.extend(
+            endangered
+                .iter()
+                .map(|(object, user)| format!("keep {object}, on which {user} depends")),
+        );
+        steps.extend(gitops_step(around));
+        steps.extend(match around.helm_release() {
+            Some(release) => helm_steps(around, ensemble, release, &endangered),
+            None => vec!["remove the old Services and workloads from your manifests without deleting them: applying or deleting those Services cuts off their clients".to_owned()],
+        });
+        steps.extend(parent_charts::values(around));
+    }
+    let objects: Vec<String> = leftovers(around, ensemble, &used)
+        .iter()
+        .map(ToString::to_string)
+        .collect();
+    let when = if around.source.claims.is_empty() {
+        steps.push("the old servers have no disks, so a backup is the only way back".to_owned());
+        "delete what is left of the source"
+    } else {
+        "when you no longer need the old disks"
+    };
+    if !objects.is_empty() {
+        let delete = around.command(&format!(
+            "kubectl delete {} --ignore-not-found",
+            objects.join(" ")
+        ));
+        steps.push(format!("after that, {when}: {delete}"));
+    }
+    steps
+}
+
+fn helm_steps(
+    around: &Surroundings,
+    ensemble: &Ensemble,
+    name: &str,
+    endangered: &Dependencies,
+) -> Vec<String> {
+    let (host, port) = parent_charts::client_address(&around.source);
+    let upgrade = format!(
+        "its next upgrade must disable the chart's ZooKeeper and use {host}:{port}; render that upgrade first, and check every client's address"
+    );
+    let Some(release) = &around.release else {
+        return vec![
+            format!(
+                "if Helm release {name} is still installed, do not uninstall it or roll it back: its revisions are not in this namespace, so Helm would delete or reset the inherited Services"
+            ),
+            format!("if it also runs an application, {upgrade}"),
+        ];
+    };
+    if release.status == "uninstalled" {
+        return Vec::new();
+    }
+    if let Some(object) = around.application() {
+        let mut steps = vec![format!(
+            "do not uninstall Helm release {name}, which also has {object}: {upgrade}"
+        )];
+        // An upgrade reads this annotation from the live object, but an uninstall does not.
+        steps.extend(endangered.keys().map(|it| {
+            around.command(&format!("before that upgrade: kubectl annotate {it} helm.sh/resource-policy=keep --overwrite"))
+        }));
+        return steps;
+    }
+    if endangered.is_empty() {
+        let flag = if release.has_delete_hooks {
+            " --no-hooks"
+        } else {
+            ""
+        };
+        return vec![around.command(&format!(
+            "uninstall the release, which keeps the adopted objects: helm uninstall {name}{flag}"
+        ))];
+    }
+    let mut steps = vec![format!(
+        "do not uninstall Helm release {name} yet, because that deletes what you must keep"
+    )];
+    if endangered.iter().any(|(it, user)| {
+        it.kind == "NetworkPolicy" && *user == format!("ensemble {}", ensemble.name)
+    }) {
+        steps.push(around.command(&format!("let the ensemble's own policy admit the clients, and add --allow-from to admit only some: kubectl zk update {} --network-policy=open", ensemble.name)));
+    }
+    steps.push(around.command(&format!("when you have replaced those objects, see the remaining steps: kubectl zk adopt {} --name {}", around.source.name, ensemble.name)));
+    steps
+}
+
+fn gitops_step(around: &Surroundings) -> Option<String> {
+    Some(match around.gitops()? {
+        GitOps::ArgoCd => {
+            "keep Argo CD's sync off until ZooKeeper is removed from what the Application renders"
+                .to_owned()
+        }
+        // Flux uninstalls a release whose HelmRelease is deleted, unless that is suspended.
+        GitOps::Flux(object) if object.kind == "HelmRelease" => format!(
+            "resume Flux's {object} only when its values disable ZooKeeper; if it has nothing else, remove it from Git while it is suspended: {}",
+            object.command("suspend")
+        ),
+        GitOps::Flux(object) => format!(
+            "keep Flux's {object} suspended until ZooKeeper is removed from Git: {}",
+            object.command("suspend")
+        ),
+    })
+}
+
+/// Says how to keep the Solr Operator from creating its ZooKeeper again.
+pub(super) fn solr_steps(around: &Surroundings) -> Vec<String> {
+    let Some(cloud) = around.solr_cloud() else {
+        return Vec::new();
+    };
+    let (host, port) = parent_charts::client_address(&around.source);
+    vec![
+        format!(
+            "before you start the Solr Operator again, replace zookeeperRef.provided in SolrCloud {cloud} with zookeeperRef.connectionInfo: set internalConnectionString to {host}:{port}, and copy chroot, acl and readOnlyAcl"
+        ),
+        format!(
+            "if Solr's chart created the SolrCloud, keep that release, and make the change by upgrading it with its present values and --set zk.address={host}:{port}"
+        ),
+    ]
+}
