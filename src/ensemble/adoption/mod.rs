@@ -121,6 +121,15 @@ impl Adoption {
         self.can_undo() && self.stopped.is_empty() && !self.has_pinned_names()
     }
 
+    /// Returns the record to enforce when `servers` stop. A closed voter that is not among them keeps running.
+    pub(crate) fn stopping(&self, servers: &BTreeSet<u8>) -> Self {
+        let mut record = self.clone();
+        if self.method == Method::Seats {
+            record.stopped = &self.seats | servers;
+        }
+        record
+    }
+
     pub(crate) fn has_pinned_names(&self) -> bool {
         self.pod_names == Some(PodNames::Pinned)
     }

@@ -350,6 +350,13 @@ impl Planner<'_> {
                 .collect()
         };
         let servers = matching(|it| !it.is_fenced || it.pod == OldPod::Present);
+        if !servers.is_disjoint(&adoption.seats) {
+            // A second server with a taken id must stop at once, but a closed voter can wait.
+            let vacated =
+                &(&adoption.stopped - &adoption.seats) - &matching(|it| it.serving.is_some());
+            let servers = &(&servers & &adoption.seats) | &vacated;
+            return Err(AdoptNext::Do(AdoptStep::StopSource { servers }));
+        }
         if !servers.is_empty() {
             if matching(|it| it.pod == OldPod::Present) == servers {
                 self.closed_servers_may_stop(&servers)?;
@@ -378,7 +385,7 @@ impl Planner<'_> {
                 .is_some_and(|it| it.serving.is_some())
         });
         match self.adoption.method {
-            Method::Seats if servers.is_disjoint(&self.adoption.seats) => {
+            Method::Seats => {
                 if is_serving {
                     self.voters_are_in_sync()?;
                 }

@@ -269,13 +269,10 @@ impl AdoptReconciler<'_> {
                 cluster.set_intent(seen, &next, &seen.leaving).await,
             )?;
         }
-        if matches!(
-            (&outcome, step),
-            (StepOutcome::Done, AdoptStep::StopSource { .. })
-        ) {
+        if let (StepOutcome::Done, AdoptStep::StopSource { servers }) = (&outcome, step) {
             outcome = executor::outcome_of(
                 cluster
-                    .fence_source(&adoption, self.lease.fence_token(&id))
+                    .fence_source(&adoption.stopping(servers), self.lease.fence_token(&id))
                     .await,
             )?;
         }

@@ -35,7 +35,7 @@ pub(super) enum Action {
     /// Evicts a pod, on the condition that it is still the observed one.
     Evict(Server),
     Record(AdoptStep),
-    ReadWorkload,
+    ReadWorkload(Rc<Adoption>),
     /// Stops old servers, on the condition that their workload has not changed since it was read.
     PatchWorkload(Rc<Adoption>),
     RecordUndo,
@@ -149,7 +149,7 @@ impl State {
             }
             Action::Decide => self.decide(scenario)?,
             Action::Record(step) => self.record(step),
-            Action::ReadWorkload => Action::PatchWorkload(Rc::clone(&self.record)),
+            Action::ReadWorkload(record) => Action::PatchWorkload(record),
             Action::RecordUndo if self.record.can_undo() => {
                 Rc::make_mut(&mut self.record).phase = Phase::Undoing;
                 if self.record.stopped.is_empty() {
@@ -245,7 +245,9 @@ impl State {
             self.record = Rc::new(next);
         }
         match step {
-            AdoptStep::StopSource { .. } => Action::ReadWorkload,
+            AdoptStep::StopSource { servers } => {
+                Action::ReadWorkload(Rc::new(self.record.stopping(&servers)))
+            }
             _ if has_changed => Action::Apply,
             _ => {
                 self.steps.push(step);
