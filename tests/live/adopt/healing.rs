@@ -37,8 +37,8 @@ fn the_printed_commands_heal_a_finished_adoption() {
         assert_old_names_serve(&source, &written);
     };
 
-    // The start script of pravega's pods sends this request when they have an empty disk.
-    let line = "server.1=bn-zookeeper-0.bn-zookeeper-headless:2888:3888:observer;2181";
+    // The start script of pravega's pods sends such a request when they have an empty disk.
+    let line = "server.2=bn-zookeeper-0.bn-zookeeper-headless:2888:3888:observer;2181";
     assert_eq!(
         Client::new(&zk).host(&source.service_host()).reconfig(line),
         NO_AUTH
