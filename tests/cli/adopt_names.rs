@@ -129,10 +129,13 @@ async fn closed() -> World {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_later_run_remembers_the_dns_delay_unless_it_has_its_own() {
+async fn a_later_run_remembers_the_last_dns_delay() {
     for (flag, minutes) in [("", 10), (" --dns-delay 3m", 3)] {
-        let (world, began) = (closed().await, Instant::now());
-        world.zk(&format!("{UNDO}{flag}")).await.succeeded();
+        let (world, line) = (closed().await, format!("{UNDO}{flag}"));
+        let killed = tokio::time::timeout(Duration::from_secs(5), world.zk(&line));
+        assert!(killed.await.is_err());
+        let began = Instant::now();
+        world.zk(UNDO).await.succeeded();
         assert_eq!(began.elapsed().as_secs() / 60, minutes);
     }
 }

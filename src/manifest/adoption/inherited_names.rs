@@ -115,6 +115,19 @@ fn saved_selector(live: &Service) -> Option<labels::Labels> {
     serde_json::from_str(live.metadata.annotations.as_ref()?.get(SAVED_SELECTOR)?).ok()
 }
 
+/// Returns the Services without the changes that an undo would revert.
+pub(crate) fn as_before_pinning(mut services: Vec<Service>) -> Vec<Service> {
+    let is_old_alias =
+        |it: &labels::Labels| it.contains_key(ADOPTING) && it.contains_key(ADOPTED_BY);
+    services.retain(|it| !it.metadata.labels.as_ref().is_some_and(is_old_alias));
+    for service in &mut services {
+        if let Some(saved) = saved_selector(service) {
+            service.spec.get_or_insert_default().selector = Some(saved);
+        }
+    }
+    services
+}
+
 /// Makes a patch save the Service's selector while an undo is possible, and drop it afterwards.
 pub(crate) fn with_saved_selector(mut patch: Value, adoption: &Adoption, live: &Service) -> Value {
     if adoption.can_undo() != saved_selector(live).is_some() {

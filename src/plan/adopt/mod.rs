@@ -386,6 +386,7 @@ impl Planner<'_> {
         });
         match self.adoption.method {
             Method::Seats => {
+                self.no_server_is_stuck()?;
                 if is_serving {
                     self.voters_are_in_sync()?;
                 }

@@ -13,6 +13,7 @@ use crate::ensemble::Mode;
 use crate::ensemble::adoption::source::SourceWorkload;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::manifest::adoption::inherited_names::as_before_pinning;
 use crate::plan::adopt::inspection::InspectedServer;
 use crate::plan::adopt::inspection::Inspection;
 
@@ -87,7 +88,7 @@ pub(super) async fn inspect(
         tool: seen.maker.and_then(|it| it.name),
         servers,
         pods,
-        services: cluster.list_all().await?,
+        services: as_before_pinning(cluster.list_all().await?),
         claims: cluster.list_all().await?,
         policies: cluster.list_all().await?,
         budgets: cluster.list_all().await?,

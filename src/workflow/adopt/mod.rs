@@ -79,7 +79,7 @@ pub(crate) async fn run(
     let existing = healing.as_ref().map(Healing::ensemble).or(existing);
     let (ensemble, logins) = match existing.as_ref().map(|it| (it, it.adoption_record())) {
         Some((existing, adoption))
-            if adoption.phase != Phase::Joining || !adoption.is_source_untouched() =>
+            if adoption.phase != Phase::Joining || !adoption.stopped.is_empty() =>
         {
             check_resumable(context, options, existing).await?;
             let ensemble = preflight::with_flags(context, options, existing, flags)?;
@@ -596,6 +596,8 @@ async fn after_failure(
         error = error.hint(
             "the old server is stopped, and its clients have no server until you continue or undo",
         );
+    } else if adoption.has_pinned_names() {
+        error = error.hint("the old server serves, but its pod's name leads only to its client port until you undo");
     }
     error.hint(resume).hint(format!(
         "to undo: {}",

@@ -423,7 +423,10 @@ fn refreshed(
     }
     Ok(existing.with_adoption(Adoption {
         source: now.source,
-        pod_names: now.pod_names,
+        pod_names: before
+            .pod_names
+            .filter(|_| before.has_pinned_names())
+            .or(now.pod_names),
         node: now.node,
         ..before
     }))

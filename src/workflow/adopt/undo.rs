@@ -71,7 +71,7 @@ pub(super) async fn undo(
     }
     let adoption = Adoption {
         phase: Phase::Undoing,
-        ..ensemble.adoption_record()
+        ..options.remembered_in(ensemble.clone()).adoption_record()
     };
     if !lease.is_held_in(&seen)
         || cluster

@@ -103,6 +103,11 @@ fn a_copy_fails_early_without_its_image_and_can_be_undone() {
             .map(|it| namespace.get("service", it)["spec"].take())
     };
     let before = services();
+    adoption.kill_at("may use cached addresses");
+    // The preflight runs again, and finds the Services as they were.
+    adoption.run(&["--dry-run"]).exits_with(0).stderr_contains(
+        "keep working: bn-zookeeper, bn-zookeeper-headless, bn-zookeeper-0.bn-zookeeper-headless\n",
+    );
     adoption.kill_at("start temporary server");
     assert_ne!(services(), before);
     adoption.run(&["--undo"]).ok();

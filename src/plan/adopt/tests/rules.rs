@@ -285,3 +285,18 @@ fn names_are_pinned_unless_a_server_would_bind_to_the_pinned_address() {
         assert_eq!(record.pod_names.is_some(), is_pinned, "{host}");
     }
 }
+
+#[test]
+fn a_closed_server_does_not_hold_up_the_repair_of_a_new_one() {
+    let stop = AdoptStep::StopSource {
+        servers: [2].into(),
+    };
+    let next = instead_of(Method::Seats, &stop, |state| {
+        *new(state, 3) = NewServer {
+            is_stuck: true,
+            is_outdated: Some(true),
+            ..NewServer::default()
+        };
+    });
+    assert_eq!(next, AdoptNext::Do(AdoptStep::RestartServer { server: 3 }));
+}
