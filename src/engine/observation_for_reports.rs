@@ -111,12 +111,8 @@ pub(crate) async fn refresh(
     let cluster = context.cluster;
     let backups = (depth >= Depth::Diagnostics).then(|| cluster.backups(&cluster.namespace, name));
     let policies = (depth >= Depth::Status).then(|| Box::pin(cluster.list_all()));
-    let surroundings = Box::pin(async {
-        (
-            OptionFuture::from(policies).await,
-            cluster.heirs(Some(&cluster.namespace)).await,
-        )
-    });
+    let surroundings =
+        Box::pin(async { (OptionFuture::from(policies).await, cluster.heirs().await) });
     let (seen, identity, backups, (policies, heirs)) = join!(
         cluster.observe_and_prefetch_tls(name, depth.probe_options()),
         cluster.identity(&cluster.namespace, name),
@@ -200,12 +196,8 @@ pub(crate) async fn observe_all(
     depth: Depth,
 ) -> Result<Vec<Observed>, Error> {
     let cluster = context.cluster;
-    let surroundings = Box::pin(async {
-        (
-            cluster.policies(scope).await,
-            cluster.heirs(scope.namespace.as_deref()).await,
-        )
-    });
+    let surroundings =
+        Box::pin(async { (cluster.policies(scope).await, cluster.heirs_in(scope).await) });
     let (all, third_party, identities, (policies, heirs)) = join!(
         cluster.observe_all(scope, depth.probe_options()),
         cluster.observe_all_third_party(scope, depth.probe_options()),
@@ -225,7 +217,7 @@ pub(crate) async fn observe_all(
 
 /// Adds the details of `depth` to a basic observation, such as a poller's. Keeps its probe results.
 pub(crate) async fn add_details(context: &Context<'_>, seen: &mut Observed, depth: Depth) {
-    let heirs = context.cluster.heirs(Some(&seen.namespace)).await;
+    let heirs = context.cluster.heirs().await;
     Box::pin(
         context
             .cluster

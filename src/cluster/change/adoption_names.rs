@@ -51,7 +51,12 @@ impl Cluster {
             force: true,
             ..options
         };
-        if adoption.source.headless_service().is_some() && !adoption.can_undo() {
+        // Pod names that were retired get no new address.
+        let has_pod_names = match adoption.source.headless_service() {
+            Some(name) if !adoption.is_in_progress() => self.get::<Service>(name).await?.is_some(),
+            other => other.is_some(),
+        };
+        if has_pod_names && !adoption.can_undo() {
             self.apply_one(&alias_service(ensemble), options).await?;
         } else if adoption.has_pinned_names() {
             self.apply_one(&old_alias_service(ensemble, adoption), options)

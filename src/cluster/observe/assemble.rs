@@ -147,12 +147,11 @@ pub(crate) fn is_updating(map: &ConfigMap) -> bool {
         || matches!(intent(Some(map)), Intent::Known(it) if it.security.tls_goal.is_some())
 }
 
-/// Returns the inherited Services that the intent ConfigMap's annotations declare unneeded.
-pub(crate) fn retired_services(intent: &ConfigMap) -> BTreeSet<String> {
+/// Returns the inherited Services that the intent ConfigMap's annotations declare retired or not.
+pub(crate) fn retired_services(intent: &ConfigMap) -> BTreeMap<String, bool> {
     let annotations = intent.metadata.annotations.iter().flatten();
     annotations
-        .filter(|(_, value)| *value == "true")
-        .filter_map(|(key, _)| Some(key.strip_prefix(RETIRED)?.to_owned()))
+        .filter_map(|(key, value)| Some((key.strip_prefix(RETIRED)?.to_owned(), value == "true")))
         .collect()
 }
 

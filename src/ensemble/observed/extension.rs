@@ -46,8 +46,8 @@ pub struct ObservedExtension {
     pub(crate) hard_quotas: Option<HardQuotas>,
     /// What a finished adoption by or of this ensemble has left. Observed only for reports.
     pub(crate) inheritance: Option<Inheritance>,
-    /// The inherited Services that the user has declared unneeded.
-    pub(crate) retired_services: BTreeSet<String>,
+    /// The inherited Services that the user has declared retired, or not retired.
+    pub(crate) retired_services: BTreeMap<String, bool>,
     /// Whether the StorageClass allows expansion. Observed only if the disks are too small.
     pub(crate) can_expand_disks: Option<bool>,
 }

@@ -6,7 +6,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::source::Source;
 
-/// The prefix of the intent ConfigMap's annotations that each name a Service which no client needs.
+/// The prefix of the intent ConfigMap's annotations that each say whether a Service is retired.
 pub(crate) const RETIRED: &str = "retired.kubectl-zk/";
 
 #[derive(Clone, Debug)]
@@ -21,8 +21,12 @@ pub(crate) struct Inheritance {
     pub(crate) recreated: Vec<String>,
     /// The policies that let clients connect to the old pods, but not to the new ones.
     pub(crate) egress_policies: Vec<String>,
-    /// Whether to report that the pod names' addresses could not be read.
-    pub(crate) has_unread_records: bool,
+    /// Whether the record's Services count as retired only because all of them were deleted.
+    pub(crate) is_presumed_retired: bool,
+    /// Whether the Service for the old pod names has outlived a headless Service of unknown name.
+    pub(crate) has_orphaned_alias: bool,
+    /// The limits of the pod names and of their examination. Only `check` reports them.
+    pub(crate) notes: Vec<&'static str>,
 }
 
 /// Where the names of an inherited Service lead.
@@ -51,14 +55,14 @@ impl Inheritance {
     }
 }
 
-/// Returns the command after which these Services are neither examined nor restored.
-pub(crate) fn retire_command(name: &EnsembleName, services: &[String]) -> String {
+/// Returns the command that sets whether these Services are left unexamined and unrestored.
+pub(crate) fn retire_command(name: &EnsembleName, services: &[String], is_retired: bool) -> String {
     let marks: Vec<String> = services
         .iter()
-        .map(|it| format!("{RETIRED}{it}=true"))
+        .map(|it| format!("{RETIRED}{it}={is_retired}"))
         .collect();
     format!(
-        "kubectl annotate configmap {} {}",
+        "kubectl annotate --overwrite configmap {} {}",
         name.intent(),
         marks.join(" ")
     )

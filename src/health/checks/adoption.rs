@@ -95,11 +95,24 @@ fn adopted_source(seen: &Observed) -> Option<Case> {
         "{subject} was started again; writes that the old servers accept do not reach {adopter}{}",
         owner.unwrap_or_default()
     );
-    Some(Case::new(what).with_fix(repair_command(seen, found)))
+    Some(Case::new(what + &caution(seen, found)).with_fix(repair_command(seen, found)))
 }
 
 fn inheritance(seen: &Observed) -> Option<&Inheritance> {
     seen.extension()?.inheritance.as_ref()
+}
+
+/// Returns the clause that keeps a user from taking over a new ensemble with the source's names.
+fn caution(seen: &Observed, found: &Inheritance) -> String {
+    if found.recreated.is_empty() {
+        return String::new();
+    }
+    let services: Vec<String> = found.routes.keys().cloned().collect();
+    format!(
+        "; the repair takes over {}, so if that is a new ensemble, run `{}` instead",
+        found.recreated.join(", "),
+        in_namespace(seen, &retire_command(&found.adopter, &services, true))
+    )
 }
 
 /// `adopt` changes no object without the label, because it may belong to a new ensemble.
@@ -139,15 +152,19 @@ fn inherited_names(seen: &Observed) -> Vec<Case> {
         return Vec::new();
     };
     let source = found.source();
-    let retire = |services: &[String]| in_namespace(seen, &retire_command(&seen.name, services));
-    let mut cases: Vec<Case> = Vec::new();
+    let retire =
+        |services: &[String]| in_namespace(seen, &retire_command(&seen.name, services, true));
+    let mut cases = Vec::from_iter(vanished_names(seen, found));
     for (name, route) in &found.routes {
         let state = match route {
             InheritedRoute::ClientPort => continue,
-            InheritedRoute::Elsewhere => "no longer leads to its servers".to_owned(),
+            InheritedRoute::Elsewhere => {
+                "no longer leads to its servers".to_owned() + &caution(seen, found)
+            }
             InheritedRoute::Deleted => format!(
-                "was deleted; restore it, or retire it with `{}`",
-                retire(std::slice::from_ref(name))
+                "was deleted; restore it, or retire it with `{}`{}",
+                retire(std::slice::from_ref(name)),
+                caution(seen, found)
             ),
         };
         let case = Case::new(format!(
@@ -188,10 +205,27 @@ fn inherited_names(seen: &Observed) -> Vec<Case> {
             source.name
         )));
     }
-    if found.has_unread_records {
-        cases.push(Case::new("the addresses of the inherited pod names are unknown without the right to list endpointslices.discovery.k8s.io"));
-    }
+    cases.extend(found.notes.iter().copied().map(Case::new));
     cases
+}
+
+/// Reports deletions that may or may not have been meant.
+fn vanished_names(seen: &Observed, found: &Inheritance) -> Option<Case> {
+    if found.has_orphaned_alias {
+        let alias = seen.name.inherited_service();
+        let case = Case::new(format!(
+            "the headless Service whose pod names led to Service {alias} was deleted, and no record has its name; create it again with the label {ADOPTED_BY}={}, or delete {alias} if no client uses those names",
+            seen.name
+        ));
+        let fix = in_namespace(seen, &format!("kubectl delete service {alias}"));
+        return Some(case.with_severity(Severity::Warning).with_fix(fix));
+    }
+    let services: Vec<String> = found.source().services.keys().cloned().collect();
+    let mark = |is_retired| in_namespace(seen, &retire_command(&seen.name, &services, is_retired));
+    found.is_presumed_retired.then(|| {
+        Case::new(format!("all inherited Services were deleted, and count as retired: {}; confirm that with `{}`, or restore them", services.join(", "), mark(true)))
+            .with_fix(format!("{} && {}", mark(false), repair_command(seen, found)))
+    })
 }
 
 fn stale_egress(seen: &Observed, source: &str, policy: &str) -> Case {

@@ -33,7 +33,7 @@ impl Healing {
         if recorded.is_some_and(|it| it.adoption_record().is_in_progress()) {
             return Ok(None);
         }
-        let heirs = cluster.heirs(Some(&cluster.namespace)).await;
+        let heirs = cluster.heirs().await;
         let name = recorded.map(|it| &it.name).or(options.name.as_ref());
         let all = cluster
             .inheritances_from(options.source.as_str(), &heirs)
@@ -45,7 +45,8 @@ impl Healing {
             return Ok(None);
         };
         let mut services = Vec::new();
-        for (name, service) in &found.source().services {
+        let recorded = found.source().services.iter();
+        for (name, service) in recorded.filter(|_| !found.is_presumed_retired) {
             let live: Option<Service> = cluster.get(name).await?;
             if live.is_none() {
                 let loss = if service.is_headless {

@@ -184,7 +184,7 @@ impl<'a> Guard<'a> {
             return Vec::new();
         }
         let cluster = self.context.cluster;
-        let heirs = cluster.heirs(Some(&seen.namespace)).await;
+        let heirs = cluster.heirs().await;
         let found = cluster.inheritance_of(seen, &heirs).await;
         found.map(|it| it.client_services()).unwrap_or_default()
     }

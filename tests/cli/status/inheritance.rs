@@ -63,6 +63,7 @@ async fn type_line(world: &World, line: &str) {
             [
                 "kubectl",
                 "annotate",
+                "--overwrite",
                 "configmap",
                 "zk",
                 pairs @ ..,
@@ -150,6 +151,7 @@ async fn what_was_deleted_is_created_again() {
         ("services", "old", "was deleted"),
         ("services", "old-headless", "was deleted"),
         ("services", "zk-inherited", "Service old-headless, "),
+        ("endpoints", "old-headless", "Service old-headless, "),
         ("endpointslices", SLICE, "Service old-headless, "),
     ] {
         world.api.store(|store| store.remove(resource, name));
@@ -173,10 +175,42 @@ async fn a_retired_name_is_neither_reported_nor_restored() {
     world.zk("status zk --exit-code").await.succeeded();
     world.zk("adopt old").await.succeeded();
     assert_eq!(world.api.object("services", "old"), None);
+}
 
-    for name in ["old-headless", "zk-inherited"] {
+#[tokio::test(start_paused = true)]
+async fn services_that_were_deleted_by_label_return_only_on_request() {
+    let world = adopted().await;
+    for name in ["old", "old-headless", "zk-inherited"] {
         world.api.store(|store| store.remove("services", name));
     }
+    world.zk("adopt old").await.succeeded();
+    world.zk("status zk --exit-code").await.succeeded();
+    assert_eq!(world.api.object("services", "old"), None);
+    let found = findings(&world).await;
+    type_line(&world, found.trim().rsplit(" | ").next().unwrap()).await;
+    assert!(
+        findings(&world)
+            .await
+            .contains("from old: old, old-headless, ")
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_new_ensemble_may_have_the_old_names() {
+    let world = adopted().await;
+    set(
+        &world,
+        ("services", "old"),
+        "metadata.labels",
+        json!({"app.kubernetes.io/managed-by": "kubectl-zk"}),
+    );
+    set(
+        &world,
+        ("services", "old"),
+        "spec.selector",
+        json!({"app": "new"}),
+    );
+    world.zk("status zk --exit-code").await.succeeded();
     start_source(&world);
     set(
         &world,
@@ -184,7 +218,30 @@ async fn a_retired_name_is_neither_reported_nor_restored() {
         "metadata.labels",
         json!({}),
     );
+    type_line(&world, findings(&world).await.split('`').nth(1).unwrap()).await;
     assert_eq!(findings(&world).await, "");
+}
+
+#[tokio::test(start_paused = true)]
+async fn without_the_record_recreated_and_deleted_services_are_noticed() {
+    let world = adopter(false).await;
+    set(&world, ("services", "old"), "metadata.labels", json!({}));
+    set(
+        &world,
+        ("services", "old"),
+        "spec.selector",
+        json!({"app": "old"}),
+    );
+    assert_heals(&world, "the repair takes over service/old").await;
+    world.api.store(forget_record);
+    world
+        .api
+        .store(|store| store.remove("services", "old-headless"));
+    assert!(
+        findings(&world)
+            .await
+            .contains("warning | the headless Service")
+    );
 }
 
 fn start_source(world: &World) {
@@ -224,7 +281,7 @@ async fn both_statuses_report_a_source_that_was_started_again() {
 async fn tls_only_warns_of_the_names_that_it_closes() {
     for has_record in [true, false] {
         let world = adopter(has_record).await;
-        let said = world.zk("update zk --tls=only --yes").await;
+        let said = world.zk("update zk --tls=only --yes --force").await;
         assert!(
             said.succeeded()
                 .stderr
@@ -275,6 +332,12 @@ async fn unreadable_pod_names_raise_no_alarm_and_are_not_replaced() {
     assert!(said.stdout.contains("list endpointslices"), "{said}");
     world.zk("adopt old").await.succeeded();
     assert_eq!(records(), before);
+    world.api.store(|store| {
+        store.remove("services", "old-headless");
+        store.remove("endpointslices", SLICE);
+    });
+    world.zk("adopt old").await.succeeded();
+    assert_eq!(records()[0]["hostname"], "old-0");
 }
 
 #[tokio::test(start_paused = true)]

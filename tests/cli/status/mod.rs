@@ -33,8 +33,8 @@ async fn healthy() {
     list pods labelSelector=name=zookeeper-pod,instance=zk
     get secrets/zk-identity
     list networkpolicies
-    list services labelSelector=kubectl-zk/adopted-by
     list configmaps labelSelector=managed-by=kubectl-zk,instance=zk
+    list services labelSelector=kubectl-zk/adopted-by
     list statefulsets labelSelector=managed-by=kubectl-zk,instance=zk
     list persistentvolumeclaims labelSelector=managed-by=kubectl-zk,instance=zk
     list services labelSelector=managed-by=kubectl-zk,instance=zk

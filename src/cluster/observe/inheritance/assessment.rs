@@ -1,5 +1,7 @@
 //! Decides where the inherited names lead, and whether the source has stayed stopped. Pure.
 
+use std::collections::BTreeSet;
+
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
@@ -7,7 +9,9 @@ use kube::ResourceExt as _;
 
 use crate::cluster::observe::inheritance::record::Remains;
 use crate::cluster::observe::inheritance::record::adopter;
+use crate::cluster::observe::inheritance::record::pod_labels;
 use crate::cluster::observe::inheritance::record::ports;
+use crate::cluster::observe::inheritance::record::selector;
 use crate::cluster::observe::inheritance::record::targets_client_port;
 use crate::cluster::observe::object_facts;
 use crate::cluster::observe::preflight::network_policies::egress_policy_for_only;
@@ -30,18 +34,20 @@ pub(super) fn assess(
     ensemble: &Ensemble,
     record: Adoption,
     remains: &Remains,
-    has_old_pod: bool,
+    running: &BTreeSet<u8>,
 ) -> Inheritance {
     let (name, source) = (ensemble.name.as_str(), &record.source);
     // No tool of the source deletes the plugin's own Service, so a user has deleted them by label.
     // The source's names are then free for another ensemble.
-    let is_retired = source.services.is_empty()
-        || ensemble
+    let is_presumed_retired = !source.services.is_empty()
+        && ensemble
             .adoption_record()
             .source
             .headless_service()
             .is_some()
-            && remains.services.iter().all(|it| adopter(it) != Some(name));
+        && remains.services.iter().all(|it| adopter(it) != Some(name))
+        && remains.retired.values().all(|it| *it);
+    let is_retired = is_presumed_retired || source.services.is_empty();
     let watched = source.services.keys().filter(|_| !is_retired);
     let is_of_source = |it: &&StatefulSet| {
         source
@@ -59,24 +65,25 @@ pub(super) fn assess(
     let new_services = watched
         .clone()
         .filter(|it| remains.service(it).is_some_and(|it| adopter(it).is_none()));
-    let template = sets.iter().find_map(|it| {
-        it.spec
-            .as_ref()?
-            .template
-            .metadata
-            .as_ref()?
-            .labels
-            .as_ref()
+    // The Role of `status` cannot read Deployments, so one that runs a pod may lack the label.
+    let deployments = running.iter().filter(|_| owns_pods).filter_map(|id| {
+        match source.servers.get(id)?.workload.as_ref()? {
+            SourceWorkload::Deployment(name) => Some(format!("deployment/{name}")),
+            SourceWorkload::StatefulSet(_) => None,
+        }
     });
+    let template = sets.iter().find_map(|it| pod_labels(it));
     let policies: &[NetworkPolicy] = if owns_pods { &remains.policies } else { &[] };
     Inheritance {
         adopter: ensemble.name.clone(),
         routes: watched
             .map(|it| (it.clone(), route(ensemble, source, it, remains)))
             .collect(),
-        is_source_started: owns_pods && has_old_pod || sets.iter().any(|it| starts_pods(it)),
+        is_source_started: owns_pods && !running.is_empty()
+            || sets.iter().any(|it| starts_pods(it)),
         recreated: new_sets
             .map(|it| format!("statefulset/{}", it.name_any()))
+            .chain(deployments)
             .chain(new_services.map(|it| format!("service/{it}")))
             .collect(),
         egress_policies: stale_egress(
@@ -84,9 +91,14 @@ pub(super) fn assess(
             template.unwrap_or(&source.labels),
             &ensemble_pod_labels(ensemble),
         ),
-        has_unread_records: !is_retired
-            && remains.slices.is_none()
-            && source.headless_service().is_some(),
+        is_presumed_retired,
+        has_orphaned_alias: ensemble.adoption.is_none()
+            && remains.retired.is_empty()
+            && source.headless_service().is_none()
+            && remains
+                .service(&ensemble.name.inherited_service())
+                .is_some(),
+        notes: notes(source, remains),
         record,
     }
 }
@@ -112,13 +124,15 @@ fn route(ensemble: &Ensemble, source: &Source, name: &str, remains: &Remains) ->
         let is_published = remains.slices.is_none()
             || servers.all(|server| {
                 records.iter().any(|it| {
-                    it.hostname == server.hostname && it.addresses.first() == address.as_ref()
+                    (server.hostname.is_none() || it.hostname == server.hostname)
+                        && it.addresses.first() == address.as_ref()
                 })
             });
         let selector = selector(live);
         address.is_some()
             && is_published
-            && (selector.is_empty() || selector.contains_key(ADOPTED_BY))
+            && (selector.is_empty() && has_endpoints(remains, name, address.as_ref())
+                || selector.contains_key(ADOPTED_BY))
     } else {
         let mut targets = service.targets.iter();
         selects_servers(ensemble, live)
@@ -131,12 +145,25 @@ fn route(ensemble: &Ensemble, source: &Source, name: &str, remains: &Remains) ->
     }
 }
 
-fn selector(service: &Service) -> Labels {
-    service
-        .spec
-        .as_ref()
-        .and_then(|it| it.selector.clone())
-        .unwrap_or_default()
+/// Whether the Endpoints, which kube-dns reads, have only this address or could not be read.
+fn has_endpoints(remains: &Remains, service: &str, address: Option<&String>) -> bool {
+    remains.endpoints.as_ref().is_none_or(|all| {
+        let own = all.iter().filter(|it| it.name_any() == service);
+        let subsets = own.flat_map(|it| it.subsets.iter().flatten());
+        let mut found = subsets
+            .flat_map(|it| it.addresses.iter().flatten())
+            .peekable();
+        found.peek().is_some() && found.all(|it| Some(&it.ip) == address)
+    })
+}
+
+fn notes(source: &Source, remains: &Remains) -> Vec<&'static str> {
+    let Some(live) = source.headless_service().and_then(|it| remains.service(it)) else {
+        return Vec::new();
+    };
+    let unread = (remains.slices.is_none() || remains.endpoints.is_none()).then_some("the addresses of the inherited pod names are unknown without the rights to list endpointslices.discovery.k8s.io and endpoints");
+    let unpublished = selector(live).contains_key(ADOPTED_BY).then_some("the inherited pod names have no Endpoints, so kube-dns cannot resolve them, although CoreDNS can; to add those, run `adopt` again with the Role of `rbac adopt`");
+    unread.into_iter().chain(unpublished).collect()
 }
 
 /// Whether the Service selects this ensemble's pods, and no others.

@@ -3,6 +3,7 @@
 mod assessment;
 mod record;
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use futures::StreamExt as _;
@@ -23,19 +24,24 @@ use crate::ensemble::adoption::ADOPTED_BY;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::inheritance::Inheritance;
+use crate::manifest::adoption::dns_records::SKIP_MIRROR;
 use crate::manifest::adoption::dns_records::SLICE_MANAGER;
 
 /// The namespace and name of each ensemble that the label of an inherited Service names.
 pub(crate) type Heirs = BTreeSet<(String, String)>;
 
 impl Cluster {
-    /// Finds the ensembles with inherited Services in one namespace or in all. An ensemble that was
-    /// created from a backup has no other trace of its adoption. Empty if the list fails.
-    pub(crate) async fn heirs(&self, namespace: Option<&str>) -> Heirs {
+    /// Finds the namespace's ensembles with inherited Services. An ensemble that was created from a
+    /// backup has no other trace of its adoption. Empty if the list fails.
+    pub(crate) async fn heirs(&self) -> Heirs {
         let scope = Scope {
-            namespace: namespace.map(str::to_owned),
+            namespace: Some(self.namespace.clone()),
             ..Scope::default()
         };
+        self.heirs_in(&scope).await
+    }
+
+    pub(crate) async fn heirs_in(&self, scope: &Scope) -> Heirs {
         let found = lists::list(&scope.api(&self.client), &scope.params().labels(ADOPTED_BY)).await;
         let heir = |it: &Service| Some((it.namespace()?, it.labels().get(ADOPTED_BY)?.clone()));
         found.iter().flatten().filter_map(heir).collect()
@@ -52,7 +58,7 @@ impl Cluster {
             DIAGNOSIS_CONCURRENCY,
             |seen| async move {
                 if let Some(mut found) = Box::pin(self.inheritance_of(seen, heirs)).await {
-                    found.has_unread_records &= is_check;
+                    found.notes.retain(|_| is_check);
                     seen.extension_mut().inheritance = Some(found);
                 }
             },
@@ -117,7 +123,7 @@ impl Cluster {
     async fn inheritance(
         &self,
         ensemble: &Ensemble,
-        retired: &BTreeSet<String>,
+        retired: &BTreeMap<String, bool>,
         heirs: &Heirs,
     ) -> Result<Option<Inheritance>, Fault> {
         let name = &ensemble.name;
@@ -130,29 +136,30 @@ impl Cluster {
         };
         let foreign = format!("{}!={}", labels::MANAGED_BY, labels::MANAGER);
         let published = format!("{SLICE_MANAGER}={}", labels::MANAGER);
-        let (services, sets, slices, policies) = futures::join!(
+        let (services, sets, slices, endpoints, policies) = futures::join!(
             self.list_all(),
             self.list_labelled(&foreign),
             self.list_labelled(&published),
+            self.list_labelled(SKIP_MIRROR),
             self.list_all()
         );
         let remains = Remains {
             services: services?,
             sets: permitted(sets)?,
             slices: slices.ok(),
+            endpoints: endpoints.ok(),
+            retired: retired.clone(),
             policies: policies.unwrap_or_default(),
             claims,
         };
-        let record = record::current(ensemble, retired, &remains);
+        let record = record::current(ensemble, &remains);
         let pods = self.source_pods(&record.source).await?;
-        let has_old_pod = pods
+        let running = pods
             .iter()
-            .any(|(_, it)| it.metadata.deletion_timestamp.is_none());
+            .filter(|(_, it)| it.metadata.deletion_timestamp.is_none());
+        let running: BTreeSet<u8> = running.map(|(id, _)| *id).collect();
         Ok(Some(assessment::assess(
-            ensemble,
-            record,
-            &remains,
-            has_old_pod,
+            ensemble, record, &remains, &running,
         )))
     }
 }

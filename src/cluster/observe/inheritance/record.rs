@@ -1,8 +1,10 @@
 //! Brings the record of a finished adoption up to date with the objects that have its label. Pure.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::Endpoints;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::core::v1::ServicePort;
@@ -23,8 +25,11 @@ use crate::ensemble::adoption::source::Source;
 use crate::ensemble::adoption::source::SourceServer;
 use crate::ensemble::adoption::source::SourceService;
 use crate::ensemble::adoption::source::SourceWorkload;
+use crate::ensemble::intent::labels;
+use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::security::CLIENT;
 use crate::manifest::adoption::dns_records::SERVICE_NAME;
+use crate::manifest::services::selects;
 
 /// The namespace's objects among which those of the source are.
 pub(super) struct Remains {
@@ -32,6 +37,9 @@ pub(super) struct Remains {
     pub(super) sets: Vec<StatefulSet>,
     /// The slices that the plugin wrote, if they could be listed.
     pub(super) slices: Option<Vec<EndpointSlice>>,
+    pub(super) endpoints: Option<Vec<Endpoints>>,
+    /// Whether each Service that an annotation names is retired.
+    pub(super) retired: BTreeMap<String, bool>,
     pub(super) policies: Vec<NetworkPolicy>,
     /// The old disks. Listed only if there is no record.
     pub(super) claims: Vec<PersistentVolumeClaim>,
@@ -63,6 +71,24 @@ pub(super) fn adopter(object: &impl Resource) -> Option<&str> {
     object_facts::label(object.meta(), ADOPTED_BY)
 }
 
+pub(super) fn selector(service: &Service) -> Labels {
+    service
+        .spec
+        .as_ref()
+        .and_then(|it| it.selector.clone())
+        .unwrap_or_default()
+}
+
+pub(super) fn pod_labels(set: &StatefulSet) -> Option<&Labels> {
+    set.spec
+        .as_ref()?
+        .template
+        .metadata
+        .as_ref()?
+        .labels
+        .as_ref()
+}
+
 pub(super) fn ports(service: &Service) -> impl Iterator<Item = &ServicePort> {
     service.spec.iter().flat_map(|it| it.ports.iter().flatten())
 }
@@ -76,25 +102,30 @@ pub(super) fn targets_client_port(port: &ServicePort) -> bool {
 }
 
 /// Returns the record with every Service that has the label, and without those that were retired,
-/// that another ensemble has adopted since, or that have become a DNS alias.
-pub(super) fn current(
-    ensemble: &Ensemble,
-    retired: &BTreeSet<String>,
-    remains: &Remains,
-) -> Adoption {
+/// that belong to another managed ensemble, or that have become a DNS alias.
+pub(super) fn current(ensemble: &Ensemble, remains: &Remains) -> Adoption {
     let name = &ensemble.name;
     let stored = ensemble.adoption.as_deref().cloned();
     let mut record = stored.unwrap_or_else(|| recovered(name, remains));
-    // A guess must not replace pod names that are published but could not be read.
-    let may_publish =
-        remains.slices.is_some() || remains.service(&name.inherited_service()).is_none();
-    let servers = if may_publish {
-        record.source.ids()
-    } else {
-        BTreeSet::new()
+    let ids = record.source.ids();
+    // Without a record, Services that were created again are known by the pods that they select.
+    let old_pod = remains
+        .sets
+        .iter()
+        .find(|it| ensemble.adoption.is_none() && it.name_any() == record.source.name)
+        .and_then(pod_labels);
+    let is_recreated = |it: &&Service| {
+        adopter(*it).is_none()
+            && old_pod.is_some_and(|pod| selects(&selector(it), pod))
+            && (object_facts::cluster_ip(it).is_none() || ports(it).any(|it| it.port == CLIENT.1))
     };
     let services = &mut record.source.services;
-    for live in remains.inherited_by(name) {
+    for live in remains
+        .services
+        .iter()
+        .filter(is_recreated)
+        .chain(remains.inherited_by(name))
+    {
         let target = |it: &ServicePort| {
             if targets_client_port(it) {
                 CLIENT.1
@@ -105,18 +136,26 @@ pub(super) fn current(
         services
             .entry(live.name_any())
             .or_insert_with(|| SourceService {
-                servers: servers.clone(),
                 targets: ports(live).map(|it| (it.port, target(it))).collect(),
                 ..SourceService::default()
             });
     }
-    services.retain(|it, _| !retired.contains(it));
+    // A guess must not replace pod names that are published.
+    for (it, service) in services.iter_mut().filter(|(_, it)| it.servers.is_empty()) {
+        let is_lost = remains.service(it).is_none_or(|it| adopter(it).is_none())
+            || remains.service(&name.inherited_service()).is_none();
+        if is_lost || remains.slices.is_some() && remains.records(it).len() <= ids.len() {
+            service.servers.clone_from(&ids);
+        }
+    }
+    services.retain(|it, _| remains.retired.get(it) != Some(&true));
     services.retain(|it, service| {
         let Some(live) = remains.service(it) else {
             return service.is_headless || service.has_client_port();
         };
         service.is_headless = object_facts::cluster_ip(live).is_none();
         adopter(live).is_none_or(|it| it == name.as_str())
+            && object_facts::label(&live.metadata, labels::MANAGED_BY) != Some(labels::MANAGER)
             && live
                 .spec
                 .as_ref()
@@ -134,10 +173,20 @@ fn recovered(name: &EnsembleName, remains: &Remains) -> Adoption {
         .collect();
     let records = services.iter().flat_map(|it| remains.records(it));
     let mut pods: BTreeSet<String> = records.filter_map(|it| it.hostname.clone()).collect();
+    let has_old_disk = |set: &StatefulSet| {
+        remains.claims.iter().any(|it| {
+            it.name_any().ends_with(&format!("-{}-0", set.name_any()))
+                && pod_labels(set).is_some_and(|pod| {
+                    pod.iter()
+                        .any(|(key, value)| it.labels().get(key) == Some(value))
+                })
+        })
+    };
     let labelled = remains
         .sets
         .iter()
         .filter(|it| adopter(*it) == Some(name.as_str()));
+    let labelled = labelled.chain(remains.sets.iter().filter(|it| has_old_disk(it)));
     let stems = pods.iter().filter_map(|it| Some(it.rsplit_once('-')?.0));
     let stems = stems.chain(
         services
@@ -153,6 +202,7 @@ fn recovered(name: &EnsembleName, remains: &Remains) -> Adoption {
 
     let set = remains.sets.iter().find(|it| it.name_any() == source);
     let claims: BTreeSet<String> = remains.claims.iter().map(ResourceExt::name_any).collect();
+    let has_hostnames = set.is_some() || !pods.is_empty();
     if pods.is_empty() {
         let prefix = format!("{source}-");
         pods.extend(
@@ -160,12 +210,12 @@ fn recovered(name: &EnsembleName, remains: &Remains) -> Adoption {
                 .iter()
                 .filter_map(|it| Some(it[it.rfind(&prefix)?..].to_owned())),
         );
-        pods.extend(set.map(|_| format!("{prefix}0")));
+        pods.insert(format!("{prefix}0"));
     }
     let server = |pod: String| SourceServer {
         selector: [("statefulset.kubernetes.io/pod-name".to_owned(), pod.clone())].into(),
         workload: Some(SourceWorkload::StatefulSet(source.clone())),
-        hostname: Some(pod),
+        hostname: has_hostnames.then_some(pod),
         ..SourceServer::default()
     };
     let source = Source {

@@ -45,7 +45,9 @@ fn with_service(changed: &str, route: InheritedRoute) -> Observed {
         is_source_started: false,
         recreated: Vec::new(),
         egress_policies: Vec::new(),
-        has_unread_records: false,
+        is_presumed_retired: false,
+        has_orphaned_alias: false,
+        notes: Vec::new(),
     });
     seen
 }
