@@ -2107,7 +2107,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
         'kubectl-zk;adopt' {
             [CompletionResult]::new('--name', '--name', [CompletionResultType]::ParameterName, 'Name of the new ensemble [default: zk, or else zookeeper, or else SOURCE-zk]')
             [CompletionResult]::new('--save-to', '--save-to', [CompletionResultType]::ParameterName, 'Directory for the backup that is taken before the votes move')
-            [CompletionResult]::new('--dns-delay', '--dns-delay', [CompletionResultType]::ParameterName, 'Time for which a moved name may still resolve to its old address: the TTL of the cluster''s DNS plus the 30s for which Java caches it')
+            [CompletionResult]::new('--dns-delay', '--dns-delay', [CompletionResultType]::ParameterName, 'Time for which a moved name may still resolve to its old address: the TTL of the cluster''s DNS plus the 30s for which Java caches it [default: that of the earlier run, or 60s]')
             [CompletionResult]::new('--dry-run', '--dry-run', [CompletionResultType]::ParameterName, 'Only show the steps that would be taken, and change nothing')
             [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the status by default')
             [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the status by default')
@@ -2178,6 +2178,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--observe', '--observe', [CompletionResultType]::ParameterName, 'Stop when the new servers are in sync without a vote, and the backup is taken')
             [CompletionResult]::new('--undo', '--undo', [CompletionResultType]::ParameterName, 'Delete the new servers, and leave the source as it was; possible until the votes move')
             [CompletionResult]::new('--controller-stopped', '--controller-stopped', [CompletionResultType]::ParameterName, 'Confirm that the source''s operator or GitOps controller is stopped, and will not revert changes')
+            [CompletionResult]::new('--keep-release', '--keep-release', [CompletionResultType]::ParameterName, 'Confirm that nobody will uninstall or roll back a Helm release whose revisions are stored elsewhere')
             [CompletionResult]::new('--no-backup', '--no-backup', [CompletionResultType]::ParameterName, 'Take no backup')
             [CompletionResult]::new('--ephemeral', '--ephemeral', [CompletionResultType]::ParameterName, 'Use no persistent disks; the data is lost with the pods')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')

@@ -1663,7 +1663,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s q -l qui
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l name -d 'Name of the new ensemble [default: zk, or else zookeeper, or else SOURCE-zk]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l save-to -d 'Directory for the backup that is taken before the votes move' -r -f -a "(__fish_complete_directories)"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l dns-delay -d 'Time for which a moved name may still resolve to its old address: the TTL of the cluster\'s DNS plus the 30s for which Java caches it' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l dns-delay -d 'Time for which a moved name may still resolve to its old address: the TTL of the cluster\'s DNS plus the 30s for which Java caches it [default: that of the earlier run, or 60s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"
@@ -1748,6 +1748,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l color -d
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l observe -d 'Stop when the new servers are in sync without a vote, and the backup is taken'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l undo -d 'Delete the new servers, and leave the source as it was; possible until the votes move'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l controller-stopped -d 'Confirm that the source\'s operator or GitOps controller is stopped, and will not revert changes'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l keep-release -d 'Confirm that nobody will uninstall or roll back a Helm release whose revisions are stored elsewhere'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l no-backup -d 'Take no backup'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l ephemeral -d 'Use no persistent disks; the data is lost with the pods'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s h -l help -d 'Print help'

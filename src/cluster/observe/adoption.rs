@@ -256,6 +256,10 @@ impl Cluster {
     }
 
     pub(crate) async fn owner_exists(&self, owner: &Owner) -> Result<bool, Fault> {
+        Ok(self.source_owner(owner).await?.is_some())
+    }
+
+    pub(super) async fn source_owner(&self, owner: &Owner) -> Result<Option<DynamicObject>, Fault> {
         let (group, version) = owner
             .api_version
             .split_once('/')
@@ -266,14 +270,10 @@ impl Cluster {
         )
         .await
         {
-            Ok((resource, _)) => Ok(self
-                .dynamic_api(&resource)
-                .get_opt(&owner.name)
-                .await?
-                .is_some()),
-            Err(kube::Error::Discovery(_)) => Ok(false),
+            Ok((resource, _)) => Ok(self.dynamic_api(&resource).get_opt(&owner.name).await?),
+            Err(kube::Error::Discovery(_)) => Ok(None),
             // The response for an unknown API group is not a `Status`, and so has no reason.
-            Err(kube::Error::Api(status)) if status.code == 404 => Ok(false),
+            Err(kube::Error::Api(status)) if status.code == 404 => Ok(None),
             Err(error) => Err(error.into()),
         }
     }

@@ -34,7 +34,7 @@ pub(crate) mod relabelled;
 pub(crate) mod room;
 pub(crate) mod security_state;
 pub(crate) mod service_routes;
-mod source_surroundings;
+pub(crate) mod source_surroundings;
 pub(crate) mod stalled_leader;
 pub(crate) mod third_party;
 mod user_lockout;

@@ -3,6 +3,7 @@
 use k8s_openapi::api::core::v1::Namespace;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::api::networking::v1::NetworkPolicyEgressRule;
+use k8s_openapi::api::networking::v1::NetworkPolicyPeer;
 use k8s_openapi::api::networking::v1::NetworkPolicySpec;
 use kube::Api;
 use kube::ResourceExt as _;
@@ -10,14 +11,18 @@ use kube::api::DynamicObject;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::inheritance::assessment::stale_egress;
 use crate::cluster::observe::lists::Scope;
+use crate::cluster::observe::preflight::network_policies::allows_port;
 use crate::cluster::observe::preflight::network_policies::effect;
 use crate::cluster::observe::preflight::network_policies::egress_policy_for_only;
 use crate::ensemble::Ensemble;
 use crate::ensemble::adoption::source::Source;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::object_fields::label;
+use crate::ensemble::security::CLIENT;
 use crate::ensemble::selectors::governs;
+use crate::ensemble::selectors::isolated_directions;
 use crate::ensemble::selectors::selects;
 use crate::manifest;
 use crate::manifest::adoption::helm_release;
@@ -36,10 +41,16 @@ impl Cluster {
         for workload in source.workloads() {
             workloads.extend(self.source_workload(workload).await?);
         }
+        // The preflight reports an owner that cannot be read.
+        let owner = match &source.owner {
+            Some(owner) => self.source_owner(owner).await.unwrap_or_default(),
+            None => None,
+        };
         Ok(Surroundings {
             namespace: self.namespace.clone(),
             source: source.clone(),
             workloads,
+            owner_metadata: serde_json::json!(owner.map(|it| it.metadata)),
             release: match &source.helm_release {
                 Some(name) => self.newest_revision(name).await?,
                 None => None,
@@ -92,7 +103,7 @@ impl Cluster {
     }
 
     /// A missing object proves nothing, because Flux may run in another cluster.
-    async fn is_suspended(&self, object: &FluxObject) -> Option<bool> {
+    pub(crate) async fn is_suspended(&self, object: &FluxObject) -> Option<bool> {
         let group = kube::discovery::group(&self.client, object.group)
             .await
             .ok()?;
@@ -138,12 +149,74 @@ fn local_effects(around: &Surroundings, ensemble: &Ensemble, old: &Labels) -> Po
     PolicyEffects {
         blocks_clients: ingress.blocks_clients || effect(&later, ensemble).1.blocks_clients,
         blocking_peers: blocking.into_iter().collect(),
-        only_to_old_pods: now
-            .chunks(1)
-            .filter_map(|it| egress_policy_for_only(it, old, &new))
+        losing_clients: lost_clients(around, ensemble, old)
+            .into_iter()
+            .map(|(policy, _)| policy)
             .collect(),
+        only_to_old_pods: stale_egress(&now, old, &new),
         unexamined: Vec::new(),
     }
+}
+
+/// A policy's name, and a peer that it admits. Without a peer, it admits everyone.
+type Admission = (String, Option<NetworkPolicyPeer>);
+
+/// Returns the clients that are admitted to the `old` pods, but would not be to the new ones.
+/// With `--allow-from`, the user has named the clients.
+pub(crate) fn lost_clients(
+    around: &Surroundings,
+    ensemble: &Ensemble,
+    old: &Labels,
+) -> Vec<Admission> {
+    let (_, mut later) = around.split_policies(&ensemble.name);
+    later.extend(manifest::build(ensemble).network_policy);
+    let new = ensemble_pod_labels(ensemble);
+    if !ensemble.allow_from.is_empty() || !isolated_directions(&later, &new).contains(&"Ingress") {
+        return Vec::new();
+    }
+    let (kept, mut lost) = (admissions(&later, &new), admissions(&around.policies, old));
+    lost.retain(|(_, peer)| {
+        let is_server = peer.as_ref().is_some_and(|it| {
+            let pods = it.pod_selector.as_ref();
+            it.namespace_selector.is_none() && selects(pods, old) && !selects(pods, &Labels::new())
+        });
+        !is_server
+            && !kept.iter().any(|(_, wide)| {
+                wide.as_ref()
+                    .is_none_or(|wide| peer.as_ref().is_some_and(|it| covers(wide, it)))
+            })
+    });
+    lost
+}
+
+fn admissions(policies: &[NetworkPolicy], pod: &Labels) -> Vec<Admission> {
+    let mut all = Vec::new();
+    for policy in policies {
+        let spec = policy
+            .spec
+            .iter()
+            .filter(|it| governs(it, "Ingress") && selects(it.pod_selector.as_ref(), pod));
+        let rules = spec.flat_map(|it| it.ingress.iter().flatten());
+        for rule in rules.filter(|it| allows_port(it.ports.as_ref(), CLIENT)) {
+            let peers = rule.from.clone().unwrap_or_default();
+            all.extend(peers.is_empty().then(|| (policy.name_any(), None)));
+            all.extend(peers.into_iter().map(|it| (policy.name_any(), Some(it))));
+        }
+    }
+    all
+}
+
+fn covers(wide: &NetworkPolicyPeer, peer: &NetworkPolicyPeer) -> bool {
+    let pods = peer.pod_selector.clone().and_then(|it| it.match_labels);
+    let has_namespace = wide.namespace_selector == peer.namespace_selector
+        || wide
+            .namespace_selector
+            .as_ref()
+            .is_some_and(|it| selects(Some(it), &Labels::new()));
+    wide == peer
+        || wide.ip_block == peer.ip_block
+            && has_namespace
+            && selects(wide.pod_selector.as_ref(), &pods.unwrap_or_default())
 }
 
 /// Names the policies of other namespaces that let their pods connect to the `old` pods, while no
@@ -232,6 +305,31 @@ mod tests {
 
     fn app(name: &str) -> Labels {
         [("app.kubernetes.io/name".to_owned(), name.to_owned())].into()
+    }
+
+    #[test]
+    fn clients_that_only_the_old_policy_admits_are_found() {
+        let local = policy(
+            "local",
+            &json!({"ingress": [{"from": [{"podSelector": {}}]}]}),
+        );
+        for (from, lost) in [
+            (json!([]), "old"),
+            (
+                json!([{"namespaceSelector": {"matchLabels": app("shop")}}]),
+                "old",
+            ),
+            (json!([{"podSelector": {"matchLabels": app("kafka")}}]), ""),
+        ] {
+            let spec =
+                json!({"podSelector": {"matchLabels": app("old")}, "ingress": [{"from": from}]});
+            let around = Surroundings {
+                policies: vec![local.clone(), policy("old", &spec)],
+                ..Surroundings::default()
+            };
+            let effects = local_effects(&around, &new_ensemble(3), &app("old"));
+            assert_eq!(effects.losing_clients.concat(), lost);
+        }
     }
 
     #[test]

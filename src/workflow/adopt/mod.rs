@@ -51,6 +51,7 @@ use crate::flags::dry_run::StepFlags;
 use crate::health;
 use crate::manifest::adoption::servers::adoption_server;
 use crate::manifest::config_maps;
+use crate::plan::adopt::advice::next_steps::next_steps;
 use crate::plan::adopt::advice::preconditions::owner_deletion;
 use crate::plan::adopt::simulate;
 use crate::plan::adopt::step::AdoptStep;
@@ -215,7 +216,7 @@ async fn print_result(
     let source = &ensemble.adoption_record().source;
     match Box::pin(context.cluster.surroundings(source)).await {
         Ok(around) => {
-            for step in preflight::advice(&around, ensemble) {
+            for step in next_steps(&around, ensemble, &preflight::first_server(ensemble)) {
                 context.ui.hint(&step);
             }
         }
@@ -341,6 +342,7 @@ async fn check_resumable(
             context.in_namespace(&adoption.command(name))
         )));
     }
+    Box::pin(preflight::warn_of_flux(context, &adoption)).await;
     if adoption.is_in_progress() {
         return Ok(());
     }

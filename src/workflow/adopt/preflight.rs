@@ -7,6 +7,7 @@ use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::api::core::v1::Service;
 
+use crate::cluster::observe::source_surroundings::lost_clients;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::ensemble::Ensemble;
@@ -15,6 +16,8 @@ use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::Method;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
+use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::shell;
@@ -24,12 +27,13 @@ use crate::flags::create::EnsembleFlags;
 use crate::manifest;
 use crate::manifest::adoption::servers::adoption_server;
 use crate::manifest::pod::ensemble_pod_labels;
-use crate::plan::adopt::advice::next_steps::next_steps;
+use crate::plan::adopt::advice::next_steps::preview;
 use crate::plan::adopt::advice::preconditions;
 use crate::plan::adopt::advice::preconditions::Controllers;
 use crate::plan::adopt::advice::preconditions::Obstacle;
 use crate::plan::adopt::advice::preconditions::PolicyEffects;
 use crate::plan::adopt::advice::preconditions::Waivers;
+use crate::plan::adopt::advice::surroundings::GitOps;
 use crate::plan::adopt::advice::surroundings::Surroundings;
 use crate::plan::adopt::briefing;
 use crate::plan::adopt::inspection::Inspection;
@@ -77,6 +81,7 @@ pub(super) async fn prepare(
     let login_obstacle = logins.as_ref().err().cloned();
     let logins = logins.unwrap_or_default();
     let defaults = SourceDefaults::of(name, &new_pod, &found, &record, &logins);
+    let detection = existing.is_none().then(|| flags.omitted().policy);
     let ensemble = match existing {
         Some(existing) => with_flags(
             context,
@@ -97,12 +102,7 @@ pub(super) async fn prepare(
     };
     let (name, adoption) = (&ensemble.name, ensemble.adoption_record());
     let review = Box::pin(review(
-        context,
-        options,
-        &found,
-        &around,
-        &ensemble,
-        existing.is_none(),
+        context, options, &found, &around, &ensemble, detection,
     ))
     .await?;
     let (unmet, mut failures, controllers) = (review.unmet, review.failures, review.controllers);
@@ -129,7 +129,8 @@ pub(super) async fn prepare(
     let data = Box::pin(check_data(context, options, &found, &ensemble)).await;
     let secrets = login_secrets::missing_secrets(context, &logins, &ensemble).await;
     failures.extend(data.err().into_iter().chain(secrets.err()));
-    let (dropped, steps) = (&defaults.not_carried_over, advice(&around, &ensemble));
+    let dropped = &defaults.not_carried_over;
+    let steps = preview(&around, &ensemble, &first_server(&ensemble));
     for line in briefing::lines(&found, &ensemble, dropped, &review.policies, steps) {
         context.ui.status(&line);
     }
@@ -161,14 +162,16 @@ struct Review {
     policies: PolicyEffects,
 }
 
+/// There is no `detection` for the ensemble of an earlier run.
 async fn review(
     context: &Context<'_>,
     options: &AdoptOptions,
     found: &Inspection,
     around: &Surroundings,
     ensemble: &Ensemble,
-    is_new: bool,
+    detection: Option<PolicyDetection>,
 ) -> Result<Review, Error> {
+    let is_new = detection.is_some();
     let (name, adoption) = (&ensemble.name, ensemble.adoption_record());
     let conflict = if is_new {
         Box::pin(name_conflict(context, around, ensemble)).await?
@@ -216,6 +219,7 @@ async fn review(
     let waivers = Waivers {
         controller_stopped: options.controller_stopped,
         keep_release: options.keep_release,
+        policy_mode: detection.unwrap_or_default() == PolicyDetection::None,
     };
     unmet.extend(preconditions::unmet(
         around,
@@ -233,10 +237,29 @@ async fn review(
     })
 }
 
-/// Returns what is left to the user when the adoption is complete.
-pub(super) fn advice(around: &Surroundings, ensemble: &Ensemble) -> Vec<String> {
-    let server = serde_json::json!(manifest::build(ensemble).stateful_sets.first());
-    next_steps(around, ensemble, &server)
+/// Returns the StatefulSet of a new server.
+pub(super) fn first_server(ensemble: &Ensemble) -> serde_json::Value {
+    serde_json::json!(manifest::build(ensemble).stateful_sets.first())
+}
+
+/// Warns if Flux would revert a later run's edits. That run goes on, because clients may need it.
+pub(super) async fn warn_of_flux(context: &Context<'_>, adoption: &Adoption) {
+    let cluster = context.cluster;
+    if cluster
+        .helm_edits(adoption)
+        .await
+        .is_ok_and(|it| !it.is_empty())
+        && let Ok(around) = cluster.surroundings(&adoption.source).await
+        && let Some(GitOps::Flux(object)) = around.gitops()
+        && cluster.is_suspended(&object).await == Some(false)
+    {
+        context.ui.warning(&format!(
+            "{object} is not suspended and still has ZooKeeper, so Flux will take the Services back"
+        ));
+        context
+            .ui
+            .hint(&format!("suspend it now: {}", object.suspend_command()));
+    }
 }
 
 /// Joins the failed checks and the obstacles into one error, which has the kind of the first.
@@ -278,7 +301,7 @@ async fn new_ensemble(
         .change
         .jvm_flags
         .map(|it| format!("{} {it}", defaults.jvm_flags).trim().to_owned());
-    let omitted = flags.omitted();
+    let mut omitted = flags.omitted();
     let mut ensemble = flags.over(defaults.clone())?;
     if let Some(flag) = preconditions::harmful_flag(&defaults, &ensemble) {
         let error = Error::new(
@@ -291,6 +314,17 @@ async fn new_ensemble(
     let mut record = initial_record(found, &new_pod);
     record.enables_tls = std::mem::take(&mut ensemble.security.tls).is_on();
     ensemble.adoption = Some(Box::new(record));
+    // The clients keep a port that was open to all, also under a default deny.
+    let lost = lost_clients(around, &ensemble, &found.leader().labels());
+    if omitted.policy != PolicyDetection::None && lost.iter().any(|(_, peer)| peer.is_none()) {
+        let pods = ClientSource::Pods {
+            namespace: Some(ALL_NAMESPACES.to_owned()),
+            labels: Labels::new(),
+        };
+        let [v4, v6] = ["0.0.0.0/0", "::/0"].map(|it| ClientSource::Cidr(it.to_owned()));
+        (ensemble.allow_from, omitted.policy) = (vec![pods, v4, v6], PolicyDetection::Required);
+        context.ui.status("the source admits every client, so --allow-from defaults to all namespaces and addresses");
+    }
     let mut ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
     if omitted.policy != PolicyDetection::None && ensemble.network_policy {
         ensemble.network_policy_mode = Some(preconditions::lasting_policy_mode(

@@ -14,13 +14,24 @@ use crate::harness::testbed;
 
 #[live_test(tier = full, area = adopt, minutes = 3)]
 fn a_release_named_zk_keeps_its_client_in_another_namespace() {
-    let namespace = Namespace::exclusive("adopt-advice");
+    adopt_under_a_client(&Namespace::exclusive("adopt-advice"), "open");
+}
+
+#[live_test(tier = full, area = adopt, minutes = 3)]
+fn a_client_that_only_the_chart_admits_keeps_its_access() {
+    let namespace = Namespace::exclusive("adopt-isolated");
+    namespace.apply(&json!({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
+        "metadata": {"name": "local"}, "spec": {"podSelector": {}, "ingress": [{"from": [{"podSelector": {}}]}]}}));
+    adopt_under_a_client(&namespace, "isolated");
+}
+
+fn adopt_under_a_client(namespace: &Namespace, mode: &str) {
     let (clients, _firewall) = (namespace.beside("adopt-client"), testbed::firewall());
-    install(&namespace);
+    install(namespace);
     start_writer(&clients, &format!("zk-zookeeper.{}", namespace.name));
     await_writes(&clients);
 
-    let adopted = adopt(&namespace, "").exits_with(0);
+    let adopted = adopt(namespace, "").exits_with(0);
     println!("{}", adopted.stderr);
     let commands = printed_commands(&adopted);
     assert!(commands[0].starts_with("helm uninstall zk"), "{commands:?}");
@@ -31,17 +42,14 @@ fn a_release_named_zk_keeps_its_client_in_another_namespace() {
     for command in commands.iter().chain([&cleanup]) {
         type_command(command);
         stays("the client port is open", 5, || {
-            is_open(&namespace, &clients, 2181)
+            is_open(namespace, &clients, 2181)
         });
         await_writes(&clients);
     }
-    assert!(
-        !is_open(&namespace, &clients, 3888),
-        "no policy is enforced"
-    );
-    let left = kubectl(&namespace, "get networkpolicy,pvc,statefulset -o name");
+    assert!(!is_open(namespace, &clients, 3888), "no policy is enforced");
+    let left = kubectl(namespace, "get networkpolicy,pvc,statefulset -o name");
     assert!(!left.contains("zk-zookeeper"), "{left}");
-    adopted.stderr_contains("NetworkPolicy has mode open");
+    adopted.stderr_contains(&format!("NetworkPolicy has mode {mode}"));
     namespace.zk(&["status", "zookeeper", "--exit-code"]).ok();
 
     let written = acknowledged(&clients);

@@ -185,7 +185,7 @@ fn starts_pods(set: &StatefulSet) -> bool {
 }
 
 /// Policies add up, so each is judged together with the others that select the same clients.
-fn stale_egress(policies: &[NetworkPolicy], old: &Labels, new: &Labels) -> Vec<String> {
+pub(crate) fn stale_egress(policies: &[NetworkPolicy], old: &Labels, new: &Labels) -> Vec<String> {
     let stale = |policy: &NetworkPolicy| {
         egress_policy_for_only(std::slice::from_ref(policy), old, new)?;
         let mut combined = policy.clone();

@@ -1,6 +1,6 @@
 //! Observes what a finished adoption has left, for the reports on the adopter and on its source.
 
-mod assessment;
+pub(super) mod assessment;
 mod record;
 
 use std::collections::BTreeMap;

@@ -289,7 +289,10 @@ fn allows_peer(peers: Option<&Vec<NetworkPolicyPeer>>, labels: &Labels) -> bool 
     peers.is_none_or(|peers| peers.is_empty() || peers.iter().any(is_it))
 }
 
-fn allows_port(ports: Option<&Vec<NetworkPolicyPort>>, (name, number): (&str, i32)) -> bool {
+pub(crate) fn allows_port(
+    ports: Option<&Vec<NetworkPolicyPort>>,
+    (name, number): (&str, i32),
+) -> bool {
     let is_it = |port: &NetworkPolicyPort| {
         let is_tcp = port.protocol.as_deref().is_none_or(|it| it == "TCP");
         let is_it = match &port.port {

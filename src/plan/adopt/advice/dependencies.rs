@@ -76,6 +76,7 @@ pub(super) fn endangered(
         let (policies, _) = around.split_policies(&ensemble.name);
         old_references(around)
             .into_iter()
+            .filter(|it| !it.kind.ends_with("Class") || around.is_named_after(&it.name))
             .chain(policies.iter().map(policy_name))
             .collect()
     });
@@ -103,7 +104,12 @@ pub(super) fn leftovers(
         .map(ObjectName::of)
         .chain(claims)
         .collect();
-    if around.helm_release().is_none() {
+    let old = around.old_labels();
+    let has_chart = around.helm_release().is_some()
+        || ["helm.sh/chart", "chart"]
+            .iter()
+            .any(|it| old.contains_key(*it));
+    if around.source.owner.is_some() || !has_chart {
         all.extend(accessories(around, ensemble));
     }
     all.retain(|it| !used.contains_key(it));

@@ -9,7 +9,36 @@ use crate::plan::adopt::advice::dependencies::endangered;
 use crate::plan::adopt::advice::dependencies::leftovers;
 use crate::plan::adopt::advice::parent_charts;
 use crate::plan::adopt::advice::surroundings::GitOps;
+use crate::plan::adopt::advice::surroundings::ObjectName;
 use crate::plan::adopt::advice::surroundings::Surroundings;
+
+const NO_DISKS: &str = "the old servers have no disks, so a backup is the only way back";
+
+/// Keep an object through a Helm upgrade and through pruning. `helm uninstall` ignores them.
+const KEEP_ANNOTATIONS: &str = "helm.sh/resource-policy=keep argocd.argoproj.io/sync-options=Prune=false kustomize.toolkit.fluxcd.io/prune=disabled";
+
+/// Returns what the user must know beforehand. It has no command that deletes anything, because
+/// the source still serves.
+pub(crate) fn preview(around: &Surroundings, ensemble: &Ensemble, server: &Value) -> Vec<String> {
+    let used = dependencies(around, ensemble, server);
+    let mut lines = vec![
+        "remove nothing of the source until the adoption is complete and prints the commands"
+            .to_owned(),
+    ];
+    lines.extend(gitops_step(around));
+    lines.extend(solr_steps(around));
+    if around.source.owner.is_none() {
+        lines.extend(endangered(around, ensemble, &used).iter().map(keep));
+        lines.extend(around.application().map(|it| format!("keep the Helm release, which also has {it}; its upgrades must then disable ZooKeeper, so render such an upgrade before you adopt")));
+        lines.extend(parent_charts::values(around));
+    }
+    lines.extend(around.source.claims.is_empty().then(|| NO_DISKS.to_owned()));
+    lines
+}
+
+fn keep((object, user): (&ObjectName, &String)) -> String {
+    format!("keep {object}, on which {user} depends")
+}
 
 /// Returns the steps. A command ends its line. `server` is the StatefulSet of a new server.
 pub(crate) fn next_steps(
@@ -25,15 +54,21 @@ pub(crate) fn next_steps(
         steps.extend(solr_steps(around));
         steps.extend(gitops_step(around));
     } else {
-        steps.extend(
-            endangered
-                .iter()
-                .map(|(object, user)| format!("keep {object}, on which {user} depends")),
-        );
+        let is_pruned = around.gitops().is_some()
+            || around.application().is_some()
+            || around.helm_release().is_some() && around.release.is_none();
+        steps.extend(endangered.iter().map(|it| {
+            if is_pruned {
+                let annotate = format!("kubectl annotate {} {KEEP_ANNOTATIONS} --overwrite", it.0);
+                format!("{}: {}", keep(it), around.command(&annotate))
+            } else {
+                keep(it)
+            }
+        }));
         steps.extend(gitops_step(around));
         steps.extend(match around.helm_release() {
             Some(release) => helm_steps(around, ensemble, release, &endangered),
-            None => vec!["remove the old Services and workloads from your manifests without deleting them: applying or deleting those Services cuts off their clients".to_owned()],
+            None => vec!["remove the old Services and workloads from your manifests without deleting them: applying or deleting those Services cuts off their clients, and so does uninstalling a Helm release whose manifest has them".to_owned()],
         });
         steps.extend(parent_charts::values(around));
     }
@@ -42,7 +77,7 @@ pub(crate) fn next_steps(
         .map(ToString::to_string)
         .collect();
     let when = if around.source.claims.is_empty() {
-        steps.push("the old servers have no disks, so a backup is the only way back".to_owned());
+        steps.push(NO_DISKS.to_owned());
         "delete what is left of the source"
     } else {
         "when you no longer need the old disks"
@@ -79,14 +114,9 @@ fn helm_steps(
         return Vec::new();
     }
     if let Some(object) = around.application() {
-        let mut steps = vec![format!(
+        return vec![format!(
             "do not uninstall Helm release {name}, which also has {object}: {upgrade}"
         )];
-        // An upgrade reads this annotation from the live object, but an uninstall does not.
-        steps.extend(endangered.keys().map(|it| {
-            around.command(&format!("before that upgrade: kubectl annotate {it} helm.sh/resource-policy=keep --overwrite"))
-        }));
-        return steps;
     }
     if endangered.is_empty() {
         let flag = if release.has_delete_hooks {
@@ -119,11 +149,11 @@ fn gitops_step(around: &Surroundings) -> Option<String> {
         // Flux uninstalls a release whose HelmRelease is deleted, unless that is suspended.
         GitOps::Flux(object) if object.kind == "HelmRelease" => format!(
             "resume Flux's {object} only when its values disable ZooKeeper; if it has nothing else, remove it from Git while it is suspended: {}",
-            object.command("suspend")
+            object.suspend_command()
         ),
         GitOps::Flux(object) => format!(
             "keep Flux's {object} suspended until ZooKeeper is removed from Git: {}",
-            object.command("suspend")
+            object.suspend_command()
         ),
     })
 }
@@ -139,7 +169,7 @@ pub(super) fn solr_steps(around: &Surroundings) -> Vec<String> {
             "before you start the Solr Operator again, replace zookeeperRef.provided in SolrCloud {cloud} with zookeeperRef.connectionInfo: set internalConnectionString to {host}:{port}, and copy chroot, acl and readOnlyAcl"
         ),
         format!(
-            "if Solr's chart created the SolrCloud, keep that release, and make the change by upgrading it with its present values and --set zk.address={host}:{port}"
+            "if Solr's chart created the SolrCloud, keep that release, and instead add zk.address={host}:{port} to its values; under Flux or Argo CD, make either change in Git"
         ),
     ]
 }

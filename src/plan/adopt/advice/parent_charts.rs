@@ -1,12 +1,15 @@
 //! The values with which an application's chart uses the inherited Service instead of its own
 //! ZooKeeper. Source: each chart's templates, in the versions that `docs/migrate.md` names.
 
+use std::collections::BTreeSet;
+
 use crate::ensemble::adoption::source::Source;
 use crate::ensemble::object_fields::label;
 use crate::ensemble::security::CLIENT;
 use crate::ensemble::shell;
 use crate::plan::adopt::advice::surroundings::RELEASE_LABELS;
 use crate::plan::adopt::advice::surroundings::Surroundings;
+use crate::plan::adopt::advice::surroundings::zookeeper_chart;
 
 const DISABLED: &str = "zookeeper.enabled=false";
 
@@ -45,58 +48,71 @@ const CHARTS: [(&str, &[&str], &str); 7] = [
     ),
 ];
 
-/// Says which values the parent chart needs, if it is recognised.
+/// Says which values the parent chart needs, if it is recognised beyond doubt. Those of another
+/// chart would delete that chart's ZooKeeper.
 pub(super) fn values(around: &Surroundings) -> Option<String> {
+    let mut candidates = candidates(around);
+    let parent = candidates.pop_first().filter(|_| candidates.is_empty())?;
+    let path: Vec<&str> = parent
+        .trim_end_matches("/charts/zookeeper")
+        .split("/charts/")
+        .collect();
+    let (chart, values, remark) = CHARTS.iter().find(|(name, ..)| path.last() == Some(name))?;
     let (host, port) = client_address(&around.source);
-    candidates(around).into_iter().find_map(|path| {
-        let (chart, values, remark) = CHARTS.iter().find(|(name, ..)| path.last() == Some(name))?;
-        let flag = |value: &&str| {
-            let value = value
-                .replace("HOST", host)
-                .replace("PORT", &port.to_string());
-            let nested = [&path[1..], &[value.as_str()]].concat().join(".");
-            format!("--set {}", shell::quote(&nested))
-        };
-        let flags: Vec<String> = values.iter().map(flag).collect();
-        Some(format!(
-            "chart {chart} needs these values from its next upgrade on{remark}: {}",
-            flags.join(" ")
-        ))
-    })
+    let flag = |value: &&str| {
+        let value = value
+            .replace("HOST", host)
+            .replace("PORT", &port.to_string());
+        let nested = [&path[1..], &[value.as_str()]].concat().join(".");
+        format!("--set {}", shell::quote(&nested))
+    };
+    let flags: Vec<String> = values.iter().map(flag).collect();
+    Some(format!(
+        "after the adoption, every upgrade of chart {chart} needs these values{remark}: {}",
+        flags.join(" ")
+    ))
 }
 
-/// Returns the charts that may include ZooKeeper, each as the path from the release's own chart.
-fn candidates(around: &Surroundings) -> Vec<Vec<&str>> {
+/// Returns the paths of the charts that may include the source.
+fn candidates(around: &Surroundings) -> BTreeSet<&str> {
     if let Some(release) = &around.release {
-        let nested = release.objects.iter().find_map(|(path, _)| {
-            let (charts, _) = path
-                .split_once("/templates/")
-                .filter(|_| path.contains("zookeeper"))?;
-            Some(charts.trim_end_matches("/charts/zookeeper"))
-        });
-        return vec![nested.unwrap_or(&release.chart).split("/charts/").collect()];
+        // The adoption may have removed all of ZooKeeper's objects from the manifest.
+        if release
+            .objects
+            .iter()
+            .all(|(path, _)| zookeeper_chart(path).is_none())
+        {
+            return [release.chart.as_str()].into();
+        }
+        return around.source_charts();
     }
     let old = around.old_labels();
+    let releases: Vec<&str> = RELEASE_LABELS
+        .iter()
+        .filter_map(|key| Some(old.get(*key)?.as_str()))
+        .collect();
     let siblings = around.pods.iter().map(|it| &it.metadata).filter(|pod| {
         let release = RELEASE_LABELS.iter().find_map(|key| label(pod, key));
-        release.is_some_and(|it| {
-            RELEASE_LABELS
-                .iter()
-                .any(|key| old.get(*key).is_some_and(|own| own == it))
-        })
+        release.is_some_and(|it| releases.contains(&it))
+            && !pod
+                .name
+                .as_ref()
+                .is_some_and(|it| around.is_named_after(it))
     });
     let charts = siblings.filter_map(|pod| {
         let chart = ["helm.sh/chart", "chart", "app"]
             .iter()
             .find_map(|key| label(pod, key))?;
-        Some(vec![
+        Some(
             chart
                 .split(|it: char| it.is_ascii_digit())
                 .next()?
                 .trim_end_matches('-'),
-        ])
+        )
     });
-    charts.collect()
+    charts
+        .filter(|it| it.contains("zookeeper") || CHARTS.iter().any(|(name, ..)| name == it))
+        .collect()
 }
 
 /// Returns an inherited Service that leads to all servers, with a cluster IP if possible, and its port.

@@ -1,7 +1,5 @@
 //! Lists what the user must resolve before an adoption, and the risks that cannot be decided.
 
-use k8s_openapi::api::networking::v1::NetworkPolicy;
-
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::adoption::source::Owner;
@@ -31,6 +29,8 @@ pub(crate) struct Obstacle {
 pub(crate) struct Waivers {
     pub(crate) controller_stopped: bool,
     pub(crate) keep_release: bool,
+    /// Whether the mode of the NetworkPolicy was stated, or was chosen by an earlier run.
+    pub(crate) policy_mode: bool,
 }
 
 #[derive(Clone, Copy, Default)]
@@ -44,6 +44,8 @@ pub(crate) struct Controllers {
 #[derive(Clone, Default)]
 pub(crate) struct PolicyEffects {
     pub(crate) blocks_clients: bool,
+    /// The policies that admit clients to the old pods whom nothing admits to the new ones.
+    pub(crate) losing_clients: Vec<String>,
     /// The policies that keep the servers apart.
     pub(crate) blocking_peers: Vec<String>,
     /// The policies that let clients connect only to the old pods.
@@ -71,6 +73,14 @@ pub(crate) fn unmet(
     waivers: Waivers,
 ) -> Vec<Obstacle> {
     let mut all = of_policies(name, policies);
+    let lost = policies
+        .losing_clients
+        .first()
+        .filter(|_| !waivers.policy_mode && !policies.blocks_clients);
+    all.extend(lost.map(|policy| Obstacle::new(
+format!("NetworkPolicy {policy} admits clients that no policy would admit to the new servers"),
+"name those clients with --allow-from, or go ahead without them with --network-policy=isolated",
+)));
     if let Some(controllers) = controllers {
         let is_operated = controllers.owner_exists && !waivers.controller_stopped;
         all.extend(of_gitops(around, controllers, waivers));
@@ -84,7 +94,7 @@ fn of_policies(name: &EnsembleName, policies: &PolicyEffects) -> Vec<Obstacle> {
     let selector = labels::query(&labels::selector(name));
     let egress = policies.only_to_old_pods.iter().map(|policy| Obstacle::new(
         format!("NetworkPolicy {policy} lets clients connect to the old pods, but not to the new ones"),
-        format!("add the pods with the labels {selector} to the egress rules of {policy}"),
+        format!("allow the same clients egress to the pods with the labels {selector} in a separate NetworkPolicy, because a chart would revert an edit of {policy}"),
     ));
     let clients = policies.blocks_clients.then(|| {
         Obstacle::new(
@@ -102,7 +112,7 @@ fn of_policies(name: &EnsembleName, policies: &PolicyEffects) -> Vec<Obstacle> {
 fn of_owner(around: &Surroundings) -> Option<Obstacle> {
     let owner = around.source.owner.as_ref()?;
     let mut hints = Vec::from_iter(around.solr_cloud().map(|cloud| {
-        format!("before anything else, scale the Solr Operator's Deployment to zero, because it would create that resource again for SolrCloud {cloud}")
+        format!("before anything else, scale the Solr Operator's Deployment to zero, because it would create that resource again for SolrCloud {cloud}; suspend any GitOps controller that would scale it up")
     }));
     hints.extend(owner_deletion(&around.source, owner, &around.namespace));
     hints.push("or stop the operator, and then add --controller-stopped".to_owned());
@@ -144,7 +154,7 @@ fn of_gitops(
                 format!(
                     "Flux would start the old servers again, because {object} is not suspended"
                 ),
-                format!("suspend it: {}", object.command("suspend")),
+                format!("suspend it: {}", object.suspend_command()),
             ))
         }
         (_, Some(true)) => None,
@@ -153,7 +163,7 @@ fn of_gitops(
             "Flux would start the old servers again",
             format!(
                 "add --controller-stopped after you have run: {}",
-                object.command("suspend")
+                object.suspend_command()
             ),
         )),
         (GitOps::ArgoCd, _) => Some(Obstacle::new(
@@ -210,10 +220,10 @@ pub(crate) fn lasting_policy_mode(
     name: &EnsembleName,
     new_pod: &Labels,
 ) -> PolicyMode {
-    if isolating(&around.split_policies(name).1, new_pod).is_empty() {
-        PolicyMode::Open
-    } else {
+    if isolated_directions(&around.split_policies(name).1, new_pod).contains(&"Ingress") {
         PolicyMode::Isolated
+    } else {
+        PolicyMode::Open
     }
 }
 
@@ -247,16 +257,11 @@ pub(crate) fn risks(
             Some(true) => {}
         }
     }
-    let (leaving, lasting) = around.split_policies(&ensemble.name);
-    let kept = isolating(&lasting, new_pod);
-    let mut lost = isolating(&[leaving, lasting].concat(), &around.old_labels());
-    lost.retain(|it| !kept.contains(it));
-    if !kept.is_empty()
-        && !lost.is_empty()
-        && ensemble.allow_from.is_empty()
-        && ensemble.network_policy_mode != Some(PolicyMode::Open)
+    if let Some(owner) = &around.source.owner
+        && around.gitops().is_some()
+        && controllers.is_some_and(|it| it.owner_exists)
     {
-        risks.push(format!("a client that only NetworkPolicy {} admits will lose access, because the new servers are left to {}; name such clients with --allow-from", lost.join(" or "), kept.join(" and ")));
+        risks.push(format!("suspending the GitOps controller is not enough: --controller-stopped also confirms that the operator of {owner} is stopped"));
     }
     let mut terms = around.workloads.iter().filter_map(|it| {
         it["spec"]["template"]["spec"]["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"].as_array()
@@ -277,14 +282,4 @@ pub(crate) fn risks(
         risks.push(format!("the source's selector {} also matches the new disks, so delete the old claims only by name", labels::query(&around.source.labels)));
     }
     risks
-}
-
-/// Names the policies that restrict a pod's ingress.
-fn isolating(policies: &[NetworkPolicy], pod: &Labels) -> Vec<String> {
-    let selecting = policies
-        .iter()
-        .filter(|it| isolated_directions(std::slice::from_ref(it), pod).contains(&"Ingress"));
-    selecting
-        .filter_map(|it| it.metadata.name.clone())
-        .collect()
 }

@@ -1,5 +1,6 @@
 //! The facts about the tools that control the source, and about the objects beside it.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
@@ -27,6 +28,8 @@ pub(crate) struct Surroundings {
     pub(crate) source: Source,
     /// The source's workloads that still exist.
     pub(crate) workloads: Vec<Value>,
+    /// The metadata of its owner, if that exists and could be read.
+    pub(crate) owner_metadata: Value,
     /// The newest revision of its Helm release, if that is stored in the namespace.
     pub(crate) release: Option<Release>,
     pub(crate) pods: Vec<Pod>,
@@ -95,6 +98,9 @@ impl Surroundings {
         if self.solr_cloud().is_some() {
             return None;
         }
+        if let found @ Some(_) = GitOps::of(&self.owner_metadata, &self.namespace) {
+            return found;
+        }
         let metadata = match self.workloads.first() {
             Some(workload) => workload["metadata"].clone(),
             None => serde_json::json!(self.services.iter().find(|it| self.inherits(it))?.metadata),
@@ -127,18 +133,28 @@ impl Surroundings {
     pub(super) fn removed_by_helm(&self) -> Option<Vec<ObjectName>> {
         self.helm_release()?;
         let is_uninstalled = self.application().is_none();
+        let charts = self.source_charts();
         let removed = self
             .release
             .as_ref()?
             .objects
             .iter()
             .filter(|(path, object)| {
-                let is_part =
-                    path.contains("zookeeper") || self.is_named_after(&ObjectName::of(object).name);
+                let is_part = zookeeper_chart(path).is_some_and(|it| charts.contains(it))
+                    || self.is_named_after(&ObjectName::of(object).name);
                 (is_uninstalled || is_part)
                     && object["metadata"]["annotations"]["helm.sh/resource-policy"] != "keep"
             });
         Some(removed.map(|(_, it)| ObjectName::of(it)).collect())
+    }
+
+    /// Returns the paths of the charts that rendered the source. A release may have several ensembles.
+    pub(super) fn source_charts(&self) -> BTreeSet<&str> {
+        let objects = self.release.iter().flat_map(|it| &it.objects);
+        objects
+            .filter(|(_, it)| self.is_named_after(&ObjectName::of(it).name))
+            .filter_map(|(path, _)| zookeeper_chart(path))
+            .collect()
     }
 
     /// Returns an object of the release that has a purpose without the old servers.
@@ -271,9 +287,9 @@ impl GitOps {
 }
 
 impl FluxObject {
-    pub(super) fn command(&self, verb: &str) -> String {
+    pub(crate) fn suspend_command(&self) -> String {
         format!(
-            "flux {verb} {} {} -n {}",
+            "flux suspend {} {} -n {}",
             self.kind.to_lowercase(),
             self.name,
             self.namespace
@@ -285,6 +301,13 @@ impl fmt::Display for FluxObject {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}/{}", self.kind, self.namespace, self.name)
     }
+}
+
+/// Returns the path of a template's chart, if the template is one for ZooKeeper.
+pub(super) fn zookeeper_chart(template: &str) -> Option<&str> {
+    let (chart, file) = template.split_once("/templates/")?;
+    let is_subchart = chart.contains('/') && chart.ends_with("zookeeper");
+    (is_subchart || file.contains("zookeeper")).then_some(chart)
 }
 
 /// Returns the labels of a workload's pod template.

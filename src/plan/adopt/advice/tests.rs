@@ -11,6 +11,7 @@ use crate::ensemble::adoption::tests::fixture::record;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::plan::adopt::advice::next_steps::next_steps;
+use crate::plan::adopt::advice::next_steps::preview;
 use crate::plan::adopt::advice::preconditions;
 use crate::plan::adopt::advice::preconditions::Controllers;
 use crate::plan::adopt::advice::preconditions::PolicyEffects;
@@ -110,6 +111,7 @@ fn refusal(around: &Surroundings, is_suspended: Option<bool>, flags: &str) -> St
     let waivers = Waivers {
         controller_stopped: flags.contains("stopped"),
         keep_release: flags.contains("keep"),
+        policy_mode: false,
     };
     let controllers = Some(Controllers {
         owner_exists: true,
@@ -344,15 +346,7 @@ fn selectors_that_no_name_avoids_do_not_decide_the_mode_and_are_named() {
         PolicyMode::Isolated
     );
     let risks = preconditions::risks(&around, &zk, &pod, None).join("\n");
-    check(
-        &risks,
-        &[
-            "only NetworkPolicy old admits",
-            "anti-affinity",
-            "only by name",
-        ],
-        &[],
-    );
+    check(&risks, &["anti-affinity", "only by name"], &[]);
 }
 
 #[test]
@@ -373,4 +367,81 @@ fn the_briefing_names_the_mode_the_labels_and_the_unread_policies() {
         ],
         &[],
     );
+}
+
+#[test]
+fn another_zookeeper_in_the_release_gets_no_values() {
+    let mut around = subchart_of("shop");
+    let path = "shop/charts/kafka/charts/zookeeper/templates/all.yaml".to_owned();
+    around
+        .release
+        .as_mut()
+        .unwrap()
+        .objects
+        .insert(0, (path, named("StatefulSet", "second")));
+    check(&steps(&around), &[], &["--set"]);
+    let pod = |chart: &str| json!({"metadata": {"labels": {"release": "bn", "chart": chart}}});
+    around.release = None;
+    around.pods = object(json!(["kafka-31.0.0", "zookeeper-13.8.8"].map(pod)));
+    check(&steps(&around), &[], &["--set"]);
+}
+
+#[test]
+fn the_preview_deletes_nothing() {
+    for (around, line) in [
+        (release(), "remove nothing"),
+        (subchart_of("druid"), "zkHosts"),
+        (under_flux(), "flux suspend helmrelease hr"),
+    ] {
+        let text = preview(&around, &new_ensemble(3), &Value::Null).join("\n");
+        check(&text, &[line], &["helm uninstall", "kubectl delete"]);
+    }
+}
+
+#[test]
+fn what_flux_would_prune_is_annotated() {
+    let server = json!({"template": {"spec": {"volumes": [{"configMap": {"name": "shared"}}]}}});
+    check(
+        &steps_with(&under_flux(), PolicyMode::Open, server),
+        &["kubectl annotate configmap/shared"],
+        &[],
+    );
+}
+
+#[test]
+fn the_controller_that_applies_the_owner_is_suspended_first() {
+    let (mut around, zk) = (release(), new_ensemble(3));
+    around.source.owner = Some(Owner::pravega("old"));
+    around.owner_metadata = json!({"labels": {"kustomize.toolkit.fluxcd.io/name": "apps"}});
+    let text = refusal(&around, None, "");
+    let (before, _) = text.split_once("kubectl patch").unwrap();
+    check(before, &["flux suspend kustomization apps -n demo"], &[]);
+    let controllers = Some(Controllers {
+        owner_exists: true,
+        is_suspended: None,
+    });
+    let risks = preconditions::risks(&around, &zk, &labels::common(&zk.name), controllers);
+    check(
+        &risks.concat(),
+        &["also confirms that the operator", "it is unknown whether"],
+        &[],
+    );
+}
+
+#[test]
+fn clients_are_lost_only_with_a_stated_mode() {
+    let policies = PolicyEffects {
+        losing_clients: vec!["old".to_owned()],
+        ..PolicyEffects::default()
+    };
+    for policy_mode in [false, true] {
+        let waivers = Waivers {
+            policy_mode,
+            controller_stopped: true,
+            keep_release: true,
+        };
+        let unmet =
+            preconditions::unmet(&release(), &new_ensemble(3).name, &policies, None, waivers);
+        assert_eq!(unmet.is_empty(), policy_mode);
+    }
 }
