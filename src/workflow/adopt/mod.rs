@@ -547,10 +547,8 @@ async fn take_ownership(
         ),
     );
     let [first, then] = owner_deletion(&adoption.source, owner, &context.cluster.namespace);
-    let again = options.command(context, name, "");
-    Err(error.hint(first).hint(then).hint(format!(
-        "before you start any operator again, see the remaining steps: {again}"
-    )))
+    let last = "continue before you start any operator again, to see the remaining steps";
+    Err(error.hint(first).hint(then).hint(last))
 }
 
 /// Adds the ways to go on. If the copy of a stopped server has failed, it starts that server again,
