@@ -326,6 +326,7 @@ async fn unreadable_pod_names_raise_no_alarm_and_are_not_replaced() {
     let world = adopter(false).await;
     let records = || world.api.object("endpointslices", SLICE).unwrap()["endpoints"].take();
     let before = records();
+    world.api.store(|store| store.remove("statefulsets", "old"));
     world.api.deny("list endpointslices.discovery.k8s.io");
     world.zk("status zk --exit-code").await.succeeded();
     let said = world.zk("check zk -o json").await;

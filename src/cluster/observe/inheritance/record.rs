@@ -108,6 +108,8 @@ pub(super) fn current(ensemble: &Ensemble, remains: &Remains) -> Adoption {
     let stored = ensemble.adoption.as_deref().cloned();
     let mut record = stored.unwrap_or_else(|| recovered(name, remains));
     let ids = record.source.ids();
+    let servers = record.source.servers.values();
+    let hostnames: Vec<Option<String>> = servers.map(|it| it.hostname.clone()).collect();
     // Without a record, Services that were created again are known by the pods that they select.
     let old_pod = remains
         .sets
@@ -144,7 +146,13 @@ pub(super) fn current(ensemble: &Ensemble, remains: &Remains) -> Adoption {
     for (it, service) in services.iter_mut().filter(|(_, it)| it.servers.is_empty()) {
         let is_lost = remains.service(it).is_none_or(|it| adopter(it).is_none())
             || remains.service(&name.inherited_service()).is_none();
-        if is_lost || remains.slices.is_some() && remains.records(it).len() <= ids.len() {
+        if is_lost
+            || remains.slices.is_some()
+                && remains
+                    .records(it)
+                    .iter()
+                    .all(|it| hostnames.contains(&it.hostname))
+        {
             service.servers.clone_from(&ids);
         }
     }
@@ -173,14 +181,13 @@ fn recovered(name: &EnsembleName, remains: &Remains) -> Adoption {
         .collect();
     let records = services.iter().flat_map(|it| remains.records(it));
     let mut pods: BTreeSet<String> = records.filter_map(|it| it.hostname.clone()).collect();
+    let claims: BTreeSet<String> = remains.claims.iter().map(ResourceExt::name_any).collect();
     let has_old_disk = |set: &StatefulSet| {
-        remains.claims.iter().any(|it| {
-            it.name_any().ends_with(&format!("-{}-0", set.name_any()))
-                && pod_labels(set).is_some_and(|pod| {
-                    pod.iter()
-                        .any(|(key, value)| it.labels().get(key) == Some(value))
-                })
-        })
+        let mut templates = set
+            .spec
+            .iter()
+            .flat_map(|it| it.volume_claim_templates.iter().flatten());
+        templates.any(|it| claims.contains(&format!("{}-{}-0", it.name_any(), set.name_any())))
     };
     let labelled = remains
         .sets
@@ -201,8 +208,8 @@ fn recovered(name: &EnsembleName, remains: &Remains) -> Adoption {
         .unwrap_or_else(|| name.inherited_service());
 
     let set = remains.sets.iter().find(|it| it.name_any() == source);
-    let claims: BTreeSet<String> = remains.claims.iter().map(ResourceExt::name_any).collect();
-    let has_hostnames = set.is_some() || !pods.is_empty();
+    let has_hostnames =
+        !pods.is_empty() || services.iter().all(|it| remains.records(it).is_empty());
     if pods.is_empty() {
         let prefix = format!("{source}-");
         pods.extend(
