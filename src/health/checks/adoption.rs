@@ -158,11 +158,20 @@ fn inherited_names(seen: &Observed) -> Vec<Case> {
     for (name, route) in &found.routes {
         let state = match route {
             InheritedRoute::ClientPort => continue,
+            InheritedRoute::Elsewhere
+                if source.services.get(name).is_some_and(|it| it.is_headless) =>
+            {
+                format!(
+                    "no longer leads to its servers, because its selector, its DNS records or Service {} was changed or deleted{}",
+                    seen.name.inherited_service(),
+                    caution(seen, found)
+                )
+            }
             InheritedRoute::Elsewhere => {
                 "no longer leads to its servers".to_owned() + &caution(seen, found)
             }
             InheritedRoute::Deleted => format!(
-                "was deleted; restore it, or retire it with `{}`{}",
+                "was deleted; if that was meant, retire it with `{}`{}; otherwise, restore it",
                 retire(std::slice::from_ref(name)),
                 caution(seen, found)
             ),
@@ -184,7 +193,7 @@ fn inherited_names(seen: &Observed) -> Vec<Case> {
     let names = names.join(", ");
     if !ensemble.security.tls.client_ports().contains(&CLIENT) {
         let case = Case::new(format!(
-            "TLS mode only has closed the port to which these inherited names lead: {names}; open it again, or retire them with `{}`",
+            "TLS mode only has closed the port to which these inherited names lead: {names}; if no client needs them, retire them with `{}`; otherwise, open the port again",
             retire(&services)
         ));
         let fix = in_namespace(seen, &format!("kubectl zk update {} --tls=both", seen.name));

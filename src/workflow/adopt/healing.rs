@@ -11,6 +11,7 @@ use crate::engine::ensemble_lookup::require_intent;
 use crate::engine::lease::ChangeLease;
 use crate::ensemble::Ensemble;
 use crate::ensemble::observed::inheritance::Inheritance;
+use crate::ensemble::observed::inheritance::InheritedRoute;
 use crate::error::Error;
 use crate::manifest::adoption::restored_service::restored_service;
 use crate::workflow::adopt::options::AdoptOptions;
@@ -56,6 +57,13 @@ impl Healing {
                 };
                 context.ui.warning(&format!(
                     "Service {name} was deleted, and will be created again{loss}"
+                ));
+            }
+            if found.routes.get(name) == Some(&InheritedRoute::Elsewhere)
+                && found.recreated.is_empty()
+            {
+                context.ui.status(&format!(
+                    "restore the route from Service {name} to the servers"
                 ));
             }
             services.extend(restored_service(&stored.name, name, service, live.as_ref()));
