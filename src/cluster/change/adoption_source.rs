@@ -21,6 +21,7 @@ use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::adoption::Adoption;
+use crate::ensemble::adoption::RELEASE_EDITED;
 use crate::ensemble::adoption::source::SourceWorkload;
 use crate::ensemble::intent::labels;
 use crate::manifest::adoption::helm_release;
@@ -68,9 +69,10 @@ impl Cluster {
         name: &EnsembleName,
         adoption: &Adoption,
     ) -> Result<(), Fault> {
-        let (source, patch) = (&adoption.source, detach_patch(name));
+        let (source, mut patch) = (&adoption.source, detach_patch(name));
         for (existing, desired) in self.helm_edits(adoption).await? {
             self.write_secret(Some(&existing), &desired).await?;
+            patch["metadata"]["annotations"][RELEASE_EDITED] = "true".into();
         }
 
         for workload in source.workloads() {

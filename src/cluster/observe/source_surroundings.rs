@@ -175,10 +175,18 @@ pub(crate) fn lost_clients(
         return Vec::new();
     }
     let (kept, mut lost) = (admissions(&later, &new), admissions(&around.policies, old));
+    let others = around.other_pods(&ensemble.name);
     lost.retain(|(_, peer)| {
         let is_server = peer.as_ref().is_some_and(|it| {
             let pods = it.pod_selector.as_ref();
-            it.namespace_selector.is_none() && selects(pods, old) && !selects(pods, &Labels::new())
+            let is_shared = others
+                .iter()
+                .filter_map(|it| it.metadata.labels.as_ref())
+                .any(|it| selects(pods, it));
+            !is_shared
+                && it.namespace_selector.is_none()
+                && selects(pods, old)
+                && !selects(pods, &Labels::new())
         });
         !is_server
             && !kept.iter().any(|(_, wide)| {
@@ -305,6 +313,23 @@ mod tests {
 
     fn app(name: &str) -> Labels {
         [("app.kubernetes.io/name".to_owned(), name.to_owned())].into()
+    }
+
+    #[test]
+    fn a_selector_that_a_client_shares_with_the_old_pods_is_a_client() {
+        let old = json!({"matchLabels": app("old")});
+        let spec = json!({"podSelector": old, "ingress": [{"from": [{"podSelector": old}]}]});
+        let mut around = Surroundings {
+            policies: vec![policy("deny", &json!({})), policy("old", &spec)],
+            ..Surroundings::default()
+        };
+        assert!(lost_clients(&around, &new_ensemble(3), &app("old")).is_empty());
+        around.pods =
+            serde_json::from_value(json!([{"metadata": {"labels": app("old")}}])).unwrap();
+        assert_eq!(
+            lost_clients(&around, &new_ensemble(3), &app("old")).len(),
+            1
+        );
     }
 
     #[test]

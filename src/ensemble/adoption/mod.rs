@@ -28,6 +28,9 @@ pub(crate) const ADOPTED_BY: &str = "kubectl-zk/adopted-by";
 /// Services with them: the source's name.
 pub(crate) const ADOPTING: &str = "kubectl-zk/adopting";
 
+/// Annotation of the source's objects once they are removed from the revisions of their Helm release.
+pub(crate) const RELEASE_EDITED: &str = "kubectl-zk/release-edited";
+
 /// The scheduling gate that keeps the source's pods from ever running again.
 pub(crate) const SCHEDULING_GATE: &str = "kubectl-zk/adopted";
 

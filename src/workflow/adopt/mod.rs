@@ -621,6 +621,9 @@ fn report(
         outcome.as_ref().err().map(Error::to_string),
     );
     view.dry_run = options.is_dry_run();
+    if view.dry_run && output.is_human_readable() {
+        context.ui.status("steps that the command would take:");
+    }
     if outcome.is_err() && (view.dry_run || matches!(output, Format::Json | Format::Yaml)) {
         // A write error must not hide the original failure.
         drop(print_view(context, output, &view));

@@ -221,6 +221,9 @@ async fn review(
         keep_release: options.keep_release,
         policy_mode: detection.unwrap_or_default() == PolicyDetection::None,
     };
+    if let Some(loss) = policies.loss().filter(|_| waivers.policy_mode) {
+        context.ui.warning(&loss);
+    }
     unmet.extend(preconditions::unmet(
         around,
         name,
@@ -495,7 +498,15 @@ async fn default_name(
         .await?
         {
             Some(conflict) => first_conflict = first_conflict.or(Some(conflict)),
-            None => return Ok(name),
+            None => {
+                if let Some(why) = first_conflict {
+                    context.ui.status(&format!(
+                        "ensemble {} is adopted under the name {name}: {why}",
+                        options.source
+                    ));
+                }
+                return Ok(name);
+            }
         }
     }
     Err(options

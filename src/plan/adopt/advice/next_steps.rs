@@ -53,7 +53,7 @@ pub(crate) fn next_steps(
         steps.push(format!("make sure that {owner} is deleted, and that nothing creates it again: remove it from its chart or manifests, but keep a release that has anything else"));
         steps.extend(solr_steps(around));
         steps.extend(gitops_step(around));
-    } else {
+    } else if !around.is_uninstalled() {
         let is_pruned = around.gitops().is_some()
             || around.application().is_some()
             || around.helm_release().is_some() && around.release.is_none();
@@ -110,22 +110,22 @@ fn helm_steps(
             format!("if it also runs an application, {upgrade}"),
         ];
     };
-    if release.status == "uninstalled" {
-        return Vec::new();
-    }
     if let Some(object) = around.application() {
         return vec![format!(
             "do not uninstall Helm release {name}, which also has {object}: {upgrade}"
         )];
     }
     if endangered.is_empty() {
+        let when = around
+            .gitops()
+            .map_or("", |_| "once it is removed from Git, ");
         let flag = if release.has_delete_hooks {
             " --no-hooks"
         } else {
             ""
         };
         return vec![around.command(&format!(
-            "uninstall the release, which keeps the adopted objects: helm uninstall {name}{flag}"
+            "{when}uninstall the release, which keeps the adopted objects: helm uninstall {name}{flag}"
         ))];
     }
     let mut steps = vec![format!(
@@ -148,7 +148,7 @@ fn gitops_step(around: &Surroundings) -> Option<String> {
         }
         // Flux uninstalls a release whose HelmRelease is deleted, unless that is suspended.
         GitOps::Flux(object) if object.kind == "HelmRelease" => format!(
-            "resume Flux's {object} only when its values disable ZooKeeper; if it has nothing else, remove it from Git while it is suspended: {}",
+            "keep Flux's {object} suspended until its values disable ZooKeeper or, if it has nothing else, until it is removed from Git and deleted: {}",
             object.suspend_command()
         ),
         GitOps::Flux(object) => format!(
@@ -169,7 +169,7 @@ pub(super) fn solr_steps(around: &Surroundings) -> Vec<String> {
             "before you start the Solr Operator again, replace zookeeperRef.provided in SolrCloud {cloud} with zookeeperRef.connectionInfo: set internalConnectionString to {host}:{port}, and copy chroot, acl and readOnlyAcl"
         ),
         format!(
-            "if Solr's chart created the SolrCloud, keep that release, and instead add zk.address={host}:{port} to its values; under Flux or Argo CD, make either change in Git"
+            "if Solr's chart created the SolrCloud, keep that release, and instead add zk.address={host}:{port} to its values; under a GitOps controller, make either change in Git"
         ),
     ]
 }

@@ -54,6 +54,19 @@ pub(crate) struct PolicyEffects {
     pub(crate) unexamined: Vec<String>,
 }
 
+impl PolicyEffects {
+    /// Says why some clients would lose access, unless all would.
+    pub(crate) fn loss(&self) -> Option<String> {
+        let policy = self
+            .losing_clients
+            .first()
+            .filter(|_| !self.blocks_clients)?;
+        Some(format!(
+            "NetworkPolicy {policy} admits clients that no policy would admit to the new servers"
+        ))
+    }
+}
+
 impl Obstacle {
     pub(crate) fn new(reason: impl Into<String>, hint: impl Into<String>) -> Self {
         Self {
@@ -73,14 +86,11 @@ pub(crate) fn unmet(
     waivers: Waivers,
 ) -> Vec<Obstacle> {
     let mut all = of_policies(name, policies);
-    let lost = policies
-        .losing_clients
-        .first()
-        .filter(|_| !waivers.policy_mode && !policies.blocks_clients);
-    all.extend(lost.map(|policy| Obstacle::new(
-format!("NetworkPolicy {policy} admits clients that no policy would admit to the new servers"),
-"name those clients with --allow-from, or go ahead without them with --network-policy=isolated",
-)));
+    let lost = policies.loss().filter(|_| !waivers.policy_mode);
+    all.extend(lost.map(|reason| Obstacle::new(
+        reason,
+        "name those clients with --allow-from, or go ahead without them with --network-policy=isolated",
+    )));
     if let Some(controllers) = controllers {
         let is_operated = controllers.owner_exists && !waivers.controller_stopped;
         all.extend(of_gitops(around, controllers, waivers));
@@ -252,7 +262,7 @@ pub(crate) fn risks(
     let mut risks = Vec::new();
     if let (Some(GitOps::Flux(object)), Some(controllers)) = (around.gitops(), controllers) {
         match controllers.is_suspended {
-            None => risks.push(format!("it is unknown whether {object} is suspended, because it could not be read; that takes the right to get {}s.{}", object.kind.to_lowercase(), object.group)),
+            None => risks.push(format!("it is unknown whether {object} is suspended, because it is not in this cluster, or you lack the right to get {}s.{}", object.kind.to_lowercase(), object.group)),
             Some(false) => risks.push(format!("{object} is not suspended")),
             Some(true) => {}
         }

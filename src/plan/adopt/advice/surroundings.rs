@@ -11,6 +11,7 @@ use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use serde_json::Value;
 
 use crate::ensemble::EnsembleName;
+use crate::ensemble::adoption::RELEASE_EDITED;
 use crate::ensemble::adoption::source::Source;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
@@ -108,13 +109,24 @@ impl Surroundings {
         GitOps::of(&metadata, &self.namespace)
     }
 
+    /// Revisions that were edited in this namespace vanish only with their release.
+    pub(super) fn is_uninstalled(&self) -> bool {
+        if let Some(release) = &self.release {
+            return release.status == "uninstalled";
+        }
+        let inherited = self.services.iter().filter(|it| self.inherits(it));
+        inherited
+            .filter_map(|it| it.metadata.annotations.as_ref())
+            .any(|it| it.contains_key(RELEASE_EDITED))
+    }
+
     pub(super) fn inherits(&self, service: &Service) -> bool {
         let name = service.metadata.name.as_ref();
         name.is_some_and(|it| self.source.services.contains_key(it))
     }
 
     /// Returns the pods that are servers of neither ensemble, and have not ended.
-    pub(super) fn other_pods(&self, name: &EnsembleName) -> Vec<&Pod> {
+    pub(crate) fn other_pods(&self, name: &EnsembleName) -> Vec<&Pod> {
         let is_other = |pod: &&Pod| {
             let labels = pod.metadata.labels.clone().unwrap_or_default();
             let phase = pod.status.as_ref().and_then(|it| it.phase.as_deref());

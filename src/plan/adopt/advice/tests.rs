@@ -445,3 +445,12 @@ fn clients_are_lost_only_with_a_stated_mode() {
         assert_eq!(unmet.is_empty(), policy_mode);
     }
 }
+
+#[test]
+fn an_uninstalled_release_is_not_mentioned() {
+    let mut around = release();
+    around.release = None;
+    let metadata = json!({"name": "old", "annotations": {"kubectl-zk/release-edited": "true"}});
+    around.services = object(json!([{"metadata": metadata}]));
+    check(&steps(&around), &["kubectl delete"], &["Helm", "upgrade"]);
+}
