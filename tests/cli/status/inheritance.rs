@@ -50,8 +50,8 @@ async fn type_line(world: &World, line: &str) {
             );
             world.api.store(|store| {
                 store.change(&format!("{kind}s"), name, |it| {
-                    it["metadata"][field][key] = value.into()
-                })
+                    it["metadata"][field][key] = value.into();
+                });
             });
         };
         match &command.split(' ').collect::<Vec<_>>()[..] {
