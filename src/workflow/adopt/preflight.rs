@@ -490,24 +490,17 @@ async fn default_name(
             network_policy: true,
             ..Ensemble::new(name.clone())
         };
-        match name_conflict(
-            context,
-            around,
-            &ensemble.with_adoption(initial_record(found, &Labels::new())),
-        )
-        .await?
-        {
-            Some(conflict) => first_conflict = first_conflict.or(Some(conflict)),
-            None => {
-                if let Some(why) = first_conflict {
-                    context.ui.status(&format!(
-                        "ensemble {} is adopted under the name {name}: {why}",
-                        options.source
-                    ));
-                }
-                return Ok(name);
+        let adopted = ensemble.with_adoption(initial_record(found, &Labels::new()));
+        let Some(conflict) = name_conflict(context, around, &adopted).await? else {
+            if let Some(why) = first_conflict {
+                context.ui.status(&format!(
+                    "ensemble {} is adopted under the name {name}: {why}",
+                    options.source
+                ));
             }
-        }
+            return Ok(name);
+        };
+        first_conflict.get_or_insert(conflict);
     }
     Err(options
         .refusal(&first_conflict.unwrap_or_default())
