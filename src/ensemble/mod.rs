@@ -10,6 +10,7 @@ pub mod chroot;
 pub(crate) mod client_addresses;
 pub mod connect_string;
 pub(crate) mod data_profile;
+pub(crate) mod declaration;
 pub mod diff;
 mod disk_move;
 pub mod formatting;

@@ -7,6 +7,7 @@ pub mod create;
 pub(crate) mod cron;
 pub(crate) mod disks;
 pub mod dry_run;
+pub(crate) mod ensemble_file;
 pub mod fail_on;
 pub(crate) mod file_argument;
 pub(crate) mod network_policy;

@@ -2,11 +2,13 @@
 //! workflow runs the checks and the planners.
 
 pub(crate) mod adopt;
+pub(crate) mod apply;
 pub(crate) mod backup_schedule;
 pub(crate) mod create;
 pub(crate) mod guard;
 pub(crate) mod pod_admission;
 pub(crate) mod restore;
+pub(crate) mod scale;
 pub(crate) mod security;
 pub(crate) mod update;
 pub(crate) mod user;

@@ -7,6 +7,7 @@
 mod adopt;
 mod adopt_names;
 mod api_outage;
+mod apply;
 mod backup;
 mod bad_input;
 mod check;

@@ -17,6 +17,7 @@ extern crate live_test;
 
 mod adopt;
 mod applications;
+mod apply;
 mod backup;
 mod backup_destinations;
 mod backup_schedule;

@@ -16,6 +16,7 @@ const TIERS: &[&str] = &["gate", "full", "soak"];
 
 const AREAS: &[&str] = &[
     "adopt",
+    "apply",
     "backup",
     "chaos",
     "clients",

@@ -1,0 +1,1 @@
+//! The part of `apply` for: certificates.

@@ -1,0 +1,1 @@
+//! Changes the number of voters and observers.
