@@ -34,6 +34,7 @@
 //! 3. Concurrent commands: `plan::conflict`, `engine::lease`.
 //! 4. Recovery: `backup`, `plan::restore`, `workflow::restore`.
 //! 5. Adoption: `ensemble::adoption`, `plan::adopt`, `manifest::adoption`, `workflow::adopt`.
+//! 6. Ensemble files: `flags::ensemble_file`, `ensemble::declaration`, `plan::apply`, `workflow::apply`.
 //!
 //! CONTRIBUTING.md has a glossary.
 
