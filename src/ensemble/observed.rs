@@ -39,6 +39,7 @@ use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::announcement::Announcement;
+use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::observed::backup_schedule::Backups;
@@ -269,6 +270,11 @@ impl Observed {
 
     pub(crate) fn extension_mut(&mut self) -> &mut ObservedExtension {
         self.security.get_or_insert_default()
+    }
+
+    /// The record of the last `apply`, if a file manages the ensemble.
+    pub(crate) fn applied_record(&self) -> Option<&AppliedRecord> {
+        self.extension()?.applied.as_ref()
     }
 
     /// The certificates and logins, if the ensemble has TLS or SASL and they were observed.

@@ -22,6 +22,8 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Announcement;
+use crate::ensemble::declaration::APPLIED;
+use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
 use crate::ensemble::observed::Fact;
@@ -131,6 +133,7 @@ pub(crate) fn assemble_ensemble(
         add_launches(&mut seen, listed, &of_it);
         let retired = named(seen.name.intent()).flatten().map(retired_services);
         seen.extension_mut().retired_services = retired.unwrap_or_default();
+        seen.extension_mut().applied = named(seen.name.intent()).flatten().and_then(applied_record);
     } else {
         add_manual_members(&mut seen, listed);
     }
@@ -145,6 +148,13 @@ pub(crate) fn is_updating(map: &ConfigMap) -> bool {
     let annotations = map.metadata.annotations.as_ref();
     annotations.is_some_and(|all| all.contains_key(labels::UPDATING))
         || matches!(intent(Some(map)), Intent::Known(it) if it.security.tls_goal.is_some())
+}
+
+/// Returns the record of the last `apply`. An unreadable one is empty, because it still shows that a
+/// file manages the ensemble.
+pub(crate) fn applied_record(map: &ConfigMap) -> Option<AppliedRecord> {
+    let text = map.metadata.annotations.as_ref()?.get(APPLIED)?;
+    Some(serde_json::from_str(text).unwrap_or_default())
 }
 
 /// Returns the inherited Services that the intent ConfigMap's annotations declare retired or not.

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use crate::ensemble::ServerId;
+use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::data_comparison::Comparison;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
@@ -48,6 +49,8 @@ pub struct ObservedExtension {
     pub(crate) inheritance: Option<Inheritance>,
     /// The inherited Services that the user has declared retired, or not retired.
     pub(crate) retired_services: BTreeMap<String, bool>,
+    /// The record of the last `apply`.
+    pub(crate) applied: Option<AppliedRecord>,
     /// Whether the StorageClass allows expansion. Observed only if the disks are too small.
     pub(crate) can_expand_disks: Option<bool>,
 }
