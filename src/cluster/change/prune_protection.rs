@@ -1,0 +1,99 @@
+//! Annotates an ensemble's objects so that Argo CD leaves them alone.
+//!
+//! Argo CD 2 takes every object whose `app.kubernetes.io/instance` label names an Application for
+//! part of it, and prunes those that are not in Git.
+
+use futures::future::try_join_all;
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Secret;
+use k8s_openapi::api::core::v1::Service;
+use k8s_openapi::api::networking::v1::NetworkPolicy;
+use k8s_openapi::api::policy::v1::PodDisruptionBudget;
+use kube::ResourceExt as _;
+use kube::api::Patch;
+use kube::api::PatchParams;
+use serde_json::Value;
+use serde_json::json;
+
+use crate::cluster::Cluster;
+use crate::cluster::Object;
+use crate::cluster::change::delete::ensemble_selector;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::lists;
+use crate::cluster::observe::object_facts;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::intent::labels;
+use crate::manifest::identity_secret;
+
+/// The first annotation keeps an object, and the second keeps its Application in sync.
+pub(crate) const PRUNE_PROTECTION: [(&str, &str); 2] = [
+    (
+        "argocd.argoproj.io/sync-options",
+        "Prune=false,Delete=false",
+    ),
+    ("argocd.argoproj.io/compare-options", "IgnoreExtraneous"),
+];
+
+impl Cluster {
+    /// Adds the annotations to each object that lacks them. No server restarts.
+    pub(crate) async fn protect_from_pruning(&self, name: &EnsembleName) -> Result<(), Fault> {
+        futures::try_join!(
+            self.protect_secrets(name),
+            self.protect_kind::<PersistentVolumeClaim>(name),
+            self.protect_kind::<ConfigMap>(name),
+            self.protect_kind::<StatefulSet>(name),
+            self.protect_kind::<Service>(name),
+            self.protect_kind::<NetworkPolicy>(name),
+            self.protect_kind::<PodDisruptionBudget>(name),
+        )?;
+        Ok(())
+    }
+
+    async fn protect_kind<K: Object>(&self, name: &EnsembleName) -> Result<(), Fault> {
+        for object in lists::list(&self.api::<K>(), &ensemble_selector(name)).await? {
+            self.protect_object(&object).await?;
+        }
+        Ok(())
+    }
+
+    /// Gets the Secrets by name, because the permission to list them would expose unrelated ones.
+    async fn protect_secrets(&self, name: &EnsembleName) -> Result<(), Fault> {
+        let Some(identity) = self.get::<Secret>(&name.identity()).await? else {
+            return Ok(());
+        };
+        let names = identity_secret::registered(&identity);
+        let others = try_join_all(names.iter().map(|it| self.get::<Secret>(it))).await?;
+        for secret in others.into_iter().flatten().chain([identity]) {
+            if object_facts::is_ours(&secret.metadata, name) {
+                self.protect_object(&secret).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Keeps an existing value, which the ensemble's own annotations may set.
+    async fn protect_object<K: Object>(&self, object: &K) -> Result<(), Fault> {
+        let missing: Value = PRUNE_PROTECTION
+            .into_iter()
+            .filter(|(key, _)| !object.annotations().contains_key(*key))
+            .collect();
+        if missing == json!({}) {
+            return Ok(());
+        }
+        let params = PatchParams {
+            field_manager: Some(labels::MANAGER.to_owned()),
+            ..PatchParams::default()
+        };
+        let patch = Patch::Merge(json!({"metadata": {"annotations": missing}}));
+        let patched = self
+            .api::<K>()
+            .patch(&object.name_any(), &params, &patch)
+            .await;
+        match patched.map_err(Fault::from) {
+            Err(fault) if !fault.is_not_found() => Err(fault),
+            _ => Ok(()),
+        }
+    }
+}
