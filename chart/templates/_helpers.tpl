@@ -1,0 +1,132 @@
+{{/* The ensemble's name. It is never shortened, because two releases could then share an ensemble. */}}
+{{- define "kubectl-zk.name" -}}
+{{- $name := .Values.name | default (printf "%s-zk" .Release.Name) -}}
+{{- if not (regexMatch "^[a-z]([-a-z0-9]{0,40}[a-z0-9])?$" $name) -}}
+{{- fail (printf "%q cannot name an ensemble: set the value \"name\" to at most 42 lower-case letters, digits and hyphens, starting with a letter" $name) -}}
+{{- end -}}
+{{- $name -}}
+{{- end -}}
+
+{{/* The name of the chart's own objects. */}}
+{{- define "kubectl-zk.runner" -}}
+{{ include "kubectl-zk.name" . }}-apply
+{{- end -}}
+
+{{/* These labels omit app.kubernetes.io/instance, by which the plugin finds an ensemble's objects. */}}
+{{- define "kubectl-zk.labels" -}}
+app.kubernetes.io/name: kubectl-zk
+kubectl-zk/apply: {{ include "kubectl-zk.name" . | quote }}
+{{- end -}}
+
+{{- define "kubectl-zk.metadata" -}}
+namespace: {{ .Release.Namespace | quote }}
+labels:
+  {{- include "kubectl-zk.labels" . | nindent 2 }}
+{{- end -}}
+
+{{- define "kubectl-zk.file" -}}
+apiVersion: kubectl-zk/v1
+kind: Ensemble
+metadata:
+  name: {{ include "kubectl-zk.name" . | quote }}
+spec:
+  {{- .Values.spec | default dict | toYaml | nindent 2 }}
+{{- end -}}
+
+{{/* The spec of a Job that runs "apply". It takes a list of the root context and any further flags. */}}
+{{- define "kubectl-zk.job" -}}
+{{- $flags := rest . -}}
+{{- with first . -}}
+{{- $job := .Values.job -}}
+{{- $repository := required "set the value \"image.repository\" to an image of kubectl-zk: only the published chart has a default" .Values.image.repository -}}
+{{- $image := printf "%s:%s" $repository (.Values.image.tag | default .Chart.AppVersion) -}}
+activeDeadlineSeconds: {{ int64 $job.activeDeadlineSeconds }}
+backoffLimit: {{ int64 $job.backoffLimit }}
+template:
+  metadata:
+    labels:
+      {{- merge (include "kubectl-zk.labels" . | fromYaml) ($job.podLabels | default dict) | toYaml | nindent 6 }}
+    {{- with $job.podAnnotations }}
+    annotations:
+      {{- toYaml . | nindent 6 }}
+    {{- end }}
+  spec:
+    restartPolicy: Never
+    serviceAccountName: {{ include "kubectl-zk.runner" . }}
+    enableServiceLinks: false
+    {{- with .Values.image.pullSecrets }}
+    imagePullSecrets:
+      {{- range . }}
+      - name: {{ quote . }}
+      {{- end }}
+    {{- end }}
+    {{- with $job.nodeSelector }}
+    nodeSelector:
+      {{- toYaml . | nindent 6 }}
+    {{- end }}
+    {{- with $job.tolerations }}
+    tolerations:
+      {{- toYaml . | nindent 6 }}
+    {{- end }}
+    securityContext:
+      runAsNonRoot: true
+      {{- with int64 $job.runAsUser }}
+      runAsUser: {{ . }}
+      runAsGroup: {{ . }}
+      {{- end }}
+      seccompProfile:
+        type: RuntimeDefault
+    containers:
+      - name: apply
+        image: {{ quote $image }}
+        imagePullPolicy: {{ .Values.image.pullPolicy }}
+        command:
+          - kubectl-zk
+          - apply
+          - -f
+          - /etc/kubectl-zk/ensemble.yaml
+          - --namespace={{ .Release.Namespace }}
+          - --timeout={{ $job.timeout }}
+          - --yes
+          {{- if not .Values.bootstrap }}
+          - --bootstrap=false
+          {{- end }}
+          {{- if .Values.deleteUsers }}
+          - --delete-users
+          {{- end }}
+          {{- if .Values.replaceDisks }}
+          - --replace-disks
+          {{- end }}
+          {{- if .Values.weakenSecurity }}
+          - --weaken-security
+          {{- end }}
+          {{- range $flags }}
+          - {{ . }}
+          {{- end }}
+        env:
+          - name: KUBECTL_ZK_IMAGE
+            value: {{ quote $image }}
+        {{- with $job.resources }}
+        resources:
+          {{- toYaml . | nindent 10 }}
+        {{- end }}
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop: [ALL]
+          readOnlyRootFilesystem: true
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+          - name: file
+            mountPath: /etc/kubectl-zk
+            readOnly: true
+          - name: tmp
+            mountPath: /tmp
+    volumes:
+      - name: file
+        configMap:
+          name: {{ include "kubectl-zk.runner" . }}
+      - name: tmp
+        emptyDir: {}
+{{- end -}}
+{{- end -}}

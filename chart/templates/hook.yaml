@@ -1,0 +1,14 @@
+{{- /* Helm does not wait for an ordinary Job, so this hook repeats "apply" to give the release its result. */ -}}
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ include "kubectl-zk.runner" . }}-result
+  {{- include "kubectl-zk.metadata" . | nindent 2 }}
+  annotations:
+    helm.sh/hook: post-install,post-upgrade,post-rollback
+    # The parent's hooks may need ZooKeeper.
+    helm.sh/hook-weight: "-100"
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-output-log-policy: hook-failed
+spec:
+  {{- include "kubectl-zk.job" (list .) | nindent 2 }}

@@ -1,0 +1,45 @@
+# The ensemble's name. The default is RELEASE-zk. Clients connect to NAME-client.
+name: ""
+
+# The spec of an ensemble file, as "kubectl zk export" prints it.
+spec: {}
+
+# Whether the Job may create the ensemble. Set this to false after the installation, so that
+# clients never find an empty ensemble in place of a lost one.
+bootstrap: true
+
+# Each of these allows a change that is otherwise refused. Set it for one release only.
+deleteUsers: false
+replaceDisks: false
+weakenSecurity: false
+
+# The plugin's image, which scheduled backups also use. spec.image is ZooKeeper's.
+image:
+  # The published chart names the published image.
+  repository: ""
+  # The default is the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # The names of Secrets.
+  pullSecrets: []
+
+# The settings of every Job that runs "apply".
+job:
+  # When the CronJob renews certificates and repeats "apply".
+  schedule: "17 4 * * *"
+  # The value of "apply --timeout".
+  timeout: 15m
+  activeDeadlineSeconds: 7200
+  backoffLimit: 1
+  # "none" lets the cluster assign the user, as OpenShift does.
+  runAsUser: 1000
+  resources:
+    requests: {cpu: 100m, memory: 64Mi}
+    limits: {memory: 512Mi}
+  # A sidecar would keep the Job from finishing.
+  podLabels:
+    sidecar.istio.io/inject: "false"
+  podAnnotations:
+    linkerd.io/inject: disabled
+  nodeSelector: {}
+  tolerations: []
