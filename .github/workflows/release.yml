@@ -110,13 +110,13 @@ jobs:
 
   # The binaries use this image for scheduled backups, so it must exist before they are published.
   image:
-    name: push the container image
+    name: push the container image and the chart
     needs: package
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       contents: read
-      packages: write # Pushes the image.
+      packages: write # Pushes the image and the chart.
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -126,6 +126,10 @@ jobs:
           name: release
           path: dist
       - run: hack/release-push dist
+        env:
+          REGISTRY_USER: ${{ github.actor }}
+          REGISTRY_PASSWORD: ${{ github.token }}
+      - run: hack/release-chart
         env:
           REGISTRY_USER: ${{ github.actor }}
           REGISTRY_PASSWORD: ${{ github.token }}

@@ -220,7 +220,10 @@ fn binaries_are_published_after_the_full_tier_and_the_image() {
     }
     assert_eq!(jobs["ci"]["with"]["full"], true);
     assert!(commands(&workflow("ci.yml")["jobs"]["bed"]).contains(&".ci/run lint test-full"));
-    assert_eq!(commands(&jobs["image"]), ["hack/release-push dist"]);
+    assert_eq!(
+        commands(&jobs["image"]),
+        ["hack/release-push dist", "hack/release-chart"]
+    );
     assert_eq!(jobs["image"]["permissions"]["packages"], "write");
 }
 
@@ -245,6 +248,10 @@ fn the_image_is_named_after_the_repository_and_the_version() {
 /// Replaces the toolchain. The binary that `cargo build` writes lists the variables of its build.
 const STUBS: &str = r#"
 rustup() { :; }
+helm() {
+    echo "helm $*"
+    if [[ $1 == package ]]; then cat "$2/values.yaml"; fi
+}
 git() { echo 1735689600; }
 rustc() { echo 'host: aarch64-apple-darwin'; }
 otool() { printf '%s:\n\t%s (compatibility version 1.0.0)\n' "$2" "$LIBRARY"; }
@@ -272,6 +279,20 @@ fn with_stubs(script: &str, work: &Path) -> Command {
         .env("CARGO_TARGET_DIR", work.join("target"))
         .env("GITHUB_REPOSITORY", "Example/ZK");
     command
+}
+
+#[test]
+fn the_published_chart_names_the_published_image() {
+    let work = tempfile::tempdir().unwrap();
+    let calls = run(&mut with_stubs("hack/release-chart", work.path())).unwrap();
+    let (repository, version) = IMAGE.split_once(':').unwrap();
+    for text in [
+        format!("  repository: {repository}\n"),
+        format!("--version {version} --app-version {version} "),
+        format!("kubectl-zk-{version}.tgz oci://{repository}/charts\n"),
+    ] {
+        assert!(calls.contains(&text), "{text}: {calls}");
+    }
 }
 
 /// Runs `hack/release-build` for a macOS binary that links this library, and returns the binary.
