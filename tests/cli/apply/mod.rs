@@ -1,6 +1,7 @@
 //! Ensemble files, and the verbs `apply`, `diff -f` and `export`.
 
 mod any_two_files;
+mod chart;
 mod export;
 mod file_format;
 mod ordering;

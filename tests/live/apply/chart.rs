@@ -1,1 +1,180 @@
-//! The Helm chart.
+//! The Helm chart: as a dependency, as rendered YAML, its daily run, and the recipe in `docs/git.md`.
+
+use std::fs;
+
+use tempfile::TempDir;
+
+use crate::harness::failure_log::DataCheck;
+use crate::harness::namespace::Namespace;
+use crate::harness::s3::KEYS;
+use crate::harness::s3::S3;
+use crate::harness::subprocess::Run;
+use crate::harness::subprocess::killed_after;
+use crate::harness::subprocess::run;
+use crate::harness::testbed;
+use crate::security::fixture::password;
+use crate::security::fixture::secret;
+
+const ROOT: &str = env!("CARGO_MANIFEST_DIR");
+
+/// A user's directory, in which commands run with the functions of `chart.sh`.
+struct Checkout {
+    namespace: Namespace,
+    directory: TempDir,
+    helm: String,
+}
+
+impl Checkout {
+    fn new(test: &str, helm: &str) -> Self {
+        testbed::load_plugin();
+        let checkout = Self {
+            namespace: Namespace::new(test),
+            directory: tempfile::tempdir().unwrap(),
+            helm: testbed::helm_of(helm),
+        };
+        checkout.run("check_out").ok();
+        checkout
+    }
+
+    fn run(&self, commands: &str) -> Run {
+        eprintln!("{}: {commands}", self.namespace.name);
+        let script = format!("source \"$ROOT/tests/live/apply/chart.sh\"\n{commands}");
+        let mut shell = killed_after("900", &testbed::shell(&script));
+        shell
+            .current_dir(&self.directory)
+            .env("HOME", self.directory.path())
+            .env("ROOT", ROOT)
+            .env("HELM", &self.helm)
+            .env("NAMESPACE", &self.namespace.name);
+        run(shell, None)
+    }
+
+    fn write(&self, file: &str, content: impl AsRef<[u8]>) {
+        fs::write(self.directory.path().join(file), content).unwrap();
+    }
+}
+
+#[live_test(tier = full, area = apply, minutes = 5)]
+fn dependency_with_helm_3() {
+    dependency("3");
+}
+
+#[live_test(tier = full, area = apply, minutes = 5)]
+fn dependency_with_helm_4() {
+    dependency("4");
+}
+
+fn dependency(helm: &str) {
+    let user = Checkout::new(&format!("chart-helm{helm}"), helm);
+    let zk = user.namespace.ensemble("shop-zk");
+    user.run("release install spec.replicas=3").ok();
+    let (identity, written) = (zk.identity(), zk.write(50));
+
+    user.run("release upgrade spec.replicas=5").ok();
+    assert_eq!((zk.intent(), zk.ids().len()), ((5, 0), 5));
+
+    let pods = zk.uids();
+    let weaken = "release upgrade spec.replicas=5 spec.networkPolicy=false";
+    user.run(weaken).exits_with(1);
+    let messages = user.run("termination_messages").ok();
+    assert!(messages.contains("--weaken-security"), "{messages}");
+    assert_eq!(zk.uids(), pods);
+
+    user.run("helm rollback shop 1 --wait --timeout 10m").ok();
+    assert_eq!((zk.intent(), zk.ids().len()), ((3, 0), 3));
+
+    let pods = zk.uids();
+    user.run("helm uninstall shop --wait").ok();
+    user.run("release install spec.replicas=3 bootstrap=false")
+        .ok();
+    assert_eq!((zk.identity(), zk.uids()), (identity, pods));
+    let _check = DataCheck;
+    zk.verify(&written);
+}
+
+#[live_test(tier = full, area = apply, minutes = 3)]
+fn rendered_yaml_is_applied_and_pruned_repeatedly() {
+    let user = Checkout::new("chart-rendered", "4");
+    let zk = user.namespace.ensemble("shop-zk");
+    let first = user.run("sync_rendered").ok();
+    let (pods, written) = (zk.uids(), zk.write(50));
+    assert_eq!(user.run("sync_rendered").ok(), first);
+
+    let team = || {
+        user.namespace.get("service", "shop-zk-client")["metadata"]["annotations"]["team"].take()
+    };
+    let changed = user
+        .run("sync_rendered spec.serviceAnnotations.team=a")
+        .ok();
+    assert!(
+        changed != first && changed.lines().count() == 1,
+        "{changed}"
+    );
+    assert_eq!(team(), "a");
+    assert_eq!(user.run("sync_rendered").ok(), first);
+    assert!(team().is_null());
+
+    assert_eq!(user.run("prunable_by_label").ok(), "");
+    assert_eq!(zk.uids(), pods);
+    let _check = DataCheck;
+    zk.verify(&written);
+}
+
+#[live_test(tier = full, area = apply, minutes = 3)]
+fn the_cron_job_renews_a_certificate_under_a_connected_client() {
+    let user = Checkout::new("chart-renewal", "4");
+    let zk = user.namespace.ensemble("shop-zk");
+    user.run("release install spec.tls=both").ok();
+    let pods = zk.uids();
+    user.run("serve_due_certificate").ok();
+    user.run("run_cron_job_under_client").ok();
+    user.run("served_certificate_lasts 300").ok();
+    assert_eq!((zk.uids(), zk.restarts(1).as_str()), (pods, "0"));
+}
+
+/// Returns the recipe's code blocks in this language.
+fn recipe(language: &str) -> Vec<String> {
+    let page = fs::read_to_string(format!("{ROOT}/docs/git.md")).unwrap();
+    let blocks = page.split("```").skip(1).step_by(2);
+    blocks
+        .filter_map(|it| Some(it.strip_prefix(language)?.replace(" -n demo", "")))
+        .collect()
+}
+
+#[live_test(tier = full, area = apply, minutes = 5)]
+fn the_recipe_recovers_a_lost_namespace() {
+    let (user, s3) = (Checkout::new("chart-recipe", "3"), S3::new());
+    let zk = user.namespace.ensemble("shop-zk");
+    let [install, back_up, logs, recover]: [String; 4] = recipe("sh").try_into().unwrap();
+    user.write("values.yaml", &recipe("yaml")[0]);
+    user.write(
+        "s3.env",
+        KEYS.map(|(key, it)| format!("{key}={it}\n")).concat(),
+    );
+    user.run(&format!("adapt_recipe {}", s3.plain)).ok();
+    user.run(&install).ok();
+    let credentials = || {
+        (
+            password(&zk, "app"),
+            secret(&zk, "shop-zk-client-ca", "tls.crt"),
+        )
+    };
+    let (before, written) = (credentials(), zk.write(50));
+    user.run(&back_up).ok();
+
+    user.run("lose_namespace").ok();
+    let refused = user.run(install.lines().last().unwrap()).exits_with(1);
+    for message in [refused.stdout + &refused.stderr, user.run(&logs).ok()] {
+        assert!(message.contains("--from"), "{message}");
+    }
+    assert_eq!(user.run("kubectl get statefulsets,pvc -o name").ok(), "");
+
+    let backup = s3.path(&format!("zk/{}", s3.names("zk")[0]));
+    user.write("zk.tgz.age", fs::read(backup).unwrap());
+    user.run(&recover).ok();
+    assert_eq!(credentials(), before);
+    user.run("kubectl get cronjob shop-zk-backup").ok();
+    assert_eq!(user.run("prunable_by_label").ok(), "");
+    let _check = DataCheck;
+    zk.verify(&written);
+}

@@ -117,6 +117,14 @@ pub(crate) fn helm() -> String {
     download(&["helm"])
 }
 
+/// The path of this major version of Helm.
+pub(crate) fn helm_of(version: &str) -> String {
+    let mut testbed = command_within("1200", TESTBED);
+    testbed.arg("helm").envs(std::env::vars_os());
+    testbed.env("ZK_TESTBED_HELM", version);
+    run(testbed, None).ok().trim().to_owned()
+}
+
 /// The path of a Prometheus that can discover pods.
 pub(crate) fn prometheus() -> String {
     download(&["prometheus"])
