@@ -252,7 +252,7 @@ pub fn verbs<'a>(
         return Err(unknown);
     }
     let wanted = |verb: &VerbSpec| {
-        names.is_empty() && !verb.is_subcommand() && !verb.changes_other_tools_objects()
+        names.is_empty() && !verb.is_subcommand() && !verb.is_granted_only_by_name()
             || names.iter().any(|name| name == verb.name)
     };
     let needing = all.iter().copied().filter(|verb| !verb.needs.is_empty());

@@ -50,6 +50,10 @@ impl RollingFlags {
         }
     }
 
+    pub(crate) fn with_dry_run(self, dry_run: DryRun) -> Self {
+        Self { dry_run, ..self }
+    }
+
     pub(crate) fn is_dry_run(&self) -> bool {
         self.dry_run != DryRun::None
     }

@@ -62,3 +62,27 @@ pub(crate) enum Action {
     Renew,
     Delete,
 }
+
+impl Action {
+    pub(crate) fn as_str(self) -> &'static str {
+        match self {
+            Self::Create => "create",
+            Self::Update => "update",
+            Self::Renew => "renew",
+            Self::Delete => "delete",
+        }
+    }
+}
+
+impl std::fmt::Display for Change {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let colon = if self.detail.is_empty() { "" } else { ": " };
+        write!(
+            f,
+            "{} {}{colon}{}",
+            self.action.as_str(),
+            self.subject,
+            self.detail
+        )
+    }
+}

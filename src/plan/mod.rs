@@ -6,6 +6,7 @@
 //! for `--dry-run`.
 
 pub(crate) mod adopt;
+pub(crate) mod apply;
 pub(crate) mod certificates;
 pub(crate) mod client_impact;
 pub mod conflict;

@@ -50,7 +50,7 @@ fn each_right_is_there_once_and_known() {
 }
 
 /// Only `adopt` needs to list Secrets, which exposes all of them, or any permission that allows
-/// taking over a pod. `restore` and `clone` create a pod, which gives no more power than the
+/// taking over a pod. `restore`, `clone` and `apply` create a pod, which gives no more power than the
 /// StatefulSets of `create`. The exceptions are optional: the verbs that stop servers patch a
 /// terminating pod's labels, `tls` patches an annotation, and RBAC cannot restrict a patch to those.
 /// `update`, which creates StatefulSets too, creates a pod in a dry run.
@@ -59,9 +59,12 @@ fn what_is_never_needed() {
     for (verb, need) in all_needs() {
         let rule = need.rule();
         let is_safe = verb == "adopt" || rule != "list secrets" && need.resource != "pods/exec";
-        let makes = ["restore", "clone"].contains(&verb) && need.right == "create";
+        let makes = ["restore", "clone", "apply"].contains(&verb) && need.right == "create";
         let tries = verb == "update" && need.right == "create" && need.without == IfDenied::Less;
-        let stops = ["restart", "update", "replace", "scale", "user", "adopt"].contains(&verb);
+        let stops = [
+            "restart", "update", "replace", "scale", "user", "adopt", "apply",
+        ]
+        .contains(&verb);
         let refreshes = verb == "tls" && need.right == "patch" && need.without == IfDenied::Less;
         let is_exception = tries || refreshes || stops && *need == REMOVE_FROM_ENDPOINTS;
         let is_for_pods = makes || is_exception || ["list", "get", "delete"].contains(&need.right);

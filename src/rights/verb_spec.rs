@@ -51,6 +51,11 @@ impl VerbSpec {
         self.name == "adopt"
     }
 
+    /// Whether the verb needs more than the Role for all verbs has ever granted.
+    pub(crate) fn is_granted_only_by_name(&self) -> bool {
+        self.changes_other_tools_objects() || self.name.starts_with("apply")
+    }
+
     pub(crate) fn is_subcommand(&self) -> bool {
         self.name.contains('.')
     }

@@ -8,11 +8,14 @@ pub(crate) mod progress_redraw;
 pub(crate) mod streams;
 pub(crate) mod test_capture;
 
+use std::collections::BTreeSet;
 use std::error::Error;
 use std::io;
 use std::sync::Mutex;
 use std::sync::MutexGuard;
 use std::sync::PoisonError;
+use std::sync::atomic::AtomicBool;
+use std::sync::atomic::Ordering;
 
 use crate::ui::format::table::TableStyle;
 use crate::ui::format::wrap;
@@ -42,6 +45,9 @@ pub struct Ui {
     screen: Mutex<Screen>,
     /// The warning and the hint with which the command ends.
     final_warning: Mutex<Option<(String, String)>>,
+    /// The warnings so far, if repeated ones are skipped.
+    warned: Mutex<Option<BTreeSet<String>>>,
+    assumes_yes: AtomicBool,
 }
 
 /// Why stdout could not be written.
@@ -94,6 +100,8 @@ impl Ui {
             environment,
             screen,
             final_warning: Mutex::default(),
+            warned: Mutex::default(),
+            assumes_yes: AtomicBool::default(),
         }
     }
 
@@ -154,7 +162,24 @@ impl Ui {
 
     /// Warns on stderr: `Warning: …`.
     pub fn warning(&self, text: &str) {
-        self.print_message("Warning:", text);
+        self.print_advice("Warning:", text);
+    }
+
+    fn print_advice(&self, prefix: &str, text: &str) {
+        let mut warned = self.warned.lock().unwrap_or_else(PoisonError::into_inner);
+        if warned.as_mut().is_none_or(|it| it.insert(text.to_owned())) {
+            self.print_message(prefix, text);
+        }
+    }
+
+    /// Prints each warning and hint from now on only once, for a command that repeats its checks.
+    pub(crate) fn skip_repeated_warnings(&self) {
+        *self.warned.lock().unwrap_or_else(PoisonError::into_inner) = Some(BTreeSet::new());
+    }
+
+    /// Skips confirmations, while a command does what the user has confirmed as a whole.
+    pub(crate) fn assume_yes(&self, assumes: bool) {
+        self.assumes_yes.store(assumes, Ordering::Relaxed);
     }
 
     /// Keeps a warning and its hint for the end of the command, where a long output cannot bury
@@ -175,7 +200,7 @@ impl Ui {
 
     /// Prints a suggested next step to stderr: `hint: …`.
     pub fn hint(&self, text: &str) {
-        self.print_message("hint:", text);
+        self.print_advice("hint:", text);
     }
 
     /// Prints an error and its causes in kubectl's style, followed by the hints.
@@ -184,7 +209,7 @@ impl Ui {
         let own = messages::has_standard_prefix(&chain);
         self.print_message(if own { "" } else { "error:" }, &chain);
         for hint in hints {
-            self.hint(hint);
+            self.print_message("hint:", hint);
         }
     }
 
@@ -192,7 +217,7 @@ impl Ui {
     ///
     /// This blocks, so call it before installing signal handlers.
     pub fn confirm(&self, question: &str) -> Result<bool, PromptError> {
-        if self.options.yes {
+        if self.options.yes || self.assumes_yes.load(Ordering::Relaxed) {
             return Ok(true);
         }
         let answer = self

@@ -1,6 +1,9 @@
 //! `diff`: compares an ensemble's desired state with its actual objects.
 
+use std::path::PathBuf;
+
 use clap::Args;
+use clap::builder::ArgPredicate;
 
 use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::Compared;
@@ -9,6 +12,8 @@ use crate::cluster::fault::Fault;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::ensemble_lookup::require_managed;
+use crate::engine::invocation::Invocation;
+use crate::engine::plan_output::print_view;
 use crate::engine::policy_detection::with_updated_policy_mode;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -21,7 +26,10 @@ use crate::flags::apply_to_intent::apply_update;
 use crate::flags::create::Unset;
 use crate::flags::create::UpdateFlags;
 use crate::flags::disks::DiskFlags;
+use crate::flags::ensemble_file;
+use crate::flags::ensemble_file::EnsembleFile;
 use crate::flags::value_parsers;
+use crate::plan::apply::Stage;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
 use crate::rights::requirement::NETWORK_POLICIES;
@@ -34,6 +42,10 @@ use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::ui::render;
 use crate::view::diff::DiffView;
+use crate::workflow::apply::permissions::SURVEY_NEEDS;
+use crate::workflow::apply::survey::Survey;
+use crate::workflow::apply::survey::observe;
+use crate::workflow::apply::targets;
 use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `diff`.
@@ -47,6 +59,7 @@ pub const VERB: VerbSpec = VerbSpec {
             "Show what an update would change",
             "diff zk --image docker.io/library/zookeeper:3.9.7",
         ),
+        ("Show what applying a file would change", "diff -f zk.yaml"),
     ],
     needs: &[
         required("pods", "list", "the servers"),
@@ -64,15 +77,26 @@ pub const VERB: VerbSpec = VerbSpec {
     formats: STEP_FORMATS,
 };
 
+/// `diff -f`, which reads all that `apply` reads.
+pub(crate) const WITH_FILE: VerbSpec = VerbSpec::subcommand("apply.diff", SURVEY_NEEDS);
+
 /// Compare an ensemble's objects with its desired state, including changes made by others
 ///
 /// With flags, shows what `update` with the same flags would change. Exits with 0 if nothing differs and with 1 if something
-/// does, like `kubectl diff`.
+/// does, like `kubectl diff`. With -f, shows what `apply` would change, and an error exits with more than 1.
 #[derive(Args, Debug)]
 pub struct DiffArgs {
     /// Name of the ensemble
-    #[arg(value_parser = value_parsers::ensemble_or_member)]
+    #[arg(value_parser = value_parsers::ensemble_or_member, required = false, required_unless_present = "filename")]
+    // The released field cannot become optional, so it has a placeholder beside a file.
+    #[arg(default_value_if("filename", ArgPredicate::IsPresent, "unused"))]
     pub name: EnsembleName,
+    /// Ensemble file, directory of such files, or - for standard input (can be repeated)
+    #[arg(short = 'f', long, conflicts_with = "name", value_name = "FILE", value_hint = clap::ValueHint::AnyPath)]
+    filename: Vec<PathBuf>,
+    /// Also read the subdirectories of a directory
+    #[arg(short = 'R', long, conflicts_with = "name")]
+    recursive: bool,
     #[command(flatten)]
     change: UpdateFlags,
     #[command(flatten)]
@@ -91,8 +115,96 @@ pub struct DiffArgs {
     output: Format,
 }
 
+pub(crate) fn spec(args: &DiffArgs) -> &'static VerbSpec {
+    if args.filename.is_empty() {
+        &VERB
+    } else {
+        &WITH_FILE
+    }
+}
+
+pub(crate) async fn dispatch(invocation: &Invocation<'_>, args: DiffArgs) -> Result<Exit, Error> {
+    if args.filename.is_empty() {
+        return run(&invocation.context().await?, args).await;
+    }
+    let namespace = invocation.connection.namespace.as_deref();
+    let result =
+        async { Box::pin(diff_files(&invocation.context().await?, namespace, &args)).await };
+    // As in kubectl, exit code 1 means only that something differs.
+    result.await.map_err(|error| match error.exit() {
+        Exit::Failure => Error {
+            kind: Kind::Usage,
+            ..error
+        },
+        _ => error,
+    })
+}
+
+async fn diff_files(
+    context: &Context<'_>,
+    namespace: Option<&str>,
+    args: &DiffArgs,
+) -> Result<Exit, Error> {
+    if args.change != UpdateFlags::default()
+        || !args.unset.is_empty()
+        || args.disks.storage_class.is_some()
+    {
+        return Err(Error::new(
+            Kind::Usage,
+            "-f cannot be combined with flags that change a setting",
+        )
+        .hint("put the setting into the file"));
+    }
+    let files = ensemble_file::read(&args.filename, args.recursive)?;
+    let (ui, mut exit) = (context.ui, Exit::Success);
+    for (index, (cluster, file)) in targets::locate(context.cluster, namespace, files)?
+        .iter()
+        .enumerate()
+    {
+        let view = Box::pin(diff_file(&Context { ui, cluster }, file)).await?;
+        if 0 < index && matches!(args.output, Format::Yaml) {
+            ui.data("---\n")?;
+        }
+        print_view(context, &args.output, &view)?;
+        if view.differs() {
+            exit = Exit::Failure;
+        }
+    }
+    Ok(exit)
+}
+
+async fn diff_file(context: &Context<'_>, file: &EnsembleFile) -> Result<DiffView, Error> {
+    let survey = Survey::take(context, file, observe(context, &file.name).await?).await?;
+    let mut intent = survey.origin().differences(&survey.declaration.ensemble);
+    intent.retain(|it| it.field != "founders");
+    let mut objects = Vec::new();
+    if survey.seen.is_some() && survey.stages.contains(&Stage::Update) {
+        objects = compare(context, &survey.settings()).await?;
+        objects.retain(|it| it.state != State::Differs || !it.fields.is_empty());
+    }
+    // A creation or an unfinished change has no field that shows it.
+    let unlisted = survey
+        .stages
+        .iter()
+        .filter(|it| **it == Stage::Create || intent.is_empty());
+    let changes = unlisted
+        .map(|it| survey.describe(*it))
+        .chain(survey.upkeep().cloned())
+        .collect();
+    Ok(DiffView::of_file(
+        &file.name,
+        &context.cluster.namespace,
+        intent,
+        objects,
+        changes,
+    ))
+}
+
 /// Prints the differences, and exits with a failure if there are any.
 pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
+    if !args.filename.is_empty() {
+        return Box::pin(diff_files(context, None, &args)).await;
+    }
     let seen = require_managed(context, &args.name, "diff").await?;
     let Some(current) = seen.ensemble() else {
         let text = format!("the intent of ensemble {} cannot be read", args.name);

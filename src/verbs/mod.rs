@@ -1,6 +1,7 @@
 //! The verbs and their dispatch. Each verb has its own module, and no verb imports another.
 
 pub(crate) mod adopt;
+pub(crate) mod apply;
 pub mod backup;
 pub mod check;
 pub mod clone;
@@ -43,6 +44,7 @@ use crate::rights::verb_spec::VerbSpec;
 #[derive(Subcommand, Debug)]
 pub(crate) enum Command {
     Create(Box<create::CreateArgs>),
+    Apply(Box<apply::ApplyArgs>),
     Status(status::StatusArgs),
     Check(Box<check::CheckArgs>),
     Exec(exec::ExecArgs),
@@ -82,6 +84,7 @@ const OPTIONS: VerbSpec = VerbSpec {
 /// All verbs, in command-line order.
 pub const ALL: &[&VerbSpec] = &[
     &create::VERB,
+    &apply::VERB,
     &status::VERB,
     &check::VERB,
     &exec::VERB,
@@ -111,12 +114,18 @@ pub const ALL: &[&VerbSpec] = &[
 ];
 
 /// The subcommands that have permissions of their own.
-const SUBCOMMANDS: &[&VerbSpec] = &[&backup::diff::SUBCOMMAND, &tls::STATUS, &znode::ANONYMOUS];
+const SUBCOMMANDS: &[&VerbSpec] = &[
+    &diff::WITH_FILE,
+    &backup::diff::SUBCOMMAND,
+    &tls::STATUS,
+    &znode::ANONYMOUS,
+];
 
 impl Command {
     pub(crate) fn verb(&self) -> &'static VerbSpec {
         match self {
             Self::Create(_) => &create::VERB,
+            Self::Apply(_) => &apply::VERB,
             Self::Status(_) => &status::VERB,
             Self::Check(_) => &check::VERB,
             Self::Exec(_) => &exec::VERB,
@@ -129,7 +138,7 @@ impl Command {
             Self::Scale(_) => &scale::VERB,
             Self::Restart(_) => &restart::VERB,
             Self::Update(_) => &update::VERB,
-            Self::Diff(_) => &diff::VERB,
+            Self::Diff(args) => diff::spec(args),
             Self::Replace(_) => &replace::VERB,
             Self::Repair(_) => &repair::VERB,
             Self::Restore(_) => &restore::VERB,
@@ -189,6 +198,7 @@ impl Command {
         let context = invocation.context();
         match self {
             Self::Create(args) => Box::pin(create::run(invocation, *args)).await,
+            Self::Apply(args) => Box::pin(apply::run(invocation, *args)).await,
             Self::Backup(args) => Box::pin(backup::dispatch(invocation, *args)).await,
             Self::Clone(args) => Box::pin(clone::run(invocation, *args)).await,
             Self::Status(args) => Box::pin(status::run(&context.await?, args)).await,
@@ -202,7 +212,7 @@ impl Command {
             Self::Scale(args) => Box::pin(scale::run(&context.await?, *args)).await,
             Self::Restart(args) => Box::pin(restart::run(&context.await?, *args)).await,
             Self::Update(args) => Box::pin(update::run(&context.await?, *args)).await,
-            Self::Diff(args) => Box::pin(diff::run(&context.await?, *args)).await,
+            Self::Diff(args) => Box::pin(diff::dispatch(invocation, *args)).await,
             Self::Replace(args) => Box::pin(replace::run(&context.await?, *args)).await,
             Self::Repair(args) => Box::pin(repair::run(&context.await?, *args)).await,
             Self::Restore(args) => Box::pin(restore::run(&context.await?, *args)).await,

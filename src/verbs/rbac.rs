@@ -104,7 +104,8 @@ pub fn run(
     }
     let everything = resolve_verbs(&[], all)?;
     let grant = Grant {
-        all: !adopts && everything.iter().all(|verb| verbs.contains(verb)),
+        all: !verbs.iter().any(|it| it.is_granted_only_by_name())
+            && everything.iter().all(|verb| verbs.contains(verb)),
         verbs,
         holder: holder.transpose()?,
         namespace: (!args.all_namespaces).then_some(namespace),
@@ -117,10 +118,9 @@ pub fn run(
     )?)?;
     if !grant.all
         && grant.ensemble.is_some()
-        && grant
-            .verbs
-            .iter()
-            .any(|it| it.name == "user" || it.name.starts_with("tls"))
+        && grant.verbs.iter().any(|it| {
+            it.name == "user" || it.name.starts_with("apply") || it.name.starts_with("tls")
+        })
     {
         ui.warning("RBAC cannot match names by prefix: add the Secrets of users, of `tls client` and of --tls-secret to the Role's resourceNames");
     }

@@ -5,7 +5,10 @@ use serde::Serialize;
 
 use crate::cluster::change::compare::Compared;
 use crate::cluster::change::compare::State;
+use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::declaration::Action;
+use crate::ensemble::declaration::Change;
 use crate::ensemble::diff::Difference;
 use crate::ensemble::diff::format_diff_value;
 use crate::ui::Cell;
@@ -34,6 +37,8 @@ pub(crate) struct DiffView {
     pub intent: Vec<FieldView>,
     /// The objects that differ from the desired state.
     pub objects: Vec<ObjectView>,
+    #[serde(skip)]
+    intent_heading: String,
 }
 
 /// An object that differs from the desired state.
@@ -95,15 +100,59 @@ impl From<Compared> for ObjectView {
     }
 }
 
+impl From<Change> for ObjectView {
+    fn from(change: Change) -> Self {
+        let state = match change.action {
+            Action::Create => "missing",
+            Action::Update | Action::Renew => "differs",
+            Action::Delete => "unwanted",
+        };
+        let field = if change.detail.is_empty() {
+            state.to_owned()
+        } else {
+            change.detail
+        };
+        let detail = FieldView {
+            field,
+            have: String::new(),
+            want: String::new(),
+        };
+        Self {
+            object: change.subject,
+            state,
+            restarts: false,
+            fields: Vec::from_iter((state == "differs").then_some(detail)),
+        }
+    }
+}
+
 impl DiffView {
     pub(crate) fn new(seen: &Observed, intent: Vec<Difference>, objects: Vec<Compared>) -> Self {
         Self {
+            intent_heading: "intent".to_owned(),
+            ..Self::of_file(&seen.name, &seen.namespace, intent, objects, Vec::new())
+        }
+    }
+
+    pub(crate) fn of_file(
+        name: &EnsembleName,
+        namespace: &str,
+        intent: Vec<Difference>,
+        objects: Vec<Compared>,
+        changes: Vec<Change>,
+    ) -> Self {
+        Self {
             api_version: API_VERSION,
             kind: "Diff",
-            name: seen.name.to_string(),
-            namespace: seen.namespace.clone(),
+            name: name.to_string(),
+            namespace: namespace.to_owned(),
+            intent_heading: format!("ensemble/{name}"),
             intent: intent.into_iter().map(Into::into).collect(),
-            objects: objects.into_iter().map(Into::into).collect(),
+            objects: objects
+                .into_iter()
+                .map(ObjectView::from)
+                .chain(changes.into_iter().map(Into::into))
+                .collect(),
         }
     }
 
@@ -116,7 +165,7 @@ impl DiffView {
         let intent = self
             .intent
             .iter()
-            .map(|it| ["intent", &*it.field, &*it.have, &*it.want]);
+            .map(|it| [&*self.intent_heading, &*it.field, &*it.have, &*it.want]);
         let objects = self.objects.iter().flat_map(|object| {
             let whole = [&*object.object, object.state, "", ""];
             let whole = (object.state != "differs").then_some(whole);

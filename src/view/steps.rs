@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::declaration::Change;
 use crate::plan::adopt::step::AdoptStep;
 use crate::plan::certificates::CertificateStep;
 use crate::plan::certificates::ClientStep;
@@ -60,6 +61,33 @@ enum Action {
     Certificate(CertificateStep),
     Client(ClientStep),
     Adopt(AdoptStep),
+    Apply(ApplyStep),
+}
+
+/// A step of `apply`.
+#[derive(Clone, Debug, JsonSchema, Serialize)]
+#[serde(tag = "action", rename_all = "camelCase")]
+#[schemars(inline)]
+enum ApplyStep {
+    /// Make one part of the ensemble match its file.
+    Configure {
+        /// `create`, `update`, `renew` or `delete`.
+        change: &'static str,
+        /// What is changed, such as `ensemble/zk` or `user/app`.
+        subject: String,
+    },
+}
+
+impl From<Change> for StepView {
+    fn from(change: Change) -> Self {
+        Self {
+            what: change.to_string(),
+            action: Action::Apply(ApplyStep::Configure {
+                change: change.action.as_str(),
+                subject: change.subject,
+            }),
+        }
+    }
 }
 
 impl From<CertificateStep> for StepView {

@@ -5,6 +5,7 @@ mod adoption_names;
 mod adoption_objects;
 mod adoption_source;
 mod adoption_trials;
+mod applied_record;
 pub mod apply;
 pub(crate) mod backup_schedule;
 pub mod compare;

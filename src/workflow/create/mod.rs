@@ -59,6 +59,18 @@ pub(crate) async fn converge(
     }
 }
 
+/// Refuses an ensemble that the existing objects or disks are in the way of.
+pub(crate) async fn check(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+    let found = context
+        .cluster
+        .preflight(&ensemble.name, |_| ensemble.clone())
+        .await?;
+    if found.terminating.is_empty() {
+        reserve_name::plan_creation(context, &found).await?;
+    }
+    Ok(())
+}
+
 /// Returns `None` if another command ended the change before all objects were applied.
 async fn attempt(
     context: &Context<'_>,

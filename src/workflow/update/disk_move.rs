@@ -190,6 +190,27 @@ impl<'a> DiskMove<'a> {
         Ok(trial)
     }
 
+    /// Like `check`, but asks nothing and leaves the trial of a killed move in place.
+    pub(super) async fn check_ahead(&self, seen: &Observed) -> Result<(), Error> {
+        if self.old.is_empty() {
+            return Ok(());
+        }
+        require_permissions(self.context, self.desired, &[NEEDS], ROLE).await?;
+        self.check_shrink(seen)?;
+        self.check_fit(seen).await?;
+        if self.context.cluster.is_trial_gone(&seen.name).await? {
+            let usage: Vec<_> = self.old.iter().map(|(_, it)| claim_usage(it)).collect();
+            Box::pin(disk_trial::prepare(
+                self.context,
+                seen,
+                self.desired,
+                &usage,
+            ))
+            .await?;
+        }
+        Ok(())
+    }
+
     fn warn_of_retained_disks(&self, seen: &Observed) {
         let roles = self.desired.roles();
         let retained: Vec<ServerId> = seen

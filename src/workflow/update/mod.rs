@@ -30,6 +30,7 @@ use crate::ensemble::formatting::hex;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::manifest;
+use crate::plan::apply::at_size_of;
 use crate::plan::rolling::move_disks;
 use crate::plan::rolling::move_disks::OldDisks;
 use crate::plan::rolling::update;
@@ -177,6 +178,55 @@ pub(crate) async fn run_without_output(
     lease.abandon_on_error(Box::pin(work)).await
 }
 
+/// Makes the checks of an update, and changes nothing. Unless the update `is_next`, a scale to the
+/// size of `desired` precedes it, and may remove the planner's objections.
+pub(crate) async fn check(
+    context: &Context<'_>,
+    options: &UpdateOptions,
+    seen: &Observed,
+    desired: &Ensemble,
+    is_next: bool,
+) -> Result<(), Error> {
+    let disks = Box::pin(DiskMove::find(context, options, seen, desired)).await?;
+    let mut old_disks = disks.old_disks();
+    let guard = Guard::new(context, "update", options.route());
+    let mut pass = Box::pin(preflight::check(context, options, &guard, seen, desired)).await?;
+    if let Some(smaller) = seen
+        .ensemble()
+        .filter(|it| it.roles().len() < pass.roles().len())
+    {
+        pass = at_size_of(smaller, &pass);
+        old_disks.retain(|id, _| pass.roles().contains_key(id));
+    }
+    let (found, templates) = Box::pin(changes(context, options, seen, &pass, &old_disks)).await?;
+    let drive = Drive {
+        context,
+        name: &options.name,
+        attempt: attempt(context, options, seen.updating),
+        next: |seen: &Observed, run: &Run| next(&found, &old_disks, seen, run),
+        desired: &Ensemble::clone,
+        apply_options: ApplyOptions::default(),
+        timeout: options.how.timeout,
+        output: &options.how.output,
+    };
+    let plan = if is_next {
+        Some(drive.preview(&aim(options, desired), seen).await?.1)
+    } else {
+        simulate::plan(seen.clone(), Run::default(), drive.next).ok()
+    };
+    let pods = PodChange {
+        seen,
+        steps: &plan.map(|it| it.steps).unwrap_or_default(),
+        desired: &pass,
+        templates: &templates,
+        is_corrective: seen.members.values().any(|it| it.answer().is_none()),
+        follows_changes: options.follows_changes,
+        missing_rights: options.missing_rights,
+    };
+    pod_admission::check(context, &pods).await?;
+    Box::pin(disks.check_ahead(seen)).await
+}
+
 fn may_start_pods(plan: &Plan) -> bool {
     let starts = |step: &Step| matches!(step, Step::Restart { .. } | Step::Empty { .. });
     plan.waits.is_some() || plan.steps.iter().any(starts)
@@ -311,7 +361,7 @@ async fn with_later_passes(
 
 /// Identifies the change by a hash of the desired state, so that equivalent commands announce the
 /// same change.
-fn aim(options: &UpdateOptions, desired: &Ensemble) -> ChangeGoal {
+pub(crate) fn aim(options: &UpdateOptions, desired: &Ensemble) -> ChangeGoal {
     if let Some(change) = &options.held {
         return change.aim.clone();
     }

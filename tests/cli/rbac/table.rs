@@ -84,7 +84,8 @@ macro_rules! hold {
 
         #[test]
         fn every_verb_that_needs_a_right_is_here() {
-            let held = ["adopt", $($verb),*];
+            // `apply::ordering` compares the Role of `apply` with those of its workflows.
+            let held = ["adopt", "apply", $($verb),*];
             let mut needing = ALL.iter().filter(|verb| !verb.needs.is_empty());
             assert!(needing.all(|verb| held.contains(&verb.name)));
         }

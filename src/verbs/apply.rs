@@ -1,0 +1,129 @@
+//! `apply`: creates or changes ensembles so that they match their files.
+
+use std::path::PathBuf;
+
+use clap::Args;
+
+use crate::engine::Context;
+use crate::engine::invocation::Invocation;
+use crate::engine::plan_output::print_view;
+use crate::ensemble::declaration::Action;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::error::Kind;
+use crate::flags::ensemble_file;
+use crate::flags::ensemble_file::EnsembleFile;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::STEP_FORMATS;
+use crate::rights::verb_spec::VerbSpec;
+use crate::ui::Format;
+use crate::view::steps::StepsView;
+use crate::workflow::apply::options::ApplyFlags;
+use crate::workflow::apply::permissions::APPLY_NEEDS;
+use crate::workflow::apply::rounds;
+use crate::workflow::apply::targets;
+
+/// Examples and required permissions of `apply`.
+pub(crate) const VERB: VerbSpec = VerbSpec {
+    name: "apply",
+    group: Group::Change,
+    place: 0,
+    examples: &[
+        (
+            "Create or change the ensemble of a file",
+            "apply -f zk.yaml",
+        ),
+        (
+            "Show the steps without running them",
+            "apply -f zk.yaml --dry-run",
+        ),
+        (
+            "Apply a directory from a pipeline, and never start without data",
+            "apply -f ensembles --yes --bootstrap=false",
+        ),
+    ],
+    needs: APPLY_NEEDS,
+    formats: STEP_FORMATS,
+};
+
+/// Create or change an ensemble so that it matches a file
+///
+/// Changes size, settings, disks, TLS, users, backups and monitoring in a safe order, and renews the
+/// certificates that are due. A field that is removed returns to its default. An unchanged file
+/// restarts nothing. If interrupted, run the same command again to continue.
+#[derive(Args, Debug)]
+pub(crate) struct ApplyArgs {
+    /// Ensemble file, directory of such files, or - for standard input (can be repeated)
+    #[arg(short = 'f', long, required = true, value_name = "FILE", value_hint = clap::ValueHint::AnyPath)]
+    filename: Vec<PathBuf>,
+    /// Also read the subdirectories of a directory
+    #[arg(short = 'R', long)]
+    recursive: bool,
+    #[command(flatten)]
+    flags: ApplyFlags,
+    /// Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name
+    #[arg(
+        short = 'o',
+        long,
+        default_value = "table",
+        hide_default_value = true,
+        value_name = "FORMAT"
+    )]
+    output: Format,
+}
+
+/// Applies each document. As in kubectl, one that fails does not keep back the others.
+pub(crate) async fn run(invocation: &Invocation<'_>, args: ApplyArgs) -> Result<Exit, Error> {
+    let files = ensemble_file::read(&args.filename, args.recursive)?;
+    let Context { ui, cluster } = invocation.context().await?;
+    let targets = targets::locate(cluster, invocation.connection.namespace.as_deref(), files)?;
+    let mut exit = Exit::Success;
+    for (index, (cluster, file)) in targets.iter().enumerate() {
+        if 0 < index && matches!(args.output, Format::Yaml) {
+            ui.data("---\n")?;
+        }
+        ui.skip_repeated_warnings();
+        let Err(error) = Box::pin(apply(&Context { ui, cluster }, file, &args)).await else {
+            continue;
+        };
+        if index + 1 == targets.len()
+            || matches!(
+                error.kind,
+                Kind::Interrupted | Kind::Terminated | Kind::BrokenPipe
+            )
+        {
+            return Err(error);
+        }
+        let error = error.with_role_for(&VERB);
+        ui.error(&error, &error.hints);
+        exit = error.exit();
+    }
+    Ok(exit)
+}
+
+async fn apply(context: &Context<'_>, file: &EnsembleFile, args: &ApplyArgs) -> Result<(), Error> {
+    let (changes, result) = rounds::run(context, file, &args.flags).await;
+    let subject = format!("ensemble/{}", file.name);
+    let word = match changes.first() {
+        None => "unchanged",
+        Some(first) if first.action == Action::Create && first.subject == subject => "created",
+        Some(_) => "configured",
+    };
+    let failure = result.as_ref().err().map(ToString::to_string);
+    let mut view = StepsView::done(&file.name, &context.cluster.namespace, changes, failure);
+    view.dry_run = args.flags.is_dry_run();
+    let is_wanted = match args.output {
+        Format::Json | Format::Yaml => true,
+        _ => result.is_ok() && (view.dry_run || !args.output.is_human_readable()),
+    };
+    let printed = if is_wanted {
+        print_view(context, &args.output, &view)
+    } else {
+        Ok(())
+    };
+    result.and(printed)?;
+    context
+        .ui
+        .status(&format!("{subject} {word}{}", args.flags.dry_run.suffix()));
+    Ok(())
+}

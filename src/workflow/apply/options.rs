@@ -1,0 +1,106 @@
+//! The options of `apply`, and those that it gives to the workflows.
+
+use std::time::Duration;
+
+use clap::ArgAction;
+use clap::Args;
+
+use crate::engine::rolling_flags::RollingFlags;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::Size;
+use crate::flags::apply_to_intent::disk_size;
+use crate::flags::dry_run::DryRun;
+use crate::flags::value_parsers::duration;
+use crate::plan::members::scale::Goal;
+use crate::ui::Format;
+use crate::workflow::create::options::CreateOptions;
+use crate::workflow::pod_admission::MissingRights;
+use crate::workflow::scale::ScaleOptions;
+use crate::workflow::update::options::UpdateOptions;
+
+#[derive(Args, Debug)]
+pub(crate) struct ApplyFlags {
+    /// Allow deleting the users that the file does not list
+    #[arg(long)]
+    pub(super) delete_users: bool,
+    /// Allow replacing the disks whose class or size cannot be changed in place
+    #[arg(long)]
+    pub(super) replace_disks: bool,
+    /// Allow weakening TLS, logins or the NetworkPolicy
+    #[arg(long)]
+    pub(super) weaken_security: bool,
+    /// Continue even if connected clients are cut off, or the data is too large or cannot be examined
+    #[arg(long)]
+    force: bool,
+    /// Take ownership of fields that other field managers own
+    #[arg(long)]
+    force_conflicts: bool,
+    /// Whether an ensemble that does not exist may be created without data
+    #[arg(long, action = ArgAction::Set, default_value = "true", num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "true|false")]
+    pub(super) bootstrap: bool,
+    /// Run unattended: create no ensemble, leave the unfinished changes of other commands alone,
+    /// and renew certificates even if the file is refused
+    #[arg(long)]
+    pub(super) scheduled: bool,
+    /// Only show the steps that would be taken, and change nothing
+    #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
+    pub(crate) dry_run: DryRun,
+    /// Maximum time for each step, and for the wait for another command
+    #[arg(long, default_value = "15m", value_name = "DURATION", value_parser = duration)]
+    pub(super) timeout: Duration,
+}
+
+impl ApplyFlags {
+    pub(crate) fn is_dry_run(&self) -> bool {
+        self.dry_run != DryRun::None
+    }
+
+    /// Retained disks start with their own settings, so that the guard of the update sees the servers.
+    pub(super) fn for_create(&self, must_exist: bool) -> CreateOptions {
+        CreateOptions {
+            must_exist,
+            dry_run: self.dry_run,
+            force_conflicts: self.force_conflicts,
+            ..CreateOptions::for_resume(None, None, self.timeout)
+        }
+    }
+
+    pub(super) fn for_scale(
+        &self,
+        name: &EnsembleName,
+        voters: Size,
+        observers: u8,
+    ) -> ScaleOptions {
+        ScaleOptions {
+            name: name.clone(),
+            goal: Goal {
+                voters,
+                observers,
+                delete_data: false,
+            },
+            current_replicas: None,
+            dry_run: self.dry_run,
+            force_conflicts: self.force_conflicts,
+            output: Format::Table,
+            timeout: self.timeout,
+        }
+    }
+
+    pub(super) fn for_update(&self, seen: &Observed, desired: &Ensemble) -> UpdateOptions {
+        let current = seen.ensemble().unwrap_or(desired);
+        let how = RollingFlags::with_timeout(self.timeout).with_dry_run(self.dry_run);
+        UpdateOptions {
+            force: self.force,
+            force_conflicts: self.force_conflicts,
+            // A flag that stays in a pipeline must not replace a disk that was expanded by hand.
+            replace_disks: self.replace_disks
+                && (current.storage != desired.storage || seen.is_moving_disks()),
+            sets_disk_size: disk_size(current) != disk_size(desired),
+            follows_changes: false,
+            missing_rights: MissingRights::Named,
+            ..UpdateOptions::of_other_verb(seen.name.clone(), how)
+        }
+    }
+}

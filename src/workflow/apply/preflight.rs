@@ -1,0 +1,233 @@
+//! The refusals and questions that precede the first write of `apply`.
+
+use crate::engine::Context;
+use crate::engine::lease::check_conflict;
+use crate::engine::refusal_hints::Attempt;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::declaration::Action;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
+use crate::flags::value_parsers::check_release;
+use crate::plan::apply::Stage;
+use crate::plan::apply::ownership::foreign_change;
+use crate::plan::apply::weakening::weakenings;
+use crate::workflow::apply::options::ApplyFlags;
+use crate::workflow::apply::survey::Survey;
+use crate::workflow::create;
+use crate::workflow::scale;
+use crate::workflow::security::required_secrets;
+use crate::workflow::update;
+
+pub(super) fn refusal(name: &EnsembleName, why: &str) -> Error {
+    Error::new(
+        Kind::Refused,
+        format!("cannot configure ensemble {name}: {why}"),
+    )
+}
+
+/// Refuses if the unfinished change of another command is in the way.
+pub(super) async fn check_other_change(
+    context: &Context<'_>,
+    flags: &ApplyFlags,
+    seen: &Observed,
+) -> Result<(), Error> {
+    let attempt = Attempt {
+        action: "configure",
+        ..Attempt::members()
+    };
+    check_conflict(context, seen, &ChangeGoal::of(Operation::Update), &attempt).await?;
+    let Some(change) = foreign_change(seen).filter(|_| flags.scheduled) else {
+        return Ok(());
+    };
+    let why = format!("{change}, and a scheduled run leaves that change alone");
+    let status = context.in_namespace(&format!("kubectl zk status {}", seen.name));
+    Err(refusal(&seen.name, &why).hint(format!("to see how to finish it: {status}")))
+}
+
+/// Refuses the changes that lack their flag. Returns whether users or disks will be deleted.
+pub(super) async fn check_flags(
+    context: &Context<'_>,
+    flags: &ApplyFlags,
+    survey: &Survey,
+) -> Result<bool, Error> {
+    let (current, desired) = (survey.origin(), &survey.declaration.ensemble);
+    let (cluster, seen) = (context.cluster, survey.seen.as_ref());
+    if survey.stages.contains(&Stage::Create) || seen.is_some_and(|it| it.sealed.is(&false)) {
+        Box::pin(check_bootstrap(context, flags, survey)).await?;
+    }
+    let mut weakened = weakenings(current, desired);
+    // An unfinished update has not protected anything yet.
+    if !weakened.is_empty()
+        && seen.is_some_and(|it| it.updating)
+        && let Some(previous) = cluster.previous_intent(&desired.name).await?
+    {
+        weakened = &weakened & &weakenings(&previous, desired);
+    }
+    let moves_disks = seen.is_some_and(Observed::is_moving_disks)
+        || current.storage != desired.storage
+            && !Box::pin(cluster.disks_to_replace(desired))
+                .await?
+                .is_empty();
+    let deleted = survey.users.iter().filter(|it| it.action == Action::Delete);
+    let deleted: Vec<String> = deleted
+        .map(|it| format!("deletes {}", it.subject))
+        .collect();
+    let deletes = moves_disks || !deleted.is_empty();
+    let all = [
+        (!deleted.is_empty() && !flags.delete_users)
+            .then(|| ("--delete-users", deleted.join(", "))),
+        (moves_disks && !flags.replace_disks)
+            .then(|| ("--replace-disks", "needs new disks".to_owned())),
+        (!weakened.is_empty() && !flags.weaken_security)
+            .then(|| ("--weaken-security", Vec::from_iter(weakened).join(", "))),
+    ];
+    let (missing, effects): (Vec<&str>, Vec<String>) = all.into_iter().flatten().unzip();
+    if missing.is_empty() {
+        return Ok(deletes);
+    }
+    let export = context.in_namespace(&format!("kubectl zk export {}", desired.name));
+    let error = refusal(&desired.name, &format!("the file {}", effects.join(", ")))
+        .hint(format!("if that is intended, add {}", missing.join(" ")));
+    Err(match seen {
+        Some(_) => error.hint(format!("to see the file of its present state: {export}")),
+        None => error,
+    })
+}
+
+async fn check_bootstrap(
+    context: &Context<'_>,
+    flags: &ApplyFlags,
+    survey: &Survey,
+) -> Result<(), Error> {
+    if flags.bootstrap && !flags.scheduled {
+        return Ok(());
+    }
+    let name = &survey.origin().name;
+    let found = context
+        .cluster
+        .preflight(name, |_| survey.origin().clone())
+        .await?;
+    let has_data = found
+        .existing
+        .claims
+        .values()
+        .any(|it| it.founded.is_some())
+        || survey.seen.as_ref().is_some_and(|it| it.leader().is_some());
+    let (why, flag) = match (flags.scheduled && survey.seen.is_none(), has_data) {
+        (true, _) => (
+            "it does not exist, and a scheduled run creates no ensemble",
+            "--scheduled",
+        ),
+        (false, true) => return Ok(()),
+        (false, false) if flags.bootstrap => (
+            "it has never started, and a scheduled run creates no ensemble",
+            "--scheduled",
+        ),
+        (false, false) => (
+            "it has no data, and --bootstrap=false forbids an empty ensemble",
+            "--bootstrap=false",
+        ),
+    };
+    let restore = context.in_namespace(&format!("kubectl zk create {name} --from FILE"));
+    Err(refusal(name, why)
+        .hint(format!(
+            "if its data is lost, restore a backup first: {restore}"
+        ))
+        .hint(format!(
+            "to create it all the same, apply the file without {flag}"
+        )))
+}
+
+/// Runs the checks of each workflow, as far as the present servers allow.
+pub(super) async fn check_stages(
+    context: &Context<'_>,
+    flags: &ApplyFlags,
+    survey: &Survey,
+) -> Result<(), Error> {
+    let (current, desired) = (survey.current.as_ref(), &survey.declaration.ensemble);
+    if current.is_none_or(|it| it.image != desired.image) {
+        check_release(&desired.image)?;
+    }
+    for advice in desired.warnings() {
+        if current.is_none_or(|it| !it.warnings().contains(&advice)) {
+            context.ui.warning(&advice);
+        }
+    }
+    let Some(seen) = survey
+        .seen
+        .as_ref()
+        .filter(|_| !survey.stages.contains(&Stage::Create))
+    else {
+        Box::pin(required_secrets::check(context, desired)).await?;
+        if flags.dry_run == DryRun::Server {
+            Box::pin(create::converge(
+                context,
+                survey.origin().clone(),
+                flags.for_create(false),
+            ))
+            .await?;
+        }
+        return Box::pin(create::check(context, survey.origin())).await;
+    };
+    let mut settings = survey.settings();
+    let is_settled = seen.verify().is_ok() && seen.change.is_none();
+    for (index, stage) in survey.stages.iter().enumerate() {
+        match *stage {
+            Stage::Scale(voters, observers) if index == 0 || is_settled => {
+                let options = flags.for_scale(&seen.name, voters, observers);
+                Box::pin(scale::preview(context, &options, seen)).await?;
+                settings = settings.scaled(voters, observers);
+            }
+            Stage::Update => {
+                let options = flags.for_update(seen, desired);
+                Box::pin(update::check(
+                    context,
+                    &options,
+                    seen,
+                    &settings,
+                    index == 0,
+                ))
+                .await?;
+            }
+            Stage::Create | Stage::Scale(..) => {}
+        }
+    }
+    Ok(())
+}
+
+/// Lists the changes, and asks once for all workflows if anything is removed.
+pub(super) fn confirm(context: &Context<'_>, survey: &Survey, deletes: bool) -> Result<(), Error> {
+    let Context { ui, cluster } = context;
+    let (current, changes) = (survey.origin(), survey.changes());
+    if !changes.is_empty() {
+        ui.status("planned steps:");
+    }
+    for change in &changes {
+        ui.status(&format!("  {change}"));
+    }
+    let servers = survey
+        .seen
+        .as_ref()
+        .map_or(0, |it| it.serving().count())
+        .max(current.roles().len());
+    let shrinks = survey.stages.iter().any(|stage| {
+        matches!(*stage, Stage::Scale(voters, observers) if voters < current.replicas || usize::from(voters.get() + observers) < servers)
+    });
+    let effect = if deletes {
+        "USERS OR OLD DISKS WILL BE DELETED"
+    } else {
+        "The disks of removed servers are kept"
+    };
+    let question = format!(
+        "Change ensemble {} in namespace {}, context {}, as listed above? {effect}.",
+        current.name, cluster.namespace, cluster.context
+    );
+    if (deletes || shrinks) && !ui.confirm(&question)? {
+        return Err(Error::new(Kind::Refused, "nothing was changed"));
+    }
+    Ok(())
+}
