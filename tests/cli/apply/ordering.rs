@@ -1,1 +1,450 @@
-//! Tests of `apply`.
+//! `apply` and `diff -f`: the order of the workflows, refusals, interruptions and concurrent runs.
+
+use kubectl_zk::error::Exit;
+use kubectl_zk::verbs::named;
+use serde_json::Value;
+
+use crate::apply::applied;
+use crate::apply::apply;
+use crate::apply::document;
+use crate::apply::with_file;
+use crate::fake::Outcome;
+use crate::fake::World;
+use crate::fake::controllers::PodOutcome;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
+use crate::fake::members::Members;
+use crate::fake::objects::Store;
+
+const BAD_IMAGE: &str = "image: 'zookeeper:3.9.55'";
+
+fn empty(voters: u8) -> World {
+    let world = World::default();
+    world.servers.set_members(Members::new(voters, 0, 1));
+    world.api.store(Store::add_storage_classes);
+    world
+}
+
+fn break_image(world: &World) {
+    let outcome = PodOutcome::Waits("ImagePullBackOff", "it is not found");
+    world.api.store(|it| {
+        it.controllers
+            .set_image_outcome("zookeeper:3.9.55", outcome)
+    });
+}
+
+fn pod_starts(world: &World) -> usize {
+    let mut pods = 0;
+    world.api.store(|it| {
+        pods = it
+            .controllers
+            .made
+            .iter()
+            .filter(|it| it.starts_with("zk-server"))
+            .count()
+    });
+    pods
+}
+
+fn edit_annotation(store: &mut Store, key: &str, edit: impl FnOnce(&mut Value)) {
+    store.change("configmaps", "zk", |intent| {
+        if let Some(Value::String(text)) =
+            intent.pointer_mut(&format!("/metadata/annotations/kubectl-zk~1{key}"))
+        {
+            let mut value = serde_json::from_str(text).unwrap();
+            edit(&mut value);
+            *text = value.to_string();
+        }
+    });
+}
+
+/// Leases expire by the wall clock, which does not advance with the tests' timers.
+fn expire_lease(world: &World) {
+    world.api.reset();
+    if world.api.object("configmaps", "zk").is_some() {
+        world
+            .api
+            .store(|it| edit_annotation(it, "change", |change| change["seen"] = 0.into()));
+    }
+}
+
+/// Drops the command at the first request that `trigger` selects.
+async fn kill(world: &World, trigger: Trigger, command: impl Future<Output = Outcome>) {
+    world.api.reset();
+    world.api.fault(trigger.clone(), ApiFault::Hangs);
+    let reached = async {
+        while !match trigger {
+            Trigger::After(count) => count < world.api.count(),
+            Trigger::Always(prefix) => world.api.log().contains(prefix),
+            _ => unreachable!(),
+        } {
+            world.api.await_requests(world.api.count() + 1).await;
+        }
+    };
+    tokio::select! {
+        outcome = Box::pin(command) => panic!("{outcome}"),
+        () = reached => world.api.reset(),
+    }
+}
+
+#[track_caller]
+fn assert_says(outcome: &Outcome, text: &str) {
+    assert!(outcome.stderr.contains(text), "{outcome}");
+}
+
+async fn assert_refused(world: &World, spec: &str, flags: &str, text: &str) {
+    world.api.reset();
+    assert_says(apply(world, spec, flags).await.failed(), text);
+    assert_eq!(world.api.applied_changes(), "", "{spec}");
+}
+
+async fn assert_unchanged(world: &World, spec: &str) {
+    world.api.reset();
+    assert_eq!(
+        apply(world, spec, "").await.succeeded().stderr,
+        "ensemble/zk unchanged\n"
+    );
+    assert_eq!(world.api.changes(), "");
+}
+
+#[tokio::test(start_paused = true)]
+async fn one_server_grows_to_three_before_a_single_update() {
+    let world = empty(1);
+    assert_says(
+        apply(&world, "replicas: 1", "").await.succeeded(),
+        "ensemble/zk created",
+    );
+    let spec = "replicas: 5, memory: 2Gi, sasl: true, users: [{name: app}, {name: solr}]";
+    world.api.reset();
+    let planned = apply(&world, spec, "--dry-run").await;
+    assert_eq!(world.api.applied_changes(), "");
+    let steps: Vec<&str> = planned.succeeded().stdout.lines().collect();
+    assert_eq!(steps.len(), 5, "{planned}");
+    for (step, part) in steps.iter().zip([
+        "scale to 3",
+        "1Gi -> 2Gi",
+        "scale to 5",
+        "user/app",
+        "user/solr",
+    ]) {
+        assert!(step.contains(part), "{planned}");
+    }
+    assert_says(
+        apply(&world, spec, "").await.succeeded(),
+        "ensemble/zk configured",
+    );
+    assert_eq!(pod_starts(&world), 5 + 3);
+    assert_unchanged(&world, spec).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_unchanged_file_keeps_the_templates_of_another_release() {
+    let world = applied("").await;
+    world.api.store(|it| {
+        it.change("statefulsets", "zk-server-1", |set| {
+            set["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 7.into()
+        });
+    });
+    world.zk("diff zk").await.failed();
+    assert_unchanged(&world, "").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_ensemble_without_a_quorum_is_a_failure() {
+    let world = applied("").await;
+    for id in 1..=3 {
+        world.servers.set_behaviour(id, Behaviour::Refuses);
+    }
+    assert_refused(&world, "", "--timeout 3s", "no quorum").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_loss_needs_its_flag() {
+    for (from, to, flag) in [
+        ("tls: only", "tls: both", "--weaken-security"),
+        ("requireAuth: sasl", "sasl: true", "--weaken-security"),
+        ("", "networkPolicy: false", "--weaken-security"),
+        (
+            "networkPolicy: isolated",
+            "networkPolicy: open",
+            "--weaken-security",
+        ),
+        ("allowFrom: [10.0.0.0/8]", "", "--weaken-security"),
+        ("users: [{name: app}]", "", "--delete-users"),
+        ("", "storageClass: fast", "--replace-disks"),
+    ] {
+        let world = applied(from).await;
+        world.api.store(Store::add_storage_classes);
+        assert_refused(&world, to, "--yes --force", &format!("add {flag}\n")).await;
+        apply(&world, to, &format!("--yes {flag}"))
+            .await
+            .succeeded();
+        assert_unchanged(&world, to).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_refusal_of_a_later_step_precedes_the_first() {
+    let world = empty(1);
+    apply(&world, "replicas: 1", "").await.succeeded();
+    assert_refused(&world, "tls: both, tlsSecret: absent", "--yes", "absent").await;
+    let world = applied("").await;
+    assert_refused(&world, "replicas: 1, memory: 2Gi", "", "--yes").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_broken_update_is_reverted_by_the_old_file() {
+    let world = applied("").await;
+    break_image(&world);
+    let broken = apply(&world, &format!("sasl: true, {BAD_IMAGE}"), "").await;
+    assert_says(broken.failed(), "revert the file");
+    apply(&world, "", "").await.succeeded();
+    assert_eq!(pod_starts(&world), 3 + 2);
+    assert_unchanged(&world, "").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_broken_creation_is_corrected_by_the_file() {
+    let world = empty(3);
+    break_image(&world);
+    apply(&world, BAD_IMAGE, "").await.failed();
+    let spec = "image: 'zookeeper:3.9.5'";
+    apply(&world, spec, "").await.succeeded();
+    assert_unchanged(&world, spec).await;
+}
+
+/// Kills the run at evenly spaced writes. The next run must finish, and start no pod twice.
+async fn continues_after_kills(exists: bool, spec: &str, flags: &str) {
+    let begin = async || {
+        let world = empty(3);
+        if exists {
+            apply(&world, "", "").await.succeeded();
+        }
+        world.api.reset();
+        world
+    };
+    let whole = begin().await;
+    apply(&whole, spec, flags).await.succeeded();
+    let (log, changes) = (whole.api.log(), whole.api.applied_changes());
+    let writes: Vec<_> = log
+        .lines()
+        .enumerate()
+        .filter(|(_, line)| changes.lines().any(|it| it == *line))
+        .collect();
+    let kills = std::env::var("APPLY_KILLS").map_or(4, |it| it.parse().unwrap());
+    for (count, request) in writes.iter().skip(2).step_by(writes.len().div_ceil(kills)) {
+        println!("killed at request {count}: {request}");
+        let world = begin().await;
+        kill(&world, Trigger::After(*count), apply(&world, spec, flags)).await;
+        expire_lease(&world);
+        apply(&world, spec, flags).await.succeeded();
+        assert_eq!(pod_starts(&world), pod_starts(&whole));
+        let objects = |it: &World| {
+            Vec::from_iter(
+                it.api
+                    .names()
+                    .into_iter()
+                    .filter(|it| !it.starts_with("controllerrevisions")),
+            )
+        };
+        assert_eq!(objects(&world), objects(&whole));
+        assert_unchanged(&world, spec).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_killed_creation_continues() {
+    continues_after_kills(false, "sasl: true, users: [{name: app, paths: [/app]}]", "").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_scheduled_run_continues_a_killed_migration() {
+    continues_after_kills(true, "tls: both", "--scheduled").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_scheduled_run_continues_a_killed_scale_and_user() {
+    continues_after_kills(
+        true,
+        "replicas: 5, users: [{name: app, paths: [/app]}]",
+        "--scheduled",
+    )
+    .await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_scheduled_run_continues_a_killed_disk_move() {
+    continues_after_kills(
+        true,
+        "storageClass: fast",
+        "--scheduled --yes --replace-disks",
+    )
+    .await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn another_commands_change_is_awaited_left_alone_or_taken_over() {
+    let world = applied("").await;
+    kill(
+        &world,
+        Trigger::Always("patch statefulsets/zk-server-4"),
+        world.zk("scale zk --replicas 5"),
+    )
+    .await;
+    let waited = apply(&world, "", "--yes --timeout 5s").await;
+    assert_eq!(waited.exit, Exit::Deadline, "{waited}");
+    assert_eq!(world.api.changes(), "");
+    expire_lease(&world);
+    assert_refused(&world, "", "--yes --scheduled", "leaves that change alone").await;
+    apply(&world, "", "--yes").await.succeeded();
+    assert_eq!(pod_starts(&world), 3);
+    assert_unchanged(&world, "").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn two_runs_of_one_file_may_overlap() {
+    for lead in [0, 20, 60] {
+        let world = empty(3);
+        for spec in [
+            "sasl: true, users: [{name: app}]",
+            "sasl: true, users: [{name: app}, {name: solr, paths: [/solr]}], replicas: 5",
+        ] {
+            world.api.reset();
+            let (first, second) = tokio::join!(apply(&world, spec, ""), async {
+                world.api.await_requests(lead).await;
+                apply(&world, spec, "").await
+            });
+            first.succeeded();
+            second.succeeded();
+            assert_unchanged(&world, spec).await;
+        }
+        assert_eq!(pod_starts(&world), 5 + 3);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_superseded_run_stops_before_its_next_step() {
+    let world = applied("").await;
+    let supersede = ApiFault::Meanwhile(|it| {
+        edit_annotation(it, "applied", |record| record["file"] = "other".into())
+    });
+    world
+        .api
+        .fault(Trigger::Once("patch persistentvolumeclaims"), supersede);
+    assert_says(
+        apply(&world, "memory: 2Gi, replicas: 5", "").await.failed(),
+        "a different file",
+    );
+    assert_eq!(world.api.object("statefulsets", "zk-server-4"), None);
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_data_starts_without_bootstrap() {
+    let world = empty(3);
+    assert_refused(&world, "", "--bootstrap=false", "create zk --from FILE").await;
+    assert_refused(&world, "", "--scheduled", "creates no ensemble").await;
+    kill(
+        &world,
+        Trigger::Always("patch statefulsets"),
+        apply(&world, "", ""),
+    )
+    .await;
+    expire_lease(&world);
+    assert_refused(&world, "", "--bootstrap=false", "no data").await;
+    apply(&world, "sasl: true", "").await.succeeded();
+    world.zk("delete zk --yes").await.succeeded();
+    assert_refused(&world, "sasl: true", "--scheduled", "creates no ensemble").await;
+    assert_refused(&world, "", "", "--weaken-security").await;
+    apply(&world, "sasl: true, replicas: 5", "--bootstrap=false")
+        .await
+        .succeeded();
+    assert_unchanged(&world, "sasl: true, replicas: 5").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_refused_scheduled_run_renews_certificates() {
+    let world = applied("tls: both, clientCertificates: [{name: web, days: 1}]").await;
+    world.api.set_clock_ahead(23);
+    assert_refused(&world, "", "", "turns TLS off").await;
+    let outcome = apply(&world, "", "--scheduled").await;
+    assert_says(outcome.failed(), "renewed the client certificate");
+    let changes = world.api.applied_changes();
+    assert!(
+        changes.lines().count() == 1 && changes.contains("web"),
+        "{changes}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn diff_has_the_exit_codes_of_kubectl() {
+    let missing = with_file(&empty(3), "diff", document("")).await;
+    assert_eq!(missing.failed().stdout, "ensemble/zk\n  missing\n");
+    let world = applied("").await;
+    assert_eq!(
+        with_file(&world, "diff", document(""))
+            .await
+            .succeeded()
+            .stdout,
+        ""
+    );
+    let differs = with_file(
+        &world,
+        "diff",
+        document("replicas: 5, users: [{name: app}]"),
+    )
+    .await;
+    assert_eq!(
+        differs.failed().stdout,
+        "ensemble/zk\n  replicas: 3 -> 5\nuser/app\n  missing\n"
+    );
+    assert_eq!(
+        with_file(&world, "diff --memory 2Gi", document(""))
+            .await
+            .exit,
+        Exit::Usage
+    );
+    world.api.deny("list pods");
+    let denied = with_file(&world, "diff", document("")).await;
+    assert_eq!(denied.exit, Exit::Usage);
+    assert_says(&denied, "rbac apply.diff");
+    world.zk("rbac apply.diff -n default").await.succeeded();
+    assert_eq!(world.api.changes(), "");
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_document_has_its_own_namespace_and_result() {
+    let world = applied("").await;
+    let elsewhere = document("").replace("name: zk", "name: zk, namespace: team");
+    let both = format!("{elsewhere}---\n{}", document("memory: 2Gi"));
+    assert_eq!(
+        with_file(&world, "apply -n default", &both).await.exit,
+        Exit::Usage
+    );
+    assert_eq!(world.api.changes(), "");
+    let outcome = with_file(&world, "apply --bootstrap=false", &both).await;
+    assert_says(outcome.failed(), "--from FILE -n team");
+    assert_says(&outcome, "ensemble/zk configured");
+}
+
+#[test]
+fn the_role_covers_those_of_its_workflows() {
+    let granted = named("apply").unwrap().needs;
+    for verb in [
+        "create",
+        "scale",
+        "update",
+        "replace",
+        "user",
+        "tls",
+        "backup",
+        "monitoring",
+    ] {
+        for need in named(verb).unwrap().needs {
+            assert!(
+                granted.iter().any(|it| it.rule() == need.rule()),
+                "{verb}: {need:?}"
+            );
+        }
+    }
+}
