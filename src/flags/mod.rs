@@ -2,6 +2,7 @@
 
 pub(crate) mod apply_to_intent;
 pub(crate) mod backup;
+pub(crate) mod backup_schedule;
 pub(crate) mod config_file;
 pub mod create;
 pub(crate) mod cron;

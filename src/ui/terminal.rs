@@ -190,6 +190,13 @@ impl Ui {
         }
     }
 
+    /// Drops what `warn_at_end` kept, because the command has removed its cause.
+    pub(crate) fn withdraw_final_warning(&self) {
+        if let Ok(mut kept) = self.final_warning.lock() {
+            *kept = None;
+        }
+    }
+
     /// Prints what `warn_at_end` kept.
     pub(crate) fn print_final_warning(&self) {
         if let Ok(Some((warning, hint))) = self.final_warning.lock().map(|mut it| it.take()) {

@@ -24,15 +24,12 @@ use crate::ensemble::observed::backup_schedule::LastBackup;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::rights::requirement::DISCOVER_UNMANAGED;
-use crate::rights::requirement::PORT_FORWARD;
-use crate::rights::requirement::optional;
-use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
 pub(crate) use crate::verbs::backup::args::BackupArgs;
 use crate::verbs::backup::args::BackupCommand;
 use crate::verbs::backup::prune::prune;
+use crate::workflow::backup_schedule::objects::BACKUP_NEEDS;
 
 /// Examples and required permissions of `backup`.
 pub const VERB: VerbSpec = VerbSpec {
@@ -70,17 +67,7 @@ pub const VERB: VerbSpec = VerbSpec {
             "backup show zk.tgz /app/config >config",
         ),
     ],
-    needs: &[
-        required("pods", "list", "the servers"),
-        required(PORT_FORWARD, "get", "receives the data over a port-forward"),
-        required(
-            PORT_FORWARD,
-            "create",
-            "receives the data over a port-forward",
-        ),
-        optional("configmaps", "get", "the ensemble's settings"),
-        DISCOVER_UNMANAGED,
-    ],
+    needs: BACKUP_NEEDS,
     formats: &[],
 };
 
@@ -113,7 +100,7 @@ pub async fn run(context: &Context<'_>, args: BackupArgs) -> Result<Exit, Error>
     }
     match (&args.name, &args.schedule.at) {
         (None, _) => Ok(Exit::Success),
-        (Some(name), Some(_)) => schedule::run(context, name, &args, &VERB).await,
+        (Some(name), Some(_)) => schedule::run(context, name, &args).await,
         (Some(name), None) => back_up(context, name, &args)
             .await
             .map_err(|error| with_job_hint(context, name, args.record, error)),

@@ -36,6 +36,9 @@ use crate::rights::binding_name;
 /// The attempts at a write that races with other commands.
 const ATTEMPTS: usize = 5;
 
+/// The number of objects in a complete schedule.
+pub(crate) const OBJECT_COUNT: usize = 5;
+
 /// An existing object with a name that the backup schedule uses.
 pub(crate) struct ScheduleObject {
     kind: ApiResource,
@@ -47,7 +50,7 @@ pub(crate) struct ScheduleObject {
 
 /// Returns the kinds of a schedule's objects in deletion order. The CronJob is last, because it
 /// proves ownership of the Role, which earlier versions did not label.
-fn kinds() -> [ApiResource; 5] {
+fn kinds() -> [ApiResource; OBJECT_COUNT] {
     [
         ApiResource::erase::<RoleBinding>(&()),
         ApiResource::erase::<Role>(&()),

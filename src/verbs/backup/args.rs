@@ -13,12 +13,13 @@ use crate::backup::compression::Compression;
 use crate::backup::destination::DestinationOptions;
 use crate::backup::encryption::Recipients;
 use crate::backup::input_source::BackupSource;
-use crate::cluster::bucket::s3_url::Address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::error::Error;
 use crate::flags::backup::DecryptFlags;
 use crate::flags::backup::S3EndpointFlags;
+use crate::flags::backup_schedule;
+use crate::flags::backup_schedule::DEFAULT_TIMEOUT;
 use crate::flags::cron;
 use crate::flags::dry_run::DryRun;
 use crate::flags::quantity;
@@ -79,10 +80,10 @@ pub struct BackupArgs {
     #[command(flatten)]
     pub(super) keep: RetentionFlags,
     /// Maximum time for the leader to send the data; it buffers client writes in memory meanwhile
-    #[arg(long, default_value = "10m", value_name = "DURATION", value_parser = duration)]
+    #[arg(long, default_value = DEFAULT_TIMEOUT, value_name = "DURATION", value_parser = duration)]
     pub(super) timeout: Duration,
     #[command(flatten)]
-    pub(super) schedule: ScheduleFlags,
+    pub(super) schedule: ScheduleArgs,
     /// Note the backup where `status` finds it, as the jobs of a schedule do
     #[arg(long, hide = true, conflicts_with = "at")]
     pub(super) record: bool,
@@ -103,12 +104,12 @@ pub(super) struct RetentionFlags {
 
 /// The flags of a schedule.
 #[derive(Args, Debug, Default)]
-pub(super) struct ScheduleFlags {
+pub(super) struct ScheduleArgs {
     /// Schedule backups, in cron format: "0 3 * * *", @daily; none removes the schedule
     #[arg(long = "schedule", value_name = "CRON|none", value_parser = cron_or_none)]
     pub(super) at: Option<String>,
     /// Destination of scheduled backups: pvc/CLAIM, or s3://BUCKET/FOLDER/
-    #[arg(long, value_name = "PLACE", requires = "at", value_parser = store)]
+    #[arg(long, value_name = "PLACE", requires = "at", value_parser = backup_schedule::store)]
     pub(super) to: Option<Store>,
     /// Image of the backup jobs, which must contain kubectl-zk; required in a build from source
     /// [default: the schedule's custom image, or else this release's image]
@@ -269,13 +270,4 @@ impl BackupCommand {
 
 fn cron_or_none(text: &str) -> Result<String, String> {
     cron::schedule(text).or_else(|why| (text == NONE).then(|| text.to_owned()).ok_or(why))
-}
-
-fn store(text: &str) -> Result<Store, String> {
-    if let Some(claim) = text.strip_prefix("pvc/") {
-        return value_parsers::object_name(claim).map(Store::Claim);
-    }
-    let mut folder = Address::parse(text)?.ok_or("expected pvc/CLAIM or s3://BUCKET/FOLDER/")?;
-    folder.is_folder = true;
-    Ok(Store::Bucket(folder.to_string()))
 }

@@ -11,7 +11,6 @@ use crate::flags::file_argument::is_standard_input;
 use crate::flags::value_parsers;
 use crate::ui::Ui;
 use crate::ui::format::units::size;
-use crate::verbs::backup::VERB;
 use crate::verbs::backup::args::BackupCommand;
 use crate::verbs::backup::diff::diff;
 use crate::verbs::backup::schedule;
@@ -28,12 +27,7 @@ pub(super) async fn run(
     let ui = invocation.ui;
     match command {
         BackupCommand::Schedule(args) => {
-            schedule::print(
-                ui,
-                args,
-                &invocation.namespace().map_err(Fault::from)?,
-                &VERB,
-            )?;
+            schedule::print(ui, args, &invocation.namespace().map_err(Fault::from)?)?;
         }
         BackupCommand::Verify(named) => {
             let file = named.open(ui).await?;

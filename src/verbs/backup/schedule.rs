@@ -1,17 +1,11 @@
 //! `backup --schedule`: creates, updates or deletes the CronJob that takes backups.
 
-mod job_image;
-
 use std::collections::BTreeSet;
-use std::num::NonZeroU32;
 use std::time::Duration;
 
 use clap::ValueEnum as _;
-use serde::Serialize;
-use serde_json::Value;
 
 use crate::backup::encryption::Recipients;
-use crate::cluster::change::backup_schedule::ScheduleObject;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::manifest_output;
@@ -22,39 +16,34 @@ use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::flags::backup_schedule::ScheduleFlags;
+use crate::flags::backup_schedule::retention_flags;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
-use crate::manifest::scheduled_backup_access;
 use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
-use crate::manifest::scheduled_backup_record::ScheduleRecord;
 use crate::manifest::scheduled_backup_record::encrypts;
-use crate::manifest::scheduled_backup_record::schedule_flags;
-use crate::rights::Grant;
-use crate::rights::Holder;
-use crate::rights::RbacObjects;
-use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::ui::Ui;
 use crate::verbs::backup::args::BackupArgs;
 use crate::verbs::backup::args::LegacyScheduleArgs;
 use crate::verbs::backup::args::NONE;
-use crate::verbs::backup::args::RetentionFlags;
-use crate::verbs::backup::schedule::job_image::JobImage;
-use crate::verbs::backup::schedule::job_image::RELEASE_IMAGE;
 use crate::verbs::backup::secrets;
-
-const DEFAULT_KEEP_COUNT: Option<NonZeroU32> = NonZeroU32::new(7);
+use crate::workflow::backup_schedule::job_image::JobImage;
+use crate::workflow::backup_schedule::job_image::RELEASE_IMAGE;
+use crate::workflow::backup_schedule::objects::documents;
+use crate::workflow::backup_schedule::preflight::check_omitted_flags;
+use crate::workflow::backup_schedule::preflight::require_dependencies;
+use crate::workflow::backup_schedule::preflight::schedule_objects;
 
 /// How long a dry run waits for the cluster, which is optional.
 const DRY_RUN_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Creates, updates or deletes the schedule. Its jobs get the permissions of `verb`.
+/// Creates, updates or deletes the schedule.
 pub(super) async fn run(
     context: &Context<'_>,
     name: &EnsembleName,
     args: &BackupArgs,
-    verb: &'static VerbSpec,
 ) -> Result<Exit, Error> {
     let flags = &args.schedule;
     let image = JobImage::new(flags.image.as_deref(), RELEASE_IMAGE);
@@ -62,26 +51,17 @@ pub(super) async fn run(
         (Some(NONE), None, _) if flags.image.is_none() => delete_schedule(context, name).await,
         (Some(NONE), ..) => Err(usage("--schedule none takes neither --to nor --image")),
         (Some(at), Some(store), Some(image)) => {
-            let job_flags = job_flags(args)?;
+            let complete = complete_flags(args, at, store)?;
             let current = match image {
                 JobImage::Release(_) => current_image(context, name, flags.dry_run).await?,
                 _ => None,
             };
             let image = current.as_deref().map_or(image, |it| image.replacing(it));
-            if matches!(image, JobImage::Kept(_)) && encrypts(&job_flags) {
+            if matches!(image, JobImage::Kept(_)) && !args.encrypt_to.is_empty() {
                 return Err(usage("--encrypt-to needs --image, because the schedule's custom image may be too old to encrypt").hint(format!("add --image with an image of this release; the schedule has {}", image.name())));
             }
-            let schedule = Schedule {
-                ensemble: name,
-                namespace: &context.cluster.namespace,
-                cron: at,
-                store,
-                secret: flags.s3_secret.as_deref(),
-                image: image.name(),
-                ephemeral_storage: flags.ephemeral_storage.as_ref(),
-                flags: job_flags,
-            };
-            apply_schedule(context, &schedule, image, verb, args).await
+            let schedule = complete.to_schedule(name, &context.cluster.namespace, image.name());
+            apply_schedule(context, &schedule, image, args).await
         }
         (_, None, Some(_)) => Err(usage("--schedule needs --to")),
         (_, Some(_), None) => Err(usage(
@@ -95,12 +75,7 @@ pub(super) async fn run(
 }
 
 /// `backup schedule`: prints the objects without contacting a cluster.
-pub(super) fn print(
-    ui: &Ui,
-    args: &LegacyScheduleArgs,
-    namespace: &str,
-    verb: &'static VerbSpec,
-) -> Result<(), Error> {
+pub(super) fn print(ui: &Ui, args: &LegacyScheduleArgs, namespace: &str) -> Result<(), Error> {
     let schedule = Schedule {
         ensemble: &args.name,
         namespace,
@@ -109,10 +84,7 @@ pub(super) fn print(
         secret: None,
         image: &args.image,
         ephemeral_storage: None,
-        flags: retention_flags(RetentionFlags {
-            count: args.keep,
-            days: None,
-        }),
+        flags: retention_flags(args.keep, None),
     };
     let format = args.output.as_ref().unwrap_or(&Format::Yaml);
     value_parsers::check_image(schedule.image)?;
@@ -120,7 +92,6 @@ pub(super) fn print(
         &schedule,
         &Ensemble::new(args.name.clone()),
         &BTreeSet::new(),
-        verb,
     )?;
     Ok(ui.data(&manifest_output::render_documents(&documents, format)?)?)
 }
@@ -147,7 +118,6 @@ async fn apply_schedule(
     context: &Context<'_>,
     schedule: &Schedule<'_>,
     image: JobImage<'_>,
-    verb: &'static VerbSpec,
     args: &BackupArgs,
 ) -> Result<(), Error> {
     let dry_run = args.schedule.dry_run;
@@ -155,7 +125,7 @@ async fn apply_schedule(
     let name = schedule.ensemble;
     let settings = settings(context, name, dry_run == DryRun::Client).await?;
     let registered = registered_secrets(context, schedule, dry_run).await?;
-    let documents = documents(schedule, &settings, &registered, verb)?;
+    let documents = documents(schedule, &settings, &registered)?;
     let print = || {
         Ok(context.ui.data(&manifest_output::render_documents(
             &documents,
@@ -165,17 +135,14 @@ async fn apply_schedule(
     if dry_run == DryRun::Client {
         return print();
     }
-    if let Some(missing) = context.cluster.missing_schedule_dependency(schedule).await {
-        let text = format!("{missing} not found in namespace {:?}", schedule.namespace);
-        return Err(Error::new(Kind::NotFound, text).hint("docs/backup.md shows how to create it"));
-    }
+    require_dependencies(context, schedule).await?;
     schedule_objects(context, name).await?;
     if dry_run == DryRun::Server {
         context.cluster.check_schedule(&documents).await?;
         context.print_api_warnings();
         return print();
     }
-    check_omitted_flags(context, schedule, args).await?;
+    check_omitted_flags(context, schedule, args.keep.flag().is_some()).await?;
     context.cluster.apply_schedule(&documents).await?;
     context.print_api_warnings();
     let (at, store, flags) = (schedule.cron, schedule.store, schedule.flags.join(" "));
@@ -222,39 +189,6 @@ async fn registered_secrets(
     }
 }
 
-/// An omitted flag returns to its default. Asks before that ends encryption, and warns if it changes the retention.
-async fn check_omitted_flags(
-    context: &Context<'_>,
-    schedule: &Schedule<'_>,
-    args: &BackupArgs,
-) -> Result<(), Error> {
-    let job = context
-        .cluster
-        .schedule_cron_job(schedule.namespace, schedule.ensemble)
-        .await?;
-    let earlier = job.as_ref().and_then(schedule_flags).unwrap_or_default();
-    let dropped = |prefix: &str| {
-        let flags = earlier
-            .iter()
-            .filter(|it| it.starts_with(prefix) && !schedule.flags.contains(it));
-        flags.map(String::as_str).collect::<Vec<_>>().join(" ")
-    };
-    if encrypts(&earlier) && !encrypts(&schedule.flags) {
-        context.ui.warning(&format!("new backups would be unencrypted, and lack the CAs and users; to keep encrypting them, add {}", dropped("--encrypt-to")));
-        if !context
-            .ui
-            .confirm("Stop encrypting the scheduled backups?")?
-        {
-            return Err(Error::new(Kind::Refused, "nothing was changed"));
-        }
-    }
-    let retention = dropped("--keep");
-    if args.keep.flag().is_none() && !retention.is_empty() {
-        context.ui.warning(&format!("the schedule had {retention}; unless you add that again, the next job deletes the backups that the default does not keep"));
-    }
-    Ok(())
-}
-
 /// The settings that the jobs take from the ensemble. A dry run works without the ensemble, and without a cluster.
 async fn settings(
     context: &Context<'_>,
@@ -294,111 +228,24 @@ async fn delete_schedule(context: &Context<'_>, name: &EnsembleName) -> Result<(
     Ok(())
 }
 
-/// Returns the schedule's existing objects. Fails if an unrelated object has one of their names.
-async fn schedule_objects(
-    context: &Context<'_>,
-    name: &EnsembleName,
-) -> Result<Vec<ScheduleObject>, Error> {
-    let objects = context.cluster.existing_schedule_objects(name).await?;
-    let Some(other) = objects.iter().find(|it| !it.is_ours) else {
-        return Ok(objects);
-    };
-    let text = format!(
-        "nothing was changed: {other} exists, and belongs to no schedule of ensemble {name}"
-    );
-    Err(Error::new(Kind::Refused, text))
-}
-
-/// Returns the `backup` flags that are passed to the jobs.
-fn job_flags(args: &BackupArgs) -> Result<Vec<String>, Error> {
-    let (endpoint, flags) = (args.endpoint.url.as_ref(), &args.schedule);
-    if matches!(flags.to, Some(Store::Claim(_)))
-        && (endpoint.is_some() || flags.s3_secret.is_some())
-    {
-        return Err(usage(
-            "--s3-endpoint and --s3-secret need --to s3://BUCKET/FOLDER/",
-        ));
-    }
-    if args.timeout.as_secs() == 0 {
-        return Err(
-            usage("with a --timeout below 1s, every scheduled backup would fail")
-                .hint("give the jobs enough time, for example --timeout 1h"),
-        );
-    }
+fn complete_flags(args: &BackupArgs, at: &str, store: &Store) -> Result<ScheduleFlags, Error> {
     let method = args.compression.and_then(|it| it.to_possible_value());
-    let mut all = retention_flags(args.keep);
-    all.extend(method.map(|it| format!("--compression={}", it.get_name())));
-    all.extend(endpoint.map(|it| format!("--s3-endpoint={it}")));
-    Recipients::parse(&args.encrypt_to)?;
-    all.extend(
-        args.encrypt_to
-            .iter()
-            .map(|it| format!("--encrypt-to={}", it.trim())),
-    );
-    all.push(format!("--timeout={}s", args.timeout.as_secs()));
-    Ok(all)
-}
-
-fn retention_flags(keep: RetentionFlags) -> Vec<String> {
-    let count = keep
-        .count
-        .or(DEFAULT_KEEP_COUNT.filter(|_| keep.days.is_none()));
-    let count = count.map(|it| format!("--keep={it}"));
-    let days = keep.days.map(|it| format!("--keep-days={it}"));
-    count.into_iter().chain(days).collect()
-}
-
-/// Builds the schedule's objects. The CronJob is last because its jobs depend on the others.
-fn documents(
-    schedule: &Schedule<'_>,
-    settings: &Ensemble,
-    registered: &BTreeSet<String>,
-    verb: &'static VerbSpec,
-) -> Result<Vec<Value>, Error> {
-    let job = schedule.cron_job(settings);
-    let record = ScheduleRecord {
-        flags: schedule_flags(&job),
-        secrets: scheduled_backup_access::job_secrets(
-            settings,
-            encrypts(&schedule.flags),
-            registered,
-        ),
+    let flags = ScheduleFlags {
+        schedule: at.to_owned(),
+        to: store.clone(),
+        image: args.schedule.image.clone(),
+        s3_secret: args.schedule.s3_secret.clone(),
+        ephemeral_storage: args.schedule.ephemeral_storage.clone(),
+        keep: args.keep.count,
+        keep_days: args.keep.days,
+        compression: method.map(|it| it.get_name().to_owned()),
+        endpoint: args.endpoint.clone(),
+        encrypt_to: args.encrypt_to.clone(),
+        timeout: args.timeout,
     };
-    let mut documents = vec![
-        to_document(&schedule.record_config_map(&record))?,
-        to_document(&schedule.service_account())?,
-    ];
-    if let RbacObjects::Here(mut role, Some(mut binding)) = grant(schedule, verb).rbac_objects() {
-        role.rules
-            .get_or_insert_default()
-            .push(schedule.record_rule());
-        scheduled_backup_access::allow(&mut role, &record.secrets);
-        role.metadata.labels = schedule.metadata().labels;
-        binding.metadata.labels = schedule.metadata().labels;
-        documents.extend([to_document(&role)?, to_document(&binding)?]);
-    }
-    documents.push(to_document(&job)?);
-    Ok(documents)
-}
-
-fn grant(schedule: &Schedule<'_>, verb: &'static VerbSpec) -> Grant {
-    let (namespace, name) = (
-        schedule.namespace.to_owned(),
-        schedule.ensemble.backup_job(),
-    );
-    Grant {
-        verbs: vec![verb],
-        all: false,
-        namespace: Some(namespace.clone()),
-        ensemble: Some(schedule.ensemble.clone()),
-        name: Some(name.clone()),
-        holder: Some(Holder::ServiceAccount { namespace, name }),
-    }
-}
-
-fn to_document(object: &impl Serialize) -> Result<Value, Error> {
-    let failed = |error| Error::new(Kind::Internal, "cannot write the manifests").caused_by(error);
-    serde_json::to_value(object).map_err(failed)
+    flags.check()?;
+    Recipients::parse(&flags.encrypt_to)?;
+    Ok(flags)
 }
 
 /// Suggests an administrator instead of `rbac`, whose Roles never allow creating Roles.

@@ -1,1 +1,282 @@
-//! The part of `apply` for: schedule.
+//! Creates, changes and removes the backup schedule that an ensemble file declares.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use k8s_openapi::api::batch::v1::CronJob;
+
+use crate::backup::encryption::Recipients;
+use crate::cluster::Env;
+use crate::cluster::change::backup_schedule::OBJECT_COUNT;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::declaration::Action;
+use crate::ensemble::declaration::AppliedRecord;
+use crate::ensemble::declaration::Change;
+use crate::ensemble::declaration::Declaration;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::backup_schedule;
+use crate::flags::backup_schedule::ScheduleFlags;
+use crate::flags::value_parsers;
+use crate::manifest::scheduled_backup_access::secrets_to_save;
+use crate::manifest::scheduled_backup_objects::inherited_settings_checksum;
+use crate::manifest::scheduled_backup_record::encrypts;
+use crate::manifest::scheduled_backup_record::schedule_flags;
+use crate::rights::requirement::DISKS;
+use crate::rights::requirement::Need;
+use crate::rights::requirement::optional;
+use crate::rights::requirement::required;
+use crate::workflow::backup_schedule::job_image::JobImage;
+use crate::workflow::backup_schedule::job_image::RELEASE_IMAGE;
+use crate::workflow::backup_schedule::objects::documents;
+use crate::workflow::backup_schedule::preflight::check_omitted_flags;
+use crate::workflow::backup_schedule::preflight::require_dependencies;
+use crate::workflow::backup_schedule::preflight::schedule_objects;
+
+/// The environment variable with the image of a schedule that declares none.
+const IMAGE_VARIABLE: &str = "KUBECTL_ZK_IMAGE";
+
+/// The CronJob's annotation with a checksum of the settings that it took from the ensemble.
+/// Admission webhooks often edit those fields, so they cannot be compared directly.
+const INHERITED: &str = "kubectl-zk/inherited-settings";
+
+const ROLES: &str = "roles.rbac.authorization.k8s.io";
+const BINDINGS: &str = "rolebindings.rbac.authorization.k8s.io";
+const WHY: &str = "the backup schedule";
+
+/// The permissions for a schedule, besides those that it grants to its jobs.
+pub(crate) const NEEDS: &[Need] = &[
+    required("cronjobs.batch", "get", WHY),
+    required("cronjobs.batch", "create", WHY),
+    required("cronjobs.batch", "patch", WHY),
+    required("cronjobs.batch", "delete", WHY),
+    required("configmaps", "get", WHY),
+    required("configmaps", "create", WHY),
+    required("configmaps", "patch", WHY),
+    required("configmaps", "delete", WHY),
+    required("serviceaccounts", "get", WHY),
+    required("serviceaccounts", "create", WHY),
+    required("serviceaccounts", "patch", WHY),
+    required("serviceaccounts", "delete", WHY),
+    required(ROLES, "get", WHY),
+    required(ROLES, "create", WHY),
+    required(ROLES, "patch", WHY),
+    required(ROLES, "delete", WHY),
+    required(BINDINGS, "get", WHY),
+    required(BINDINGS, "create", WHY),
+    required(BINDINGS, "patch", WHY),
+    required(BINDINGS, "delete", WHY),
+    optional(DISKS, "get", "whether the claim for the backups exists"),
+];
+
+pub(crate) async fn changes(
+    context: &Context<'_>,
+    seen: Option<&Observed>,
+    declaration: &Declaration,
+    _record: Option<&AppliedRecord>,
+) -> Result<Vec<Change>, Error> {
+    let (cluster, ensemble) = (context.cluster, &declaration.ensemble);
+    let name = &ensemble.name;
+    let change = |action, detail| Change {
+        action,
+        subject: format!("cronjob/{}", name.backup_job()),
+        detail,
+    };
+    let has_record = seen.is_some_and(Observed::has_backup_schedule);
+    let job = cron_job(context, name, has_record || declaration.backup.is_some()).await?;
+    let Some(arguments) = &declaration.backup else {
+        let removal = change(Action::Delete, "the backups that were made stay".to_owned());
+        return Ok(Vec::from_iter(
+            (job.is_some() || has_record).then_some(removal),
+        ));
+    };
+    let (flags, image) = resolve(arguments, job.as_ref())?;
+    let schedule = flags.to_schedule(name, &cluster.namespace, &image);
+    let objects = schedule_objects(context, name).await?;
+    let needed = if let Some(job) = &job {
+        let mut details = Vec::from_iter(flag_difference(job, &flags));
+        let recorded = job
+            .metadata
+            .annotations
+            .as_ref()
+            .and_then(|it| it.get(INHERITED));
+        let inherited = recorded
+            .cloned()
+            .or_else(|| seen?.ensemble().map(inherited_settings_checksum));
+        if inherited != Some(inherited_settings_checksum(ensemble)) {
+            details.push("the jobs take the ensemble's new settings".to_owned());
+        }
+        if objects.len() < OBJECT_COUNT {
+            details.push("one of the schedule's objects is missing".to_owned());
+        } else if ensemble.security.needs_secrets() || encrypts(&schedule.flags) {
+            let existing = Box::pin(cluster.existing_schedule(&cluster.namespace, ensemble)).await;
+            if existing.is_some_and(|it| !it.access(name).denied.is_empty()) {
+                details.push("the jobs need to read more Secrets".to_owned());
+            }
+        }
+        if details.is_empty() {
+            return Ok(Vec::new());
+        }
+        change(Action::Update, details.join("; "))
+    } else {
+        change(
+            Action::Create,
+            format!("{:?} to {}", flags.schedule, flags.to),
+        )
+    };
+    require_dependencies(context, &schedule).await?;
+    Ok(vec![needed])
+}
+
+pub(crate) async fn apply(
+    context: &Context<'_>,
+    declaration: &Declaration,
+    changes: &[Change],
+    _timeout: Duration,
+) -> Result<(), Error> {
+    if changes.is_empty() {
+        return Ok(());
+    }
+    let (cluster, ensemble) = (context.cluster, &declaration.ensemble);
+    if let Some(arguments) = &declaration.backup {
+        Box::pin(write(context, ensemble, arguments)).await?;
+    } else {
+        let objects = cluster.existing_schedule_objects(&ensemble.name).await?;
+        for object in objects.iter().filter(|it| it.is_ours) {
+            cluster.delete_schedule_object(object).await?;
+        }
+        context.ui.warning(&format!(
+            "the backup schedule of ensemble {} is deleted, because its file has no spec.backup",
+            ensemble.name
+        ));
+    }
+    // An update earlier in this command may have found the schedule outdated.
+    context.ui.withdraw_final_warning();
+    Ok(())
+}
+
+/// Returns the arguments that declare the existing schedule.
+pub(crate) async fn current(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<Option<Vec<String>>, Error> {
+    let Some(job) = cron_job(context, &seen.name, seen.has_backup_schedule()).await? else {
+        return Ok(None);
+    };
+    let flags = existing_flags(&job).ok_or_else(|| {
+        let name = seen.name.backup_job();
+        let text = format!("CronJob {name} has a command or a schedule that no file can declare");
+        let hint = format!(
+            "run `backup --schedule` again; to see the CronJob: kubectl get cronjob {name} -o yaml"
+        );
+        Error::new(Kind::Refused, text).hint(context.in_namespace(&hint))
+    })?;
+    Ok(Some(flags.arguments()))
+}
+
+async fn write(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    arguments: &[String],
+) -> Result<(), Error> {
+    let (cluster, name) = (context.cluster, &ensemble.name);
+    let job = cron_job(context, name, true).await?;
+    let (flags, image) = resolve(arguments, job.as_ref())?;
+    let schedule = flags.to_schedule(name, &cluster.namespace, &image);
+    let registered = cluster
+        .registered_secret_names(&cluster.namespace, name)
+        .await?;
+    let mut objects = documents(&schedule, ensemble, &registered)?;
+    if let Some(job) = objects.last_mut() {
+        job["metadata"]["annotations"][INHERITED] = inherited_settings_checksum(ensemble).into();
+    }
+    check_omitted_flags(context, &schedule, flags.keep.or(flags.keep_days).is_some()).await?;
+    cluster.apply_schedule(&objects).await?;
+    context.print_api_warnings();
+    context.ui.status(&format!(
+        "ensemble/{name}: backups are scheduled at {:?} to {}, with image {image}",
+        flags.schedule, flags.to
+    ));
+    if flags.encrypt_to.is_empty() && !secrets_to_save(ensemble, &registered).is_empty() {
+        context.ui.warning(
+            "without spec.backup.encryptTo, the backups leave out the CAs and the users' passwords",
+        );
+    }
+    Ok(())
+}
+
+/// Reads the CronJob. That needs no permission unless there is a reason to expect one.
+async fn cron_job(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    is_expected: bool,
+) -> Result<Option<CronJob>, Error> {
+    let cluster = context.cluster;
+    match cluster.schedule_cron_job(&cluster.namespace, name).await {
+        Err(fault) if fault.is_forbidden() && !is_expected => Ok(None),
+        job => Ok(job?),
+    }
+}
+
+fn existing_flags(job: &CronJob) -> Option<ScheduleFlags> {
+    backup_schedule::parse(&schedule_flags(job)?).ok()
+}
+
+/// Returns the declared flags with the image filled in, and that image.
+fn resolve(arguments: &[String], job: Option<&CronJob>) -> Result<(ScheduleFlags, String), Error> {
+    let mut flags = backup_schedule::parse(arguments)?;
+    Recipients::parse(&flags.encrypt_to)?;
+    let (env, earlier) = (Env::from_process(), job.and_then(existing_flags));
+    let given = flags.image.as_deref().or(env.any(&[IMAGE_VARIABLE]));
+    let missing = |why: &str| {
+        Error::new(
+            Kind::Usage,
+            format!("spec.backup needs an image, because {why}"),
+        )
+        .hint(format!(
+            "set spec.backup.image or {IMAGE_VARIABLE} to an image of this kubectl-zk"
+        ))
+    };
+    let running = earlier.as_ref().and_then(|it| it.image.as_deref());
+    let image = match (JobImage::new(given, RELEASE_IMAGE), running) {
+        (Some(image), Some(running)) => image.replacing(running),
+        (Some(image), None) => image,
+        (None, Some(running)) => JobImage::Kept(running),
+        (None, None) => return Err(missing("only a released binary has a default image")),
+    };
+    let starts_encrypting =
+        !flags.encrypt_to.is_empty() && earlier.as_ref().is_some_and(|it| it.encrypt_to.is_empty());
+    if starts_encrypting && matches!(image, JobImage::Kept(_)) {
+        return Err(missing(
+            "the schedule's custom image may be too old to encrypt",
+        ));
+    }
+    let image = image.name().to_owned();
+    value_parsers::check_image(&image)?;
+    flags.image = Some(image.clone());
+    Ok((flags, image))
+}
+
+fn flag_difference(job: &CronJob, declared: &ScheduleFlags) -> Option<String> {
+    let Some(mut existing) = existing_flags(job) else {
+        return Some("the CronJob was edited".to_owned());
+    };
+    // The API server stores 1024Mi as 1Gi.
+    if existing.ephemeral_storage == declared.ephemeral_storage {
+        existing
+            .ephemeral_storage
+            .clone_from(&declared.ephemeral_storage);
+    }
+    let [have, want] = [&existing, declared].map(|it| BTreeSet::from_iter(it.arguments()));
+    let [removed, added] = [&have - &want, &want - &have].map(|flags| {
+        if flags.is_empty() {
+            "<none>".to_owned()
+        } else {
+            Vec::from_iter(flags).join(" ")
+        }
+    });
+    (have != want).then(|| format!("{removed} -> {added}"))
+}

@@ -3,11 +3,11 @@
 use crate::ensemble::intent::image;
 
 /// The image of this release. `hack/release-build` sets it, so a build from source has none.
-pub(super) const RELEASE_IMAGE: Option<&str> = option_env!("KUBECTL_ZK_RELEASE_IMAGE");
+pub(crate) const RELEASE_IMAGE: Option<&str> = option_env!("KUBECTL_ZK_RELEASE_IMAGE");
 
 /// An image, and where its name comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum JobImage<'a> {
+pub(crate) enum JobImage<'a> {
     /// The value of `--image`.
     Flag(&'a str),
     /// The image of this release.
@@ -18,14 +18,14 @@ pub(super) enum JobImage<'a> {
 
 impl<'a> JobImage<'a> {
     /// Returns the image for a new schedule, or `None` if `--image` is required.
-    pub(super) fn new(flag: Option<&'a str>, release: Option<&'a str>) -> Option<Self> {
+    pub(crate) fn new(flag: Option<&'a str>, release: Option<&'a str>) -> Option<Self> {
         let release = release.filter(|it| !it.is_empty());
         flag.map(Self::Flag).or(release.map(Self::Release))
     }
 
     /// Returns the image for a schedule that runs `current`. The default replaces only another tag
     /// of its own repository, because a cluster that uses a mirror or a digest may admit nothing else.
-    pub(super) fn replacing(self, current: &'a str) -> Self {
+    pub(crate) fn replacing(self, current: &'a str) -> Self {
         let Self::Release(release) = self else {
             return self;
         };
@@ -35,13 +35,13 @@ impl<'a> JobImage<'a> {
         }
     }
 
-    pub(super) fn name(self) -> &'a str {
+    pub(crate) fn name(self) -> &'a str {
         let (Self::Flag(name) | Self::Release(name) | Self::Kept(name)) = self;
         name
     }
 
     /// Returns the message that names an image which the user did not specify.
-    pub(super) fn notice(self) -> Option<String> {
+    pub(crate) fn notice(self) -> Option<String> {
         match self {
             Self::Flag(_) => None,
             Self::Release(name) => Some(format!("the jobs use this release's image, {name}")),

@@ -1,0 +1,168 @@
+//! The flags that describe a backup schedule, from the command line, an ensemble file or a CronJob.
+
+use std::num::NonZeroU32;
+use std::time::Duration;
+
+use clap::Parser;
+
+use crate::cluster::bucket::s3_url::Address;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Quantity;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::backup::S3EndpointFlags;
+use crate::flags::cron;
+use crate::flags::quantity;
+use crate::flags::value_parsers;
+use crate::flags::value_parsers::at_least_one;
+use crate::flags::value_parsers::duration;
+use crate::manifest::scheduled_backup_objects::Schedule;
+use crate::manifest::scheduled_backup_objects::Store;
+
+pub(crate) const DEFAULT_TIMEOUT: &str = "10m";
+
+const DEFAULT_KEEP_COUNT: Option<NonZeroU32> = NonZeroU32::new(7);
+
+/// A complete schedule.
+#[derive(Clone, Debug, Parser)]
+#[command(no_binary_name = true, disable_help_flag = true)]
+pub(crate) struct ScheduleFlags {
+    #[arg(long, value_parser = cron::schedule)]
+    pub(crate) schedule: String,
+    #[arg(long, value_parser = store)]
+    pub(crate) to: Store,
+    #[arg(long)]
+    pub(crate) image: Option<String>,
+    #[arg(long, value_parser = value_parsers::object_name)]
+    pub(crate) s3_secret: Option<String>,
+    #[arg(long, value_parser = quantity::storage)]
+    pub(crate) ephemeral_storage: Option<Quantity>,
+    #[arg(long, value_parser = at_least_one)]
+    pub(crate) keep: Option<NonZeroU32>,
+    #[arg(long, value_parser = at_least_one)]
+    pub(crate) keep_days: Option<NonZeroU32>,
+    #[arg(long, value_parser = ["gzip", "zstd"])]
+    pub(crate) compression: Option<String>,
+    #[command(flatten)]
+    pub(crate) endpoint: S3EndpointFlags,
+    /// `Recipients::parse` must accept these before they are printed or stored.
+    #[arg(long)]
+    pub(crate) encrypt_to: Vec<String>,
+    #[arg(long, default_value = DEFAULT_TIMEOUT, value_parser = duration)]
+    pub(crate) timeout: Duration,
+}
+
+/// Parses and validates the arguments that follow `backup NAME`.
+pub(crate) fn parse(arguments: &[String]) -> Result<ScheduleFlags, Error> {
+    let flags = ScheduleFlags::try_parse_from(arguments).map_err(|error| {
+        let text = error.to_string();
+        let summary = text
+            .trim_start_matches("error: ")
+            .lines()
+            .take_while(|it| !it.is_empty());
+        Error::new(
+            Kind::Usage,
+            summary.map(str::trim).collect::<Vec<_>>().join(" "),
+        )
+    })?;
+    flags.check()?;
+    if let Some(image) = &flags.image {
+        value_parsers::check_image(image)?;
+    }
+    Ok(flags)
+}
+
+impl ScheduleFlags {
+    /// Refuses flags with which no job could succeed.
+    pub(crate) fn check(&self) -> Result<(), Error> {
+        if matches!(self.to, Store::Claim(_))
+            && (self.endpoint.url.is_some() || self.s3_secret.is_some())
+        {
+            let text = "--s3-endpoint and --s3-secret need --to s3://BUCKET/FOLDER/";
+            return Err(Error::new(Kind::Usage, text));
+        }
+        if self.timeout.as_secs() == 0 {
+            let text = "with a --timeout below 1s, every scheduled backup would fail";
+            return Err(Error::new(Kind::Usage, text)
+                .hint("give the jobs enough time, for example --timeout 1h"));
+        }
+        Ok(())
+    }
+
+    pub(crate) fn to_schedule<'a>(
+        &'a self,
+        ensemble: &'a EnsembleName,
+        namespace: &'a str,
+        image: &'a str,
+    ) -> Schedule<'a> {
+        Schedule {
+            ensemble,
+            namespace,
+            cron: &self.schedule,
+            store: &self.to,
+            secret: self.s3_secret.as_deref(),
+            image,
+            ephemeral_storage: self.ephemeral_storage.as_ref(),
+            flags: self.job_flags(),
+        }
+    }
+
+    /// Returns the flags in a canonical form, each as `--FLAG=VALUE`.
+    pub(crate) fn arguments(&self) -> Vec<String> {
+        let mut all = vec![
+            format!("--schedule={}", self.schedule),
+            format!("--to={}", self.to),
+        ];
+        all.extend(self.image.iter().map(|it| format!("--image={it}")));
+        all.extend(self.s3_secret.iter().map(|it| format!("--s3-secret={it}")));
+        all.extend(
+            self.ephemeral_storage
+                .iter()
+                .map(|it| format!("--ephemeral-storage={it}")),
+        );
+        all.extend(self.job_flags());
+        if duration(DEFAULT_TIMEOUT).is_ok_and(|it| it.as_secs() == self.timeout.as_secs()) {
+            all.retain(|it| !it.starts_with("--timeout="));
+        }
+        all
+    }
+
+    /// Returns the `backup` flags that are passed to the jobs.
+    fn job_flags(&self) -> Vec<String> {
+        let mut all = retention_flags(self.keep, self.keep_days);
+        all.extend(
+            self.compression
+                .iter()
+                .map(|it| format!("--compression={it}")),
+        );
+        all.extend(
+            self.endpoint
+                .url
+                .iter()
+                .map(|it| format!("--s3-endpoint={it}")),
+        );
+        all.extend(
+            self.encrypt_to
+                .iter()
+                .map(|it| format!("--encrypt-to={}", it.trim())),
+        );
+        all.push(format!("--timeout={}s", self.timeout.as_secs()));
+        all
+    }
+}
+
+pub(crate) fn retention_flags(count: Option<NonZeroU32>, days: Option<NonZeroU32>) -> Vec<String> {
+    let count = count.or(DEFAULT_KEEP_COUNT.filter(|_| days.is_none()));
+    let count = count.map(|it| format!("--keep={it}"));
+    let days = days.map(|it| format!("--keep-days={it}"));
+    count.into_iter().chain(days).collect()
+}
+
+pub(crate) fn store(text: &str) -> Result<Store, String> {
+    if let Some(claim) = text.strip_prefix("pvc/") {
+        return value_parsers::object_name(claim).map(Store::Claim);
+    }
+    let mut folder = Address::parse(text)?.ok_or("expected pvc/CLAIM or s3://BUCKET/FOLDER/")?;
+    folder.is_folder = true;
+    Ok(Store::Bucket(folder.to_string()))
+}
