@@ -81,6 +81,8 @@ impl fmt::Display for ClientStep {
 pub(crate) enum Rotation {
     #[default]
     Nothing,
+    /// The certificates that are due. It runs unattended, so it never replaces a CA.
+    Due,
     Certificates,
     Authorities,
     DropOldCa,
@@ -134,6 +136,7 @@ impl CertificatePlanner<'_> {
             // The lost CA may yet be restored, so other verbs replace it only if no server depends on it.
             return match self.rotation {
                 Rotation::Nothing => once_loaded(CertificateAction::CreateCa),
+                Rotation::Due => None,
                 _ => Some(CertificateAction::CreateCa),
             };
         };
@@ -167,7 +170,8 @@ impl CertificatePlanner<'_> {
         let is_due = matches!(
             self.rotation,
             Rotation::Certificates | Rotation::Authorities
-        ) || server.chain[0].expires_soon(now) && !ca.chain[0].expires_soon(now);
+        ) || server.chain[0].expires_soon(now) && !ca.chain[0].expires_soon(now)
+            || self.rotation == Rotation::Due && server.chain[0].is_due(&ca.chain[0], now);
         let is_outdated = server.chain[1..] != ca.chain[1..] || !secrets.missing_names().is_empty();
         if is_outdated || is_due && !has_done(CertificateAction::IssueCertificate) {
             return Some(CertificateAction::IssueCertificate);

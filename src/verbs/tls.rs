@@ -1,7 +1,6 @@
 //! `tls`: shows and rotates an ensemble's certificates, and issues certificates for its clients.
 
 mod client;
-mod client_files;
 mod client_renewal;
 mod rotate;
 

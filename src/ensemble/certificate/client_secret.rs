@@ -91,6 +91,15 @@ impl ClientSecret {
         }
     }
 
+    /// Whether the certificate has this lifetime, as far as its CA's expiry allows.
+    pub(crate) fn lasts(&self, days: u32, ca: &Certificate) -> bool {
+        self.days() == days
+            || self.contents.certificate().is_some_and(|own| {
+                own.not_after == ca.not_after
+                    && own.not_after - own.not_before <= (i64::from(days) + 1) * DAY_SECONDS
+            })
+    }
+
     /// The command that writes the Secret again.
     pub(crate) fn renewal(&self, ensemble: &EnsembleName) -> String {
         let command = format!("kubectl zk tls client {ensemble} {} --secret", self.user);

@@ -138,6 +138,15 @@ impl Certificate {
         (self.not_after - now) * 4 < self.not_after - self.not_before
     }
 
+    /// Whether `apply` renews the certificate: from one day before the last third of its lifetime, so
+    /// that a daily run is in time. One that is new, or that expires with its CA, is left alone.
+    pub(crate) fn is_due(&self, ca: &Self, now: i64) -> bool {
+        // Certificates are backdated by one day.
+        let is_new = now - self.not_before < DAY_SECONDS + DAY_SECONDS / 2;
+        let margin = (self.not_after - self.not_before) / 3 + DAY_SECONDS;
+        !is_new && self.not_after - now < margin && self.not_after < ca.not_after
+    }
+
     pub(crate) fn expires_soon(&self, now: i64) -> bool {
         self.not_after - now < RENEWAL_SECONDS
     }

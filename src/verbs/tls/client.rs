@@ -5,27 +5,22 @@ use std::path::Path;
 use std::path::PathBuf;
 
 use clap::Args;
-use k8s_openapi::api::core::v1::Secret;
 
-use crate::cluster::observe::object_facts;
 use crate::engine::Context;
 use crate::engine::output_path_checks;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::CHAIN_KEY;
 use crate::ensemble::certificate::Certificate;
-use crate::ensemble::certificate::client_secret::WITHOUT_USER;
 use crate::ensemble::certificate::date;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::security::user_name;
 use crate::flags::value_parsers;
-use crate::manifest::credential_secrets;
-use crate::verbs::tls::client_files::ClientFiles;
-use crate::verbs::tls::client_files::trusted_authority;
-use crate::workflow::backup_schedule;
 use crate::workflow::security::certificate_checks;
-use crate::workflow::security::required_secrets;
+use crate::workflow::security::client_files::ClientFiles;
+use crate::workflow::security::client_files::require_authority;
+use crate::workflow::security::client_files::write_secret;
 use crate::zookeeper::acl_edit::x509_id;
 
 /// Issue a client certificate, for the ACL identity x509:CN=USER
@@ -57,16 +52,10 @@ pub(super) async fn run(
     ensemble: &Ensemble,
     args: &ClientArgs,
 ) -> Result<(), Error> {
-    let (cluster, name, user) = (context.cluster, &args.name, &args.login);
+    let (cluster, user) = (context.cluster, &args.login);
     let secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
     let stored = secrets.certificates(ensemble);
-    let Some(authority) = trusted_authority(&secrets, ensemble, cluster.api_time()) else {
-        let error = Error::new(
-            Kind::Refused,
-            format!("ensemble {name} has no client CA that its servers trust"),
-        );
-        return Err(error.hint(context.in_namespace(&format!("kubectl zk tls rotate {name}"))));
-    };
+    let authority = require_authority(context, &secrets, ensemble)?;
     if let Some(external) = &ensemble.security.tls_secret {
         match stored.presented().filter(|it| it.load_problem.is_none()).map(|it| it.rejection(cluster.api_time())) {
             None => context.ui.warning(&format!("Secret {external} is missing or unusable, so ca.crt may lack the CA of the certificate that the servers present")),
@@ -134,45 +123,4 @@ fn write_directory(directory: &Path, user: &str, files: [(&str, &str); 4]) -> Re
         )
         .caused_by(why)
     })
-}
-
-/// Returns the Secret's name.
-async fn write_secret(
-    context: &Context<'_>,
-    ensemble: &Ensemble,
-    user: &str,
-    files: &ClientFiles,
-) -> Result<String, Error> {
-    let (cluster, name) = (
-        context.cluster,
-        ensemble.name.client_certificate_secret(user),
-    );
-    let existing: Option<Secret> = cluster.get(&name).await?;
-    if existing
-        .as_ref()
-        .is_some_and(|it| !object_facts::is_ours(&it.metadata, &ensemble.name))
-    {
-        return Err(required_secrets::name_taken_error(
-            context,
-            &ensemble.name,
-            &name,
-        ));
-    }
-    cluster
-        .register_secrets(&ensemble.name, |names| names.extend([name.clone()]))
-        .await?;
-    let empty = credential_secrets::empty_tls(ensemble, name.clone());
-    let registered = cluster.registered_secrets(&ensemble.name).await?;
-    let has_user = registered.contains(&ensemble.name.user_secret(user));
-    let mut secret = files.stored_in(existing.as_ref().unwrap_or(&empty));
-    let annotations = secret.metadata.annotations.get_or_insert_default();
-    annotations.insert(WITHOUT_USER.to_owned(), (!has_user).to_string());
-    cluster.write_secret(existing.as_ref(), &secret).await?;
-    Box::pin(backup_schedule::keep_working(
-        context,
-        Some(ensemble),
-        ensemble,
-    ))
-    .await;
-    Ok(name)
 }

@@ -7,14 +7,14 @@ use k8s_openapi::api::core::v1::Secret;
 use crate::engine::Context;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Ensemble;
-use crate::ensemble::certificate::Certificate;
 use crate::ensemble::certificate::client_secret::ClientSecret;
 use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::error::Error;
 use crate::plan::certificates::ClientStep;
 use crate::plan::certificates::Rotation;
-use crate::verbs::tls::client_files::ClientFiles;
-use crate::verbs::tls::client_files::trusted_authority;
+use crate::workflow::security::client_files::ClientFiles;
+use crate::workflow::security::client_files::renewed_trust;
+use crate::workflow::security::client_files::trusted_authority;
 
 /// The client Secrets that are still to be renewed.
 pub(super) struct ClientRenewal<'a> {
@@ -130,26 +130,4 @@ fn step(client: &ClientSecret) -> ClientStep {
     ClientStep::RenewClientSecret {
         secret: client.name.clone(),
     }
-}
-
-/// Unless the Secret of `--tls-secret` is flawless, the client may need a root that only it has.
-fn renewed_trust<'a>(
-    stored: &'a StoredCertificates,
-    client: &'a ClientSecret,
-    now: i64,
-) -> Vec<&'a Certificate> {
-    let mut trusted = stored.client_trust();
-    let is_flawless = stored
-        .presented()
-        .is_some_and(|it| it.load_problem.is_none() && it.rejection(now).is_none());
-    if stored.has_external && !is_flawless {
-        for earlier in &client.contents.trusted {
-            if !earlier.subject.contains(" client CA ")
-                && trusted.iter().all(|it| it.subject != earlier.subject)
-            {
-                trusted.push(earlier);
-            }
-        }
-    }
-    trusted
 }

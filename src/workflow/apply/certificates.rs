@@ -1,1 +1,331 @@
-//! The part of `apply` for: certificates.
+//! Renews the certificates that are due, and keeps the client Secrets that an ensemble file declares.
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use k8s_openapi::api::core::v1::Secret;
+
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::security_state::TlsSecrets;
+use crate::engine::Context;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::certificate::DAY_SECONDS;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::certificate::client_secret::ClientSecret;
+use crate::ensemble::certificate::date;
+use crate::ensemble::declaration::Action;
+use crate::ensemble::declaration::AppliedRecord;
+use crate::ensemble::declaration::Change;
+use crate::ensemble::declaration::Declaration;
+use crate::ensemble::observed::security_state::StoredCertificates;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::certificates::Rotation;
+use crate::rights::requirement::Need;
+use crate::rights::requirement::optional;
+use crate::rights::requirement::required;
+use crate::workflow::security::certificate_rotation::CertificateRun;
+use crate::workflow::security::certificate_rotation::simulate;
+use crate::workflow::security::client_files::ClientFiles;
+use crate::workflow::security::client_files::existing_secret;
+use crate::workflow::security::client_files::renewed_trust;
+use crate::workflow::security::client_files::require_authority;
+use crate::workflow::security::client_files::write_secret;
+
+/// The time before a CA's expiry from which `apply` warns. Every client must restart within it.
+const CA_WARNING_SECONDS: i64 = 180 * DAY_SECONDS;
+
+pub(crate) const NEEDS: &[Need] = &[
+    required(
+        "services",
+        "list",
+        "the addresses that the certificate must name",
+    ),
+    required("secrets", "get", "the certificates and keys"),
+    required("secrets", "create", "a client's certificate"),
+    required("secrets", "patch", "a renewed certificate"),
+    required(
+        "secrets",
+        "delete",
+        "a client certificate that the file no longer declares",
+    ),
+    optional(
+        "pods",
+        "patch",
+        "makes the kubelet update mounted Secrets at once",
+    ),
+];
+
+/// A client certificate to issue.
+struct Issuance<'a> {
+    user: &'a str,
+    days: u32,
+    replaces: Option<&'a ClientSecret>,
+    action: Action,
+    reason: String,
+}
+
+pub(crate) async fn changes(
+    context: &Context<'_>,
+    seen: Option<&Observed>,
+    declaration: &Declaration,
+    record: Option<&AppliedRecord>,
+) -> Result<Vec<Change>, Error> {
+    let (cluster, ensemble) = (context.cluster, &declaration.ensemble);
+    let (name, declared) = (&ensemble.name, &declaration.client_certificates);
+    let has_tls = ensemble.security.tls.is_on();
+    if !has_tls && !declared.is_empty() {
+        return Err(Error::new(Kind::Usage, "spec.clientCertificates needs TLS")
+            .hint("set spec.tls to both or only"));
+    }
+    let dropped: BTreeSet<String> = record
+        .iter()
+        .flat_map(|it| &it.client_certificates)
+        .filter(|it| !declared.contains_key(*it))
+        .map(|it| name.client_certificate_secret(it))
+        .collect();
+    if !has_tls && dropped.is_empty() {
+        return Ok(Vec::new());
+    }
+    let registered = cluster.registered_secrets(name).await?;
+    let mut all: Vec<Change> = dropped
+        .intersection(&registered)
+        .map(|it| change(Action::Delete, it, "copies stay valid until they expire"))
+        .collect();
+    if !has_tls {
+        return Ok(all);
+    }
+    let mut stored = StoredCertificates::default();
+    // Otherwise the creation or the update issues the servers' certificates.
+    if let Some(seen) = seen
+        && let Some(current) = seen.ensemble().filter(|it| it.security.tls.is_on())
+    {
+        let mut secrets = cluster.tls_secrets(&cluster.namespace, current).await?;
+        let steps = simulate(current, &mut secrets, Rotation::Due, cluster.api_time())?;
+        all.extend(steps.iter().map(|it| {
+            change(
+                Action::Renew,
+                &it.domain.server_secret(name),
+                &it.to_string(),
+            )
+        }));
+        stored = secrets.certificates(current);
+        if seen.tls_servers().next().is_some() {
+            warn_of_authorities(context, name, &stored);
+        }
+    }
+    let (clients, _) = read_clients(context, name, &(&registered - &dropped)).await?;
+    for it in issuances(declared, &clients, &stored, cluster.api_time()) {
+        let secret = name.client_certificate_secret(it.user);
+        if it.replaces.is_none() {
+            existing_secret(context, ensemble, &secret).await?;
+        }
+        all.push(change(it.action, &secret, &it.reason));
+    }
+    Ok(all)
+}
+
+/// Takes only the deletions from `changes`. It decides the rest again, because the earlier steps of
+/// `apply` may have issued certificates, or deleted one together with its user.
+pub(crate) async fn apply(
+    context: &Context<'_>,
+    declaration: &Declaration,
+    changes: &[Change],
+    timeout: Duration,
+) -> Result<(), Error> {
+    let (cluster, ensemble) = (context.cluster, &declaration.ensemble);
+    for it in changes.iter().filter(|it| it.action == Action::Delete) {
+        delete(
+            context,
+            &ensemble.name,
+            it.subject.trim_start_matches("secret/"),
+        )
+        .await?;
+    }
+    if !ensemble.security.tls.is_on() {
+        return Ok(());
+    }
+    let mut secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
+    if !simulate(ensemble, &mut secrets, Rotation::Due, cluster.api_time())?.is_empty() {
+        let servers = CertificateRun {
+            context,
+            ensemble,
+            rotation: Rotation::Due,
+            waits: true,
+        };
+        Box::pin(servers.run(timeout)).await?;
+        secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
+    }
+    Box::pin(issue_clients(context, declaration, &secrets)).await
+}
+
+/// Returns the lifetime of each client's certificate, except for those of deleted users.
+pub(crate) async fn current(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<BTreeMap<String, u32>, Error> {
+    if !seen.ensemble().is_some_and(|it| it.security.tls.is_on()) {
+        return Ok(BTreeMap::new());
+    }
+    let registered = context.cluster.registered_secrets(&seen.name).await?;
+    let (clients, _) = read_clients(context, &seen.name, &registered).await?;
+    Ok(clients
+        .iter()
+        .filter(|it| !it.is_orphan)
+        .map(|it| (it.user.clone(), it.days()))
+        .collect())
+}
+
+fn change(action: Action, secret: &str, detail: &str) -> Change {
+    Change {
+        action,
+        subject: format!("secret/{secret}"),
+        detail: detail.to_owned(),
+    }
+}
+
+/// Fails unless every client Secret can be read, because an unread one would look missing.
+async fn read_clients(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    registered: &BTreeSet<String>,
+) -> Result<(Vec<ClientSecret>, BTreeMap<String, Secret>), Error> {
+    let cluster = context.cluster;
+    let (clients, objects) =
+        Box::pin(cluster.client_secrets(&cluster.namespace, name, Some(registered))).await;
+    match clients.unknown_reason() {
+        Some(why) => Err(Error::new(Kind::Cluster, why)
+            .hint("client certificates need a Role from `kubectl zk rbac` without --ensemble")),
+        None => Ok((clients.found, objects)),
+    }
+}
+
+/// Chooses the client certificates to issue. Those of `tls client --secret` are renewed too.
+fn issuances<'a>(
+    declared: &'a BTreeMap<String, u32>,
+    clients: &'a [ClientSecret],
+    stored: &StoredCertificates,
+    now: i64,
+) -> Vec<Issuance<'a>> {
+    let missing = declared
+        .iter()
+        .filter(|(user, _)| clients.iter().all(|it| it.user != **user))
+        .map(|(user, &days)| Issuance {
+            user,
+            days,
+            replaces: None,
+            action: Action::Create,
+            reason: format!("days: {days}"),
+        });
+    let outdated = clients.iter().filter_map(|client| {
+        let ca = stored.client.ca.as_ref()?.certificate()?;
+        let days = declared
+            .get(&client.user)
+            .copied()
+            .or((!client.is_orphan).then(|| client.days()))?;
+        let (action, reason) = if let Some(problem) = stored.client_problem(client, now) {
+            (Action::Renew, format!("it {problem}"))
+        } else if client.lasts(days, ca) {
+            let due = client
+                .contents
+                .certificate()
+                .filter(|it| it.is_due(ca, now))?;
+            (
+                Action::Renew,
+                format!("it expires on {}", date(due.not_after)),
+            )
+        } else {
+            (Action::Update, format!("days: {} -> {days}", client.days()))
+        };
+        Some(Issuance {
+            user: &client.user,
+            days,
+            replaces: Some(client),
+            action,
+            reason,
+        })
+    });
+    missing.chain(outdated).collect()
+}
+
+async fn issue_clients(
+    context: &Context<'_>,
+    declaration: &Declaration,
+    secrets: &TlsSecrets,
+) -> Result<(), Error> {
+    let (cluster, ensemble) = (context.cluster, &declaration.ensemble);
+    let registered = cluster.registered_secrets(&ensemble.name).await?;
+    let (clients, objects) = read_clients(context, &ensemble.name, &registered).await?;
+    let (stored, now) = (secrets.certificates(ensemble), cluster.api_time());
+    for it in issuances(&declaration.client_certificates, &clients, &stored, now) {
+        let authority = require_authority(context, secrets, ensemble)?;
+        let issue = |trusted| ClientFiles::issue(&authority, it.user, it.days, trusted);
+        if let Some(client) = it.replaces {
+            // The write is conditional, so it cannot bring back the Secret of a user deleted meanwhile.
+            let existing = &objects[&client.name];
+            let renewed = issue(renewed_trust(&stored, client, now))?.stored_in(existing);
+            cluster.write_secret(Some(existing), &renewed).await?;
+            context.ui.status(&format!("renewed the client certificate in Secret {}; its clients must load it before the old one expires", client.name));
+        } else {
+            let name =
+                write_secret(context, ensemble, it.user, &issue(stored.client_trust())?).await?;
+            context
+                .ui
+                .status(&format!("issued the client certificate in Secret {name}"));
+        }
+    }
+    Ok(())
+}
+
+/// The identity lists the Secret until it is gone, so that an interrupted run finds it again.
+async fn delete(context: &Context<'_>, ensemble: &EnsembleName, name: &str) -> Result<(), Error> {
+    let cluster = context.cluster;
+    let existing: Option<Secret> = cluster.get(name).await?;
+    if let Some(secret) = existing.filter(|it| object_facts::is_ours(&it.metadata, ensemble)) {
+        cluster.delete_secret(&secret).await?;
+        context.ui.status(&format!("deleted Secret {name}"));
+    }
+    Ok(cluster
+        .register_secrets(ensemble, |names| names.retain(|it| it != name))
+        .await?)
+}
+
+/// Replacing a CA involves every client, so `apply` leaves it to a person.
+fn warn_of_authorities(context: &Context<'_>, name: &EnsembleName, stored: &StoredCertificates) {
+    let (ui, now) = (context.ui, context.cluster.api_time());
+    for domain in TrustDomain::ALL {
+        let (secrets, secret) = (stored.of(domain), domain.ca_secret(name));
+        let usable = secrets
+            .ca
+            .as_ref()
+            .filter(|it| it.ca_problem(now).is_none());
+        let expiry = usable.and_then(|ca| ca.trusted.iter().map(|it| it.not_after).min());
+        let (problem, advice, flag) = match expiry {
+            None => (
+                "is missing or unusable, so its certificates are not renewed".to_owned(),
+                "restore the Secret, or replace the CA",
+                "",
+            ),
+            Some(end) if CA_WARNING_SECONDS <= end - now && !secrets.lacks_cross_certificate() => {
+                continue;
+            }
+            Some(end) if secrets.retains_old_ca() => (
+                format!("still has an old CA, whose last day is {}", date(end)),
+                "once every client has restarted with new files",
+                " --drop-old-ca",
+            ),
+            Some(end) => (
+                format!(
+                    "has a CA that expires on {}, and no certificate can outlast it",
+                    date(end)
+                ),
+                "to replace the CAs",
+                " --ca",
+            ),
+        };
+        ui.warning(&format!("Secret {secret} {problem}"));
+        ui.hint(&context.in_namespace(&format!("{advice}: kubectl zk tls rotate {name}{flag}")));
+    }
+}

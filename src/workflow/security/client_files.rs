@@ -1,0 +1,163 @@
+//! Issues the files that a client needs, and stores them in its Secret.
+
+use k8s_openapi::api::core::v1::Secret;
+
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::security_state::TlsSecrets;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::certificate::CHAIN_KEY;
+use crate::ensemble::certificate::COMBINED_KEY;
+use crate::ensemble::certificate::Certificate;
+use crate::ensemble::certificate::PRIVATE_KEY;
+use crate::ensemble::certificate::TRUST_KEY;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::certificate::client_secret::ClientSecret;
+use crate::ensemble::certificate::client_secret::WITHOUT_USER;
+use crate::ensemble::certificate::to_pem;
+use crate::ensemble::observed::security_state::StoredCertificates;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::manifest::credential_secrets;
+use crate::manifest::credential_secrets::with_values;
+use crate::workflow::backup_schedule;
+use crate::workflow::security::certificate_issuer::Authority;
+use crate::workflow::security::required_secrets;
+
+/// It has no `Debug`, because it holds a key.
+pub(crate) struct ClientFiles {
+    trust: String,
+    pub(crate) certificate: String,
+    key: String,
+    combined: String,
+}
+
+/// Returns the client CA, if the servers' Secret trusts it.
+pub(crate) fn trusted_authority(
+    secrets: &TlsSecrets,
+    ensemble: &Ensemble,
+    now: i64,
+) -> Option<Authority> {
+    let client = secrets.certificates(ensemble).client;
+    let is_trusted = client.server?.trusted.contains(client.ca?.certificate()?);
+    Authority::load(secrets, &ensemble.name, TrustDomain::Client, now).filter(|_| is_trusted)
+}
+
+impl ClientFiles {
+    pub(crate) fn issue(
+        authority: &Authority,
+        user: &str,
+        days: u32,
+        trusted: Vec<&Certificate>,
+    ) -> Result<Self, Error> {
+        let issued = authority.issue_client(user, days)?;
+        Ok(Self {
+            trust: to_pem(trusted),
+            combined: issued.key.clone() + &issued.certificate,
+            certificate: issued.certificate,
+            key: issued.key,
+        })
+    }
+
+    pub(crate) fn by_name(&self) -> [(&str, &str); 4] {
+        [
+            (TRUST_KEY, &self.trust),
+            (CHAIN_KEY, &self.certificate),
+            (PRIVATE_KEY, &self.key),
+            (COMBINED_KEY, &self.combined),
+        ]
+    }
+
+    pub(crate) fn stored_in(&self, secret: &Secret) -> Secret {
+        with_values(secret, &self.by_name().map(|(key, text)| (key, Some(text))))
+    }
+}
+
+/// Like `trusted_authority`, but fails without one.
+pub(crate) fn require_authority(
+    context: &Context<'_>,
+    secrets: &TlsSecrets,
+    ensemble: &Ensemble,
+) -> Result<Authority, Error> {
+    trusted_authority(secrets, ensemble, context.cluster.api_time()).ok_or_else(|| {
+        let name = &ensemble.name;
+        Error::new(
+            Kind::Refused,
+            format!("ensemble {name} has no client CA that its servers trust"),
+        )
+        .hint(context.in_namespace(&format!("kubectl zk tls rotate {name}")))
+    })
+}
+
+/// Reads a client's Secret. Fails if an unrelated Secret has its name.
+pub(crate) async fn existing_secret(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    name: &str,
+) -> Result<Option<Secret>, Error> {
+    let existing: Option<Secret> = context.cluster.get(name).await?;
+    if existing
+        .as_ref()
+        .is_some_and(|it| !object_facts::is_ours(&it.metadata, &ensemble.name))
+    {
+        return Err(required_secrets::name_taken_error(
+            context,
+            &ensemble.name,
+            name,
+        ));
+    }
+    Ok(existing)
+}
+
+/// Returns the Secret's name.
+pub(crate) async fn write_secret(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    user: &str,
+    files: &ClientFiles,
+) -> Result<String, Error> {
+    let (cluster, name) = (
+        context.cluster,
+        ensemble.name.client_certificate_secret(user),
+    );
+    let existing = existing_secret(context, ensemble, &name).await?;
+    cluster
+        .register_secrets(&ensemble.name, |names| names.extend([name.clone()]))
+        .await?;
+    let empty = credential_secrets::empty_tls(ensemble, name.clone());
+    let registered = cluster.registered_secrets(&ensemble.name).await?;
+    let has_user = registered.contains(&ensemble.name.user_secret(user));
+    let mut secret = files.stored_in(existing.as_ref().unwrap_or(&empty));
+    let annotations = secret.metadata.annotations.get_or_insert_default();
+    annotations.insert(WITHOUT_USER.to_owned(), (!has_user).to_string());
+    cluster.write_secret(existing.as_ref(), &secret).await?;
+    Box::pin(backup_schedule::keep_working(
+        context,
+        Some(ensemble),
+        ensemble,
+    ))
+    .await;
+    Ok(name)
+}
+
+/// Unless the Secret of `--tls-secret` is flawless, the client may need a root that only it has.
+pub(crate) fn renewed_trust<'a>(
+    stored: &'a StoredCertificates,
+    client: &'a ClientSecret,
+    now: i64,
+) -> Vec<&'a Certificate> {
+    let mut trusted = stored.client_trust();
+    let is_flawless = stored
+        .presented()
+        .is_some_and(|it| it.load_problem.is_none() && it.rejection(now).is_none());
+    if stored.has_external && !is_flawless {
+        for earlier in &client.contents.trusted {
+            if !earlier.subject.contains(" client CA ")
+                && trusted.iter().all(|it| it.subject != earlier.subject)
+            {
+                trusted.push(earlier);
+            }
+        }
+    }
+    trusted
+}
