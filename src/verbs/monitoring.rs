@@ -12,20 +12,12 @@ use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::engine::manifest_output;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::labels::Labels;
-use crate::ensemble::intent::network_policy::PolicyMode;
-use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::Intent;
-use crate::ensemble::security::METRICS;
-use crate::ensemble::security::METRICS_PORT_TEXT;
-use crate::ensemble::service_address_drift::is_loopback;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::value_parsers;
-use crate::health::alerts::AlertTarget;
-use crate::manifest::credential_secrets;
 use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
@@ -37,6 +29,7 @@ use crate::view::monitoring::dashboard;
 use crate::view::monitoring::objects;
 use crate::view::monitoring::rules;
 use crate::view::monitoring::scrape;
+use crate::workflow::monitoring;
 
 pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "monitoring",
@@ -117,14 +110,8 @@ pub(crate) async fn run(context: &Context<'_>, args: MonitoringArgs) -> Result<E
     } else {
         None
     };
-    let target = AlertTarget {
-        namespace,
-        name: name.as_str(),
-        certificate_expiry,
-        max_buffer: max_buffer_errors::from_jvm_flags(&ensemble.jvm_flags)
-            .unwrap_or(max_buffer_errors::DEFAULT),
-    };
-    warn_of_obstacles(context, &ensemble);
+    let target = monitoring::alert_target(namespace, &ensemble, certificate_expiry);
+    monitoring::warn_of_obstacles(context, &ensemble);
     let file = match args.file {
         Some(PlainFile::PrometheusRules) => rules::rule_file(&target),
         Some(PlainFile::PrometheusScrape) => scrape::scrape_file(namespace, name),
@@ -167,29 +154,13 @@ async fn read_intent(context: &Context<'_>, name: &EnsembleName) -> Result<Ensem
     }
 }
 
-/// Returns the earliest expiry of the servers' certificates and their CAs. ZooKeeper has no metric for it.
+/// Warns if the expiry is unknown.
 async fn certificate_expiry(
     context: &Context<'_>,
     name: &EnsembleName,
 ) -> Result<Option<i64>, Error> {
-    let cluster = context.cluster;
-    let (expiry, why) = match cluster
-        .secrets(&cluster.namespace, TrustDomain::all_secrets(name))
-        .await
-    {
-        Ok(secrets) => (
-            secrets
-                .values()
-                .filter_map(|it| {
-                    Some(
-                        credential_secrets::certificates(it)
-                            .certificate()?
-                            .not_after,
-                    )
-                })
-                .min(),
-            "no Secret has a certificate",
-        ),
+    let (expiry, why) = match monitoring::certificate_expiry(context, name).await {
+        Ok(expiry) => (expiry, "no Secret has a certificate"),
         Err(fault) if fault.is_forbidden() => (None, "this right is missing: get secrets"),
         Err(fault) => return Err(fault.into()),
     };
@@ -199,38 +170,6 @@ async fn certificate_expiry(
         ));
     }
     Ok(expiry)
-}
-
-fn warn_of_obstacles(context: &Context<'_>, ensemble: &Ensemble) {
-    let (ui, name, port) = (context.ui, &ensemble.name, METRICS.1);
-    if ensemble.has_metrics_disabled() {
-        ui.warning(&format!(
-            "ensemble {name} has --metrics=false, so Prometheus has nothing to scrape"
-        ));
-    }
-    if ensemble.network_policy && ensemble.network_policy_mode == Some(PolicyMode::Isolated) {
-        ui.warning(&format!("the ensemble's NetworkPolicy is isolated, so another policy must admit Prometheus to port {port}"));
-    }
-    let is_obstacle = |key: &str, value: &str| match key {
-        "metricsProvider.className" => !value.contains("Prometheus"),
-        "metricsProvider.httpPort" => value != METRICS_PORT_TEXT,
-        "metricsProvider.httpHost" => is_loopback(value),
-        "metricsProvider.exportJvmInfo" => value != "true",
-        _ => false,
-    };
-    for (key, value) in ensemble
-        .config
-        .iter()
-        .filter(|(key, value)| is_obstacle(key, value))
-    {
-        ui.warning(&format!(
-            "with {key}={value}, Prometheus does not get all metrics from port {port}"
-        ));
-    }
-    if !ensemble.exports_metrics() {
-        let update = context.in_namespace(&format!("kubectl zk update {name} --metrics=true"));
-        ui.hint(&format!("to turn the metrics on: {update}"));
-    }
 }
 
 /// Warns of objects that no Prometheus would select, because prometheus-operator ignores those silently.

@@ -6,6 +6,7 @@ pub(crate) mod apply;
 pub(crate) mod backup_schedule;
 pub(crate) mod create;
 pub(crate) mod guard;
+pub(crate) mod monitoring;
 pub(crate) mod pod_admission;
 pub(crate) mod restore;
 pub(crate) mod scale;

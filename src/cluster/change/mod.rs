@@ -16,6 +16,7 @@ pub(crate) mod disk_move;
 pub(crate) mod disk_trial;
 pub(crate) mod external_edit_reversal;
 pub mod lease_and_fencing;
+pub(crate) mod monitoring_objects;
 pub(crate) mod pod_and_claim_deletion;
 pub(crate) mod prune_protection;
 pub(crate) mod quota_room;

@@ -13,7 +13,7 @@ use crate::view::monitoring::scrape;
 const OPERATOR_API: &str = "monitoring.coreos.com/v1";
 
 /// The label with the ensemble's name. The objects lack the ensemble's own labels, because the user manages them.
-const MONITORS: &str = "kubectl-zk/monitors";
+pub(crate) const MONITORS: &str = "kubectl-zk/monitors";
 
 pub(crate) fn object_labels(name: &EnsembleName, extra: &[(String, String)]) -> Labels {
     extra

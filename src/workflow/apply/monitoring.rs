@@ -1,1 +1,198 @@
-//! The part of `apply` for: monitoring.
+//! Writes and removes the objects that `monitoring` prints, as an ensemble file declares.
+
+use std::time::Duration;
+
+use serde_json::Value;
+
+use crate::cluster::change::monitoring_objects::Lookup;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::declaration::Action;
+use crate::ensemble::declaration::AppliedRecord;
+use crate::ensemble::declaration::Change;
+use crate::ensemble::declaration::Declaration;
+use crate::ensemble::intent::labels::Labels;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::rights::requirement::Need;
+use crate::rights::requirement::required;
+use crate::view::monitoring::objects;
+use crate::view::monitoring::objects::MONITORS;
+use crate::workflow::monitoring;
+
+/// The annotation with the declared labels as JSON. It marks the objects that `apply` wrote.
+const DECLARED_LABELS: &str = "kubectl-zk/declared-labels";
+
+const POD_MONITORS: &str = "podmonitors.monitoring.coreos.com";
+const RULES: &str = "prometheusrules.monitoring.coreos.com";
+const WHY: &str = "the monitoring objects";
+
+pub(crate) const NEEDS: &[Need] = &[
+    required(POD_MONITORS, "list", WHY),
+    required(POD_MONITORS, "create", WHY),
+    required(POD_MONITORS, "patch", WHY),
+    required(POD_MONITORS, "delete", WHY),
+    required(RULES, "list", WHY),
+    required(RULES, "create", WHY),
+    required(RULES, "patch", WHY),
+    required(RULES, "delete", WHY),
+    required("configmaps", "list", WHY),
+    required("configmaps", "create", WHY),
+    required("configmaps", "patch", WHY),
+    required("configmaps", "delete", WHY),
+];
+
+#[derive(Default)]
+struct Comparison {
+    writes: Vec<(Action, Value)>,
+    /// The objects whose CRD is not installed.
+    skipped: Vec<String>,
+}
+
+pub(crate) async fn changes(
+    context: &Context<'_>,
+    _seen: Option<&Observed>,
+    declaration: &Declaration,
+    record: Option<&AppliedRecord>,
+) -> Result<Vec<Change>, Error> {
+    if declaration.monitoring.is_none() && !record.is_some_and(|it| it.monitoring) {
+        return Ok(Vec::new());
+    }
+    let Comparison { writes, skipped } = compare(context, declaration).await?;
+    if !skipped.is_empty() {
+        context.ui.warning(&format!(
+            "skipping {}, because this cluster lacks the CRDs of prometheus-operator",
+            skipped.join(" and ")
+        ));
+        context.ui.hint(&context.in_namespace(&format!(
+            "for a plain Prometheus: kubectl zk monitoring {} --for prometheus-rules",
+            declaration.ensemble.name
+        )));
+    }
+    Ok(writes
+        .iter()
+        .map(|(action, document)| Change {
+            action: *action,
+            subject: subject(document),
+            detail: String::new(),
+        })
+        .collect())
+}
+
+/// Compares again, because an alert contains the expiry of certificates that may just have been issued.
+pub(crate) async fn apply(
+    context: &Context<'_>,
+    declaration: &Declaration,
+    changes: &[Change],
+    _timeout: Duration,
+) -> Result<(), Error> {
+    if declaration.monitoring.is_none() && changes.is_empty() {
+        return Ok(());
+    }
+    for (action, document) in compare(context, declaration).await?.writes {
+        if action == Action::Delete {
+            context.cluster.delete_monitoring_object(&document).await?;
+            context
+                .ui
+                .status(&format!("deleted {}", subject(&document)));
+        } else {
+            context.cluster.apply_monitoring_object(&document).await?;
+            context.ui.status(&format!("wrote {}", subject(&document)));
+        }
+    }
+    if declaration.monitoring.is_some() {
+        monitoring::warn_of_obstacles(context, &declaration.ensemble);
+    }
+    Ok(())
+}
+
+/// Returns the labels of the objects that `apply` wrote. Objects that the user applied stay the user's.
+pub(crate) async fn current(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<Option<Labels>, Error> {
+    let Some(ensemble) = seen.ensemble() else {
+        return Ok(None);
+    };
+    // Only the dashboard exists without the CRDs.
+    let [.., dashboard] = documents(context, ensemble, &Labels::new(), None);
+    Ok(match context.cluster.monitoring_object(&dashboard).await? {
+        Lookup::Found(live) => declared_labels(&live),
+        Lookup::Missing | Lookup::UnknownKind => None,
+    })
+}
+
+async fn compare(context: &Context<'_>, declaration: &Declaration) -> Result<Comparison, Error> {
+    let (ensemble, is_declared) = (&declaration.ensemble, declaration.monitoring.is_some());
+    let name = &ensemble.name;
+    let expiry = if is_declared && ensemble.security.tls.is_on() {
+        monitoring::certificate_expiry(context, name).await?
+    } else {
+        None
+    };
+    let labels = declaration.monitoring.clone().unwrap_or_default();
+    let mut result = Comparison::default();
+    for document in documents(context, ensemble, &labels, expiry) {
+        let action = match context.cluster.monitoring_object(&document).await? {
+            Lookup::Found(live) if !is_declared => declared_labels(&live).map(|_| Action::Delete),
+            _ if !is_declared => None,
+            Lookup::UnknownKind => {
+                result.skipped.push(subject(&document));
+                None
+            }
+            Lookup::Missing => Some(Action::Create),
+            Lookup::Found(live) if live["metadata"]["labels"][MONITORS] != name.as_str() => {
+                let object = subject(&document);
+                let text = format!("{object} exists, and does not belong to ensemble {name}");
+                let hint = format!("to see whose it is: kubectl describe {object}");
+                return Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&hint)));
+            }
+            Lookup::Found(live) => ["metadata", "spec", "data"]
+                .iter()
+                .any(|part| !contains(&live[part], &document[part]))
+                .then_some(Action::Update),
+        };
+        result.writes.extend(action.map(|it| (it, document)));
+    }
+    Ok(result)
+}
+
+fn documents(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    labels: &Labels,
+    expiry: Option<i64>,
+) -> [Value; 3] {
+    let target = monitoring::alert_target(&context.cluster.namespace, ensemble, expiry);
+    let all = objects::object_labels(&ensemble.name, &Vec::from_iter(labels.clone()));
+    objects::documents(&ensemble.name, &target, &all).map(|mut document| {
+        document["metadata"]["annotations"][DECLARED_LABELS] = json!(labels).to_string().into();
+        document
+    })
+}
+
+fn declared_labels(live: &Value) -> Option<Labels> {
+    serde_json::from_str(live["metadata"]["annotations"][DECLARED_LABELS].as_str()?).ok()
+}
+
+/// Whether `live` has every field of `desired`. The API server and other tools add more.
+fn contains(live: &Value, desired: &Value) -> bool {
+    match (live, desired) {
+        (_, Value::Object(fields)) => fields.iter().all(|(key, it)| contains(&live[key], it)),
+        (Value::Array(have), Value::Array(want)) => {
+            have.len() == want.len()
+                && have
+                    .iter()
+                    .zip(want)
+                    .all(|(have, want)| contains(have, want))
+        }
+        _ => live == desired,
+    }
+}
+
+fn subject(document: &Value) -> String {
+    let [kind, name] = [&document["kind"], &document["metadata"]["name"]]
+        .map(|it| it.as_str().unwrap_or_default());
+    format!("{}/{name}", kind.to_lowercase())
+}

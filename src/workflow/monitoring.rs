@@ -1,0 +1,75 @@
+//! Gathers what an ensemble's alerts depend on, and warns of settings that hide its metrics.
+
+use crate::cluster::Fault;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::intent::network_policy::PolicyMode;
+use crate::ensemble::max_buffer_errors;
+use crate::ensemble::security::METRICS;
+use crate::ensemble::security::METRICS_PORT_TEXT;
+use crate::ensemble::service_address_drift::is_loopback;
+use crate::health::alerts::AlertTarget;
+use crate::manifest::credential_secrets;
+
+pub(crate) fn alert_target<'a>(
+    namespace: &'a str,
+    ensemble: &'a Ensemble,
+    certificate_expiry: Option<i64>,
+) -> AlertTarget<'a> {
+    AlertTarget {
+        namespace,
+        name: ensemble.name.as_str(),
+        certificate_expiry,
+        max_buffer: max_buffer_errors::from_jvm_flags(&ensemble.jvm_flags)
+            .unwrap_or(max_buffer_errors::DEFAULT),
+    }
+}
+
+/// Returns the earliest expiry of the servers' certificates and their CAs. ZooKeeper has no metric for it.
+pub(crate) async fn certificate_expiry(
+    context: &Context<'_>,
+    name: &EnsembleName,
+) -> Result<Option<i64>, Fault> {
+    let cluster = context.cluster;
+    let secrets = cluster
+        .secrets(&cluster.namespace, TrustDomain::all_secrets(name))
+        .await?;
+    let contents = secrets.values().map(credential_secrets::certificates);
+    Ok(contents
+        .filter_map(|it| Some(it.certificate()?.not_after))
+        .min())
+}
+
+pub(crate) fn warn_of_obstacles(context: &Context<'_>, ensemble: &Ensemble) {
+    let (ui, name, port) = (context.ui, &ensemble.name, METRICS.1);
+    if ensemble.has_metrics_disabled() {
+        ui.warning(&format!(
+            "ensemble {name} has --metrics=false, so Prometheus has nothing to scrape"
+        ));
+    }
+    if ensemble.network_policy && ensemble.network_policy_mode == Some(PolicyMode::Isolated) {
+        ui.warning(&format!("the ensemble's NetworkPolicy is isolated, so another policy must admit Prometheus to port {port}"));
+    }
+    let is_obstacle = |key: &str, value: &str| match key {
+        "metricsProvider.className" => !value.contains("Prometheus"),
+        "metricsProvider.httpPort" => value != METRICS_PORT_TEXT,
+        "metricsProvider.httpHost" => is_loopback(value),
+        "metricsProvider.exportJvmInfo" => value != "true",
+        _ => false,
+    };
+    for (key, value) in ensemble
+        .config
+        .iter()
+        .filter(|(key, value)| is_obstacle(key, value))
+    {
+        ui.warning(&format!(
+            "with {key}={value}, Prometheus does not get all metrics from port {port}"
+        ));
+    }
+    if !ensemble.exports_metrics() {
+        let update = context.in_namespace(&format!("kubectl zk update {name} --metrics=true"));
+        ui.hint(&format!("to turn the metrics on: {update}"));
+    }
+}
