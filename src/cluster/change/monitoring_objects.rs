@@ -9,6 +9,7 @@ use kube::api::ListParams;
 use kube::api::Patch;
 use kube::api::PatchParams;
 use serde_json::Value;
+use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;

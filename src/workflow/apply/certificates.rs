@@ -23,9 +23,6 @@ use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::certificates::Rotation;
-use crate::rights::requirement::Need;
-use crate::rights::requirement::optional;
-use crate::rights::requirement::required;
 use crate::workflow::security::certificate_rotation::CertificateRun;
 use crate::workflow::security::certificate_rotation::simulate;
 use crate::workflow::security::client_files::ClientFiles;
@@ -36,27 +33,6 @@ use crate::workflow::security::client_files::write_secret;
 
 /// The time before a CA's expiry from which `apply` warns. Every client must restart within it.
 const CA_WARNING_SECONDS: i64 = 180 * DAY_SECONDS;
-
-pub(crate) const NEEDS: &[Need] = &[
-    required(
-        "services",
-        "list",
-        "the addresses that the certificate must name",
-    ),
-    required("secrets", "get", "the certificates and keys"),
-    required("secrets", "create", "a client's certificate"),
-    required("secrets", "patch", "a renewed certificate"),
-    required(
-        "secrets",
-        "delete",
-        "a client certificate that the file no longer declares",
-    ),
-    optional(
-        "pods",
-        "patch",
-        "makes the kubelet update mounted Secrets at once",
-    ),
-];
 
 /// A client certificate to issue.
 struct Issuance<'a> {

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use serde_json::Value;
+use serde_json::json;
 
 use crate::cluster::change::monitoring_objects::Lookup;
 use crate::engine::Context;
@@ -15,33 +16,12 @@ use crate::ensemble::declaration::Declaration;
 use crate::ensemble::intent::labels::Labels;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::rights::requirement::Need;
-use crate::rights::requirement::required;
 use crate::view::monitoring::objects;
 use crate::view::monitoring::objects::MONITORS;
 use crate::workflow::monitoring;
 
 /// The annotation with the declared labels as JSON. It marks the objects that `apply` wrote.
 const DECLARED_LABELS: &str = "kubectl-zk/declared-labels";
-
-const POD_MONITORS: &str = "podmonitors.monitoring.coreos.com";
-const RULES: &str = "prometheusrules.monitoring.coreos.com";
-const WHY: &str = "the monitoring objects";
-
-pub(crate) const NEEDS: &[Need] = &[
-    required(POD_MONITORS, "list", WHY),
-    required(POD_MONITORS, "create", WHY),
-    required(POD_MONITORS, "patch", WHY),
-    required(POD_MONITORS, "delete", WHY),
-    required(RULES, "list", WHY),
-    required(RULES, "create", WHY),
-    required(RULES, "patch", WHY),
-    required(RULES, "delete", WHY),
-    required("configmaps", "list", WHY),
-    required("configmaps", "create", WHY),
-    required("configmaps", "patch", WHY),
-    required("configmaps", "delete", WHY),
-];
 
 #[derive(Default)]
 struct Comparison {

@@ -25,10 +25,6 @@ use crate::manifest::scheduled_backup_access::secrets_to_save;
 use crate::manifest::scheduled_backup_objects::inherited_settings_checksum;
 use crate::manifest::scheduled_backup_record::encrypts;
 use crate::manifest::scheduled_backup_record::schedule_flags;
-use crate::rights::requirement::DISKS;
-use crate::rights::requirement::Need;
-use crate::rights::requirement::optional;
-use crate::rights::requirement::required;
 use crate::workflow::backup_schedule::job_image::JobImage;
 use crate::workflow::backup_schedule::job_image::RELEASE_IMAGE;
 use crate::workflow::backup_schedule::objects::documents;
@@ -42,35 +38,6 @@ const IMAGE_VARIABLE: &str = "KUBECTL_ZK_IMAGE";
 /// The CronJob's annotation with a checksum of the settings that it took from the ensemble.
 /// Admission webhooks often edit those fields, so they cannot be compared directly.
 const INHERITED: &str = "kubectl-zk/inherited-settings";
-
-const ROLES: &str = "roles.rbac.authorization.k8s.io";
-const BINDINGS: &str = "rolebindings.rbac.authorization.k8s.io";
-const WHY: &str = "the backup schedule";
-
-/// The permissions for a schedule, besides those that it grants to its jobs.
-pub(crate) const NEEDS: &[Need] = &[
-    required("cronjobs.batch", "get", WHY),
-    required("cronjobs.batch", "create", WHY),
-    required("cronjobs.batch", "patch", WHY),
-    required("cronjobs.batch", "delete", WHY),
-    required("configmaps", "get", WHY),
-    required("configmaps", "create", WHY),
-    required("configmaps", "patch", WHY),
-    required("configmaps", "delete", WHY),
-    required("serviceaccounts", "get", WHY),
-    required("serviceaccounts", "create", WHY),
-    required("serviceaccounts", "patch", WHY),
-    required("serviceaccounts", "delete", WHY),
-    required(ROLES, "get", WHY),
-    required(ROLES, "create", WHY),
-    required(ROLES, "patch", WHY),
-    required(ROLES, "delete", WHY),
-    required(BINDINGS, "get", WHY),
-    required(BINDINGS, "create", WHY),
-    required(BINDINGS, "patch", WHY),
-    required(BINDINGS, "delete", WHY),
-    optional(DISKS, "get", "whether the claim for the backups exists"),
-];
 
 pub(crate) async fn changes(
     context: &Context<'_>,
