@@ -74,7 +74,7 @@ async fn default_cpu_request(
     Ok(request.unwrap_or_default())
 }
 
-async fn fit_cpu_request(
+pub(crate) async fn fit_cpu_request(
     context: &Context<'_>,
     ensemble: &Ensemble,
 ) -> Result<Option<Quantity>, Fault> {

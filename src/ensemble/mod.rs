@@ -13,6 +13,7 @@ pub(crate) mod data_profile;
 pub(crate) mod declaration;
 pub mod diff;
 mod disk_move;
+pub(crate) mod file_defaults;
 pub mod formatting;
 pub mod intent;
 pub(crate) mod java_properties;

@@ -1,0 +1,144 @@
+//! The values of the fields that an ensemble file omits. They are chosen once and recorded, so that
+//! neither a newer plugin nor a change in the cluster alters what a file means.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+use serde::Serialize;
+use serde_json::Map;
+use serde_json::Value;
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::Quantity;
+use crate::ensemble::declaration::AppliedRecord;
+use crate::ensemble::intent::DEFAULT_IMAGE;
+use crate::ensemble::intent::Storage;
+use crate::ensemble::intent::network_policy::PolicyMode;
+use crate::ensemble::intent::placement::DEFAULT_USER;
+
+/// The content of [`AppliedRecord::defaults`]. An optional default is forgotten while the file
+/// states its field, and is chosen anew when the field is removed.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct FileDefaults {
+    pub(crate) image: Option<String>,
+    pub(crate) storage_class: Option<String>,
+    pub(crate) requests: Option<Requests>,
+    pub(crate) policy: Option<Policy>,
+    /// All other defaults, in the stored form of an intent.
+    #[serde(flatten)]
+    intent: Map<String, Value>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Requests {
+    pub(crate) cpu: Option<Quantity>,
+}
+
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Policy {
+    enabled: bool,
+    pub(crate) mode: Option<PolicyMode>,
+}
+
+impl Policy {
+    pub(crate) fn of(ensemble: &Ensemble) -> Self {
+        Self {
+            enabled: ensemble.network_policy,
+            mode: ensemble.network_policy_mode,
+        }
+    }
+}
+
+impl FileDefaults {
+    /// Returns the recorded defaults. Without a record, those that vary between plugin versions and
+    /// clusters are the ensemble's present values.
+    pub(crate) fn of(
+        current: &Ensemble,
+        record: Option<&AppliedRecord>,
+    ) -> serde_json::Result<Self> {
+        let mut defaults: Self = match record.filter(|it| !it.defaults.is_empty()) {
+            Some(record) => serde_json::from_value(serde_json::to_value(&record.defaults)?)?,
+            None => Self::first(current)?,
+        };
+        if let Some(cpu) = &current.defaults().cpu {
+            defaults.requests = Some(Requests {
+                cpu: Some(cpu.clone()),
+            });
+        }
+        Ok(defaults)
+    }
+
+    fn first(current: &Ensemble) -> serde_json::Result<Self> {
+        let usual = serde_json::to_value(Ensemble::recommended(current.name.clone()))?;
+        let mut intent: Map<String, Value> = serde_json::from_value(usual)?;
+        intent.retain(|key, _| !["name", "image", "defaults"].contains(&key.as_str()));
+        Ok(Self {
+            image: Some(current.image.clone()),
+            storage_class: current.named_storage_class().map(str::to_owned),
+            requests: current.cpu.is_none().then_some(Requests { cpu: None }),
+            policy: Some(Policy::of(current)),
+            intent,
+        })
+    }
+
+    pub(crate) fn to_record(&self) -> serde_json::Result<BTreeMap<String, Value>> {
+        let mut fields: BTreeMap<String, Value> =
+            serde_json::from_value(serde_json::to_value(self)?)?;
+        fields.retain(|_, value| !value.is_null());
+        Ok(fields)
+    }
+
+    /// Returns the settings that an empty `spec` means for this ensemble.
+    pub(crate) fn base(&self, current: &Ensemble) -> serde_json::Result<Ensemble> {
+        let mut intent = Value::Object(self.intent.clone());
+        intent["name"] = current.name.as_str().into();
+        intent["image"] = self.image.as_deref().unwrap_or(DEFAULT_IMAGE).into();
+        let mut base: Ensemble = serde_json::from_value(intent)?;
+        if let Storage::Claim { class, .. } = &mut base.storage {
+            class.clone_from(&self.storage_class);
+        }
+        let policy = self.policy.unwrap_or_default();
+        (base.network_policy, base.network_policy_mode) = (policy.enabled, policy.mode);
+        base.defaults_mut().clone_from(current.defaults());
+        base.defaults_mut().cpu = self.requests.clone().and_then(|it| it.cpu);
+        // The user cannot change, and either default may have suited the cluster.
+        if matches!(current.placement.run_as_user, None | Some(DEFAULT_USER)) {
+            base.placement.run_as_user = current.placement.run_as_user;
+        }
+        // Ensembles of earlier releases have no delay, which no field can express.
+        if current.shutdown_delay_seconds.is_none() {
+            base.shutdown_delay_seconds = None;
+        }
+        Ok(base)
+    }
+}
+
+impl Ensemble {
+    /// Returns the class of the disks, unless it is left to the cluster.
+    pub(crate) fn named_storage_class(&self) -> Option<&str> {
+        match &self.storage {
+            Storage::Claim { class, .. } => class.as_deref(),
+            Storage::Ephemeral => None,
+        }
+    }
+
+    /// Takes over the parts of the intent that no file describes.
+    pub(crate) fn keep_history_of(&mut self, current: &Self) {
+        self.founders = if self.roles() == current.roles() {
+            current.founders
+        } else {
+            current.scaled(self.replicas, self.observers).founders
+        };
+        self.adoption.clone_from(&current.adoption);
+        if self.security.has_sasl() && current.security.has_sasl() {
+            self.security
+                .sasl_users
+                .clone_from(&current.security.sasl_users);
+        }
+        // Equal quantities may differ in their notation.
+        if self == current {
+            self.clone_from(current);
+        }
+    }
+}
