@@ -177,15 +177,8 @@ pub(crate) fn dns_name(text: &str) -> Result<String, String> {
     Err("expected a DNS name, such as cluster.local".to_owned())
 }
 
-/// `KEY`, `KEY=VALUE`, `KEY:EFFECT`, `KEY=VALUE:EFFECT` or `*`.
+/// `KEY`, `KEY=VALUE`, `KEY:EFFECT`, `KEY=VALUE:EFFECT`, `*` or `*:EFFECT`.
 pub(crate) fn toleration(text: &str) -> Result<Toleration, String> {
-    if text == "*" {
-        return Ok(Toleration {
-            key: None,
-            value: None,
-            effect: None,
-        });
-    }
     let (taint, effect) = match text.split_once(':') {
         Some((taint, effect)) => (taint, Some(effect)),
         None => (text, None),
@@ -202,7 +195,7 @@ pub(crate) fn toleration(text: &str) -> Result<Toleration, String> {
         return Err("a taint needs a key".to_owned());
     }
     Ok(Toleration {
-        key: Some(key.to_owned()),
+        key: (taint != "*").then(|| key.to_owned()),
         value: value.map(str::to_owned),
         effect: effect.map(str::to_owned),
     })

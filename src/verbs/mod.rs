@@ -11,6 +11,7 @@ pub mod create;
 pub mod delete;
 pub mod diff;
 pub mod exec;
+pub(crate) mod export;
 pub mod logs;
 pub(crate) mod monitoring;
 pub mod rbac;
@@ -53,6 +54,7 @@ pub(crate) enum Command {
     Top(top::TopArgs),
     Monitoring(monitoring::MonitoringArgs),
     Report(report::ReportArgs),
+    Export(export::ExportArgs),
     Backup(Box<backup::BackupArgs>),
     Scale(Box<scale::ScaleArgs>),
     Restart(Box<restart::RestartArgs>),
@@ -93,6 +95,7 @@ pub const ALL: &[&VerbSpec] = &[
     &top::VERB,
     &monitoring::VERB,
     &report::VERB,
+    &export::VERB,
     &backup::VERB,
     &scale::VERB,
     &restart::VERB,
@@ -134,6 +137,7 @@ impl Command {
             Self::Top(_) => &top::VERB,
             Self::Monitoring(_) => &monitoring::VERB,
             Self::Report(_) => &report::VERB,
+            Self::Export(_) => &export::VERB,
             Self::Backup(args) => backup::spec(args),
             Self::Scale(_) => &scale::VERB,
             Self::Restart(_) => &restart::VERB,
@@ -177,6 +181,7 @@ impl Command {
             Self::Top(args) => Some(&mut args.name),
             Self::Monitoring(args) => Some(&mut args.name),
             Self::Report(args) => Some(&mut args.name),
+            Self::Export(args) => Some(&mut args.name),
             Self::Diff(args) => Some(&mut args.name),
             Self::ConnectionString(args) => Some(&mut args.name),
             _ => None,
@@ -209,6 +214,7 @@ impl Command {
             Self::Top(args) => Box::pin(top::run(&context.await?, args)).await,
             Self::Monitoring(args) => Box::pin(monitoring::run(&context.await?, args)).await,
             Self::Report(args) => Box::pin(report::run(&context.await?, args)).await,
+            Self::Export(args) => Box::pin(export::run(&context.await?, args)).await,
             Self::Scale(args) => Box::pin(scale::run(&context.await?, *args)).await,
             Self::Restart(args) => Box::pin(restart::run(&context.await?, *args)).await,
             Self::Update(args) => Box::pin(update::run(&context.await?, *args)).await,

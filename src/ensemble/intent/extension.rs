@@ -24,7 +24,7 @@ pub struct IntentExtension {
     #[serde(skip_serializing_if = "RecordedDefaults::is_empty")]
     pub(super) defaults: RecordedDefaults,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub(super) metrics_disabled: bool,
+    pub(crate) metrics_disabled: bool,
 }
 
 /// The defaults with which an ensemble was created. Flags override them.

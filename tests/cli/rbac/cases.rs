@@ -78,6 +78,7 @@ const MONITORING: [Case; 2] = [
     on("--tls", "monitoring zk -o name"),
 ];
 const REPORT: [Case; 1] = [on("", "report zk -o /dev/null")];
+const EXPORT: [Case; 1] = [after("", with_user, "export zk")];
 const BACKUP: [Case; 2] = [
     on("", "backup zk -o /dev/null"),
     on("", "backup other -o -"),
@@ -177,6 +178,7 @@ pub(super) fn cases(verb: &str) -> &'static [Case] {
         "top" => &TOP,
         "monitoring" => &MONITORING,
         "report" => &REPORT,
+        "export" => &EXPORT,
         "backup" => &BACKUP,
         "scale" => &SCALE,
         "restart" => &RESTART,

@@ -102,6 +102,7 @@ hold! {
     of_top: "top",
     of_monitoring: "monitoring",
     of_report: "report",
+    of_export: "export",
     of_backup: "backup",
     of_scale: "scale",
     of_restart: "restart",

@@ -1,0 +1,163 @@
+//! `export`: prints the ensemble file that declares an ensemble as it is.
+
+mod fields;
+
+use clap::Args;
+use clap::ValueEnum;
+use serde_json::json;
+
+use crate::engine::Context;
+use crate::engine::ensemble_lookup::require_managed;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::declaration::Declaration;
+use crate::ensemble::file_defaults::FileDefaults;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::error::Kind;
+use crate::flags::ensemble_file::API_VERSION;
+use crate::flags::ensemble_file::KIND;
+use crate::flags::ensemble_file::Spec;
+use crate::flags::value_parsers;
+use crate::rights::requirement::BUDGETS;
+use crate::rights::requirement::DISKS;
+use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::STATEFUL_SETS;
+use crate::rights::requirement::optional;
+use crate::rights::requirement::required;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::VerbSpec;
+use crate::ui::format::serialize;
+use crate::view::redact;
+use crate::workflow::apply::certificates;
+use crate::workflow::apply::desired;
+use crate::workflow::apply::monitoring;
+use crate::workflow::apply::schedule;
+use crate::workflow::apply::users;
+
+const WHY_CONNECT: &str = "the users' paths, from the ACLs";
+
+pub(crate) const VERB: VerbSpec = VerbSpec {
+    name: "export",
+    group: Group::Look,
+    place: 3,
+    examples: &[
+        (
+            "Print the file of an ensemble, to keep it in Git",
+            "export zk",
+        ),
+        ("Print it as JSON", "export zk -o json"),
+    ],
+    needs: &[
+        required("pods", "list", "the servers"),
+        required("configmaps", "list", "the intent"),
+        required(STATEFUL_SETS, "list", "the existing servers"),
+        required(DISKS, "list", "whether everything can be seen"),
+        required("services", "list", "whether everything can be seen"),
+        required(BUDGETS, "list", "whether everything can be seen"),
+        required("secrets", "get", "the users and client certificates"),
+        optional(PORT_FORWARD, "get", WHY_CONNECT),
+        optional(PORT_FORWARD, "create", WHY_CONNECT),
+    ],
+    formats: &["json", "yaml"],
+};
+
+/// Print an ensemble as a file for `apply -f`
+///
+/// The file has the image, the settings that differ from the defaults, the users, the client
+/// certificates, the backup schedule and monitoring. Passwords and keys stay in their Secrets.
+#[derive(Args, Debug)]
+pub(crate) struct ExportArgs {
+    /// Name of the ensemble
+    #[arg(value_parser = value_parsers::ensemble_or_member)]
+    pub(crate) name: EnsembleName,
+    /// Output format
+    #[arg(
+        short = 'o',
+        long,
+        value_enum,
+        default_value = "yaml",
+        value_name = "FORMAT"
+    )]
+    output: FileFormat,
+}
+
+#[derive(Clone, Copy, Debug, ValueEnum)]
+enum FileFormat {
+    Json,
+    Yaml,
+}
+
+pub(crate) async fn run(context: &Context<'_>, args: ExportArgs) -> Result<Exit, Error> {
+    let name = &args.name;
+    let seen = require_managed(context, name, "export").await?;
+    let state = Declaration {
+        ensemble: goal(context, &seen)?,
+        users: Box::pin(users::current(context, &seen)).await?,
+        client_certificates: Box::pin(certificates::current(context, &seen)).await?,
+        backup: Box::pin(schedule::current(context, &seen)).await?,
+        monitoring: Box::pin(monitoring::current(context, &seen)).await?,
+    };
+    let base = FileDefaults::of(&state.ensemble, seen.applied_record())
+        .and_then(|it| it.base(&state.ensemble))
+        .map_err(|error| desired::unreadable_defaults(context, name, error))?;
+    let spec = fields::spec(&state, &base)?;
+    let file =
+        json!({"apiVersion": API_VERSION, "kind": KIND, "metadata": {"name": name}, "spec": spec});
+    context.ui.data(&match args.output {
+        FileFormat::Json => serialize::json(&file)?,
+        FileFormat::Yaml => serialize::yaml(&file)?,
+    })?;
+    if let Some(problem) = round_trip_problem(&spec, base, &state.ensemble) {
+        context.ui.warning(&problem);
+    }
+    for field in ["jvmFlags", "config", "podTemplate"] {
+        let value = &file["spec"][field];
+        let mut redacted = value.clone();
+        redact::object(&mut redacted);
+        if redacted != *value {
+            context.ui.warning(&format!("spec.{field} has a literal value that may be confidential; check it before you commit the file"));
+        }
+    }
+    Ok(Exit::Success)
+}
+
+/// Returns the intent as it is at the end of any TLS migration.
+fn goal(context: &Context<'_>, seen: &Observed) -> Result<Ensemble, Error> {
+    let name = &seen.name;
+    let refuse = |why: &str, hint: String| {
+        let text = format!("cannot export ensemble {name}: {why}");
+        Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&hint)))
+    };
+    let Some(mut ensemble) = seen.ensemble().cloned() else {
+        return refuse(
+            "its intent cannot be read",
+            format!("kubectl get configmap {} -o yaml", name.intent()),
+        );
+    };
+    if let Some(adoption) = ensemble.adoption.as_ref().filter(|it| it.is_in_progress()) {
+        return refuse(
+            "its adoption is unfinished, and may still change its settings",
+            format!("finish that first: {}", adoption.command(name)),
+        );
+    }
+    *ensemble.security = ensemble.security.at_goal();
+    Ok(ensemble)
+}
+
+/// An earlier release or a manual edit may have stored a value that no file can state.
+fn round_trip_problem(spec: &Spec, base: Ensemble, current: &Ensemble) -> Option<String> {
+    match desired::declare(spec, base, current) {
+        Ok(declared) => {
+            let differences = current.differences(&declared.ensemble);
+            let fields: Vec<String> = differences.into_iter().map(|it| it.field).collect();
+            (!fields.is_empty())
+                .then(|| format!("applying this file would change {}", fields.join(", ")))
+        }
+        Err(error) => Some(format!(
+            "edit the file before you apply it: {}",
+            error.message
+        )),
+    }
+}
