@@ -7,6 +7,7 @@ pub(crate) mod detailed_inspection;
 pub(crate) mod driver;
 pub(crate) mod ensemble_lookup;
 pub(crate) mod executor;
+pub(crate) mod file_warning;
 pub(crate) mod four_letter;
 pub(crate) mod id_generation;
 pub(crate) mod invocation;

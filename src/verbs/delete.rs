@@ -14,6 +14,7 @@ use crate::engine::Context;
 use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::ensemble_lookup::not_found;
 use crate::engine::ensemble_lookup::unless_deleted;
+use crate::engine::file_warning::warn_of_recreation;
 use crate::engine::lease;
 use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
@@ -157,6 +158,7 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
         lease::check_conflict(context, seen, &goal, &attempt).await?;
         check_adoption(context, seen)?;
         require_data_retained(context, seen, args.delete_data, &attempt).await?;
+        warn_of_recreation(context, seen);
     }
     let has_schedule = seen.as_ref().is_some_and(Observed::has_backup_schedule);
     let (going, staying): (Vec<_>, Vec<_>) = objects.into_iter().partition(goes);

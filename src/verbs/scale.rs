@@ -6,6 +6,7 @@ use clap::Args;
 
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
+use crate::engine::file_warning::warn_if_declared;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Size;
@@ -166,6 +167,12 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
     let goal = goal(&args, &first);
     if let Some(advice) = goal.voters.even_size_warning() {
         context.ui.warning(&advice);
+    }
+    if first
+        .ensemble()
+        .is_some_and(|it| it.roles() != goal.roles())
+    {
+        warn_if_declared(context, &first);
     }
     let options = ScaleOptions {
         name: args.name,

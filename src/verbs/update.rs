@@ -6,6 +6,7 @@ mod desired_state;
 
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
+use crate::engine::file_warning::warn_if_declared;
 use crate::engine::rolling_flags::warn_of_drift;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -180,6 +181,9 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         check_release(&desired.image)?;
     }
     advise(context, &first, &desired);
+    if first.ensemble() != Some(&desired) {
+        warn_if_declared(context, &first);
+    }
     if !args.force_conflicts {
         // The update restores removed fields, so they need no warning.
         warn_of_drift(context, &first, |it| it.id != REMOVED_FIELD.id);
