@@ -1,1 +1,446 @@
-//! The part of `apply` for: users.
+//! Gives an ensemble the users that its file declares, and their paths.
+//!
+//! Servers read SASL users only when they start. So the passwords are stored first, one create or
+//! update loads them all, and the workflow of `user` then has no server left to restart. An existing
+//! password is never changed.
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use k8s_openapi::api::core::v1::Secret;
+
+use crate::cluster::observe::user_logins::summarize;
+use crate::engine::Context;
+use crate::engine::ensemble_lookup::require_managed;
+use crate::engine::id_generation::new_password;
+use crate::ensemble::Chroot;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::announcement::ChangeDetail;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::user_goal::UserAction;
+use crate::ensemble::announcement::user_goal::UserGoal;
+use crate::ensemble::declaration::Action;
+use crate::ensemble::declaration::AppliedRecord;
+use crate::ensemble::declaration::Change;
+use crate::ensemble::declaration::Declaration;
+use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::ensemble::observed::user_logins::PasswordRotation;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
+use crate::manifest::credential_secrets;
+use crate::manifest::credential_secrets::PASSWORD_REVISION;
+use crate::manifest::identity_secret;
+use crate::manifest::identity_secret::PASSWORD;
+use crate::manifest::user_records;
+use crate::plan::user::SaslState;
+use crate::plan::user::UserState;
+use crate::plan::user::predict;
+use crate::workflow::user;
+use crate::workflow::user::account::UserChange;
+use crate::workflow::user::account::require_username;
+use crate::workflow::user::paths;
+
+/// Returns the users to create, to give a path to, and to delete. Changes nothing.
+pub(crate) async fn changes(
+    context: &Context<'_>,
+    seen: Option<&Observed>,
+    declaration: &Declaration,
+    _: Option<&AppliedRecord>,
+) -> Result<Vec<Change>, Error> {
+    let roster = Roster::read(context, seen, declaration).await?;
+    let goals = Box::pin(roster.goals(context)).await?;
+    let users: BTreeSet<&str> = goals.iter().map(|it| it.user.as_str()).collect();
+    let change = |user: &str| {
+        let own = goals.iter().filter(|it| it.user == user);
+        let paths: Vec<&str> = own.filter_map(UserGoal::path).collect();
+        Change {
+            action: match (declaration.users.contains_key(user), roster.exists(user)) {
+                (false, _) => Action::Delete,
+                (true, false) => Action::Create,
+                (true, true) => Action::Update,
+            },
+            subject: subject(user),
+            detail: if paths.is_empty() {
+                String::new()
+            } else {
+                format!("access to {}", paths.join(", "))
+            },
+        }
+    };
+    Ok(users.into_iter().map(change).collect())
+}
+
+/// Returns the declared ensemble with the SASL users that its servers must load. Changes nothing.
+pub(crate) async fn intent(
+    context: &Context<'_>,
+    seen: Option<&Observed>,
+    declaration: &Declaration,
+) -> Result<Ensemble, Error> {
+    if !declaration.ensemble.security.has_sasl() {
+        return Ok(declaration.ensemble.clone());
+    }
+    Ok(Roster::read(context, seen, declaration).await?.intent())
+}
+
+/// Like `intent`, but also stores the passwords that the servers will need.
+pub(crate) async fn prepare(
+    context: &Context<'_>,
+    seen: Option<&Observed>,
+    declaration: &Declaration,
+    changes: &[Change],
+) -> Result<Ensemble, Error> {
+    if changes.is_empty() || !declaration.ensemble.security.has_sasl() {
+        return intent(context, seen, declaration).await;
+    }
+    let roster = Roster::read(context, seen, declaration).await?;
+    Box::pin(roster.store_passwords(context)).await?;
+    Ok(roster.intent())
+}
+
+/// Completes the changes, once the servers run the intent that `prepare` returned.
+pub(crate) async fn apply(
+    context: &Context<'_>,
+    declaration: &Declaration,
+    changes: &[Change],
+    timeout: Duration,
+) -> Result<(), Error> {
+    if changes.is_empty() {
+        return Ok(());
+    }
+    let seen = require_managed(context, &declaration.ensemble.name, "manage the users of").await?;
+    let roster = Roster::read(context, Some(&seen), declaration).await?;
+    let is_planned = |action, user: &str| {
+        changes
+            .iter()
+            .any(|it| it.action == action && it.subject == subject(user))
+    };
+    let mut goals = Box::pin(roster.goals(context)).await?;
+    // Nobody has agreed to delete a user that was created in the meantime.
+    goals.retain(|it| it.action != UserAction::Delete || is_planned(Action::Delete, &it.user));
+    for user in declaration.users.keys() {
+        // The rollout has listed such a user, but has not tried its login.
+        if is_planned(Action::Create, user) && goals.iter().all(|it| it.user != *user) {
+            goals.push(goal(user, UserAction::Create(None)));
+        }
+    }
+    Box::pin(roster.store_passwords(context)).await?;
+    for goal in goals {
+        run(context, &seen, goal, timeout).await?;
+    }
+    Ok(())
+}
+
+/// Whether this is a kind of change that `apply` makes to users.
+pub(crate) fn is_own_change(goal: &ChangeGoal) -> bool {
+    own_goal(goal).is_some()
+}
+
+/// Finishes the announced creation or deletion of a user, if there is one.
+pub(crate) async fn resume(
+    context: &Context<'_>,
+    seen: &Observed,
+    timeout: Duration,
+) -> Result<(), Error> {
+    match seen.change.as_ref().and_then(|it| own_goal(&it.aim)) {
+        Some(goal) => run(context, seen, goal, timeout).await,
+        None => Ok(()),
+    }
+}
+
+/// Returns the users, with the paths that their ACLs reveal.
+pub(crate) async fn current(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<BTreeMap<String, Vec<Chroot>>, Error> {
+    let identity: Option<Secret> = context.cluster.get(&seen.name.identity()).await?;
+    let identity = identity.unwrap_or_default();
+    let names =
+        &listed(&seen.name, Some(seen), &identity) - &user_records::deleting_users(&identity);
+    let mut users: BTreeMap<_, _> = names.into_iter().map(|it| (it, Vec::new())).collect();
+    if let Some(ensemble) = seen.ensemble().filter(|_| !users.is_empty())
+        && let Err(error) = Box::pin(paths::find(context, seen, ensemble, &mut users)).await
+    {
+        context
+            .ui
+            .warning(&format!("paths of the users may be missing: {error}"));
+    }
+    Ok(users)
+}
+
+fn subject(user: &str) -> String {
+    format!("user/{user}")
+}
+
+fn goal(user: &str, action: UserAction) -> UserGoal {
+    UserGoal {
+        user: user.to_owned(),
+        action,
+    }
+}
+
+fn own_goal(goal: &ChangeGoal) -> Option<UserGoal> {
+    match goal.detail() {
+        ChangeDetail::User(goal)
+            if matches!(goal.action, UserAction::Create(_) | UserAction::Delete) =>
+        {
+            Some(goal)
+        }
+        _ => None,
+    }
+}
+
+async fn run(
+    context: &Context<'_>,
+    seen: &Observed,
+    goal: UserGoal,
+    timeout: Duration,
+) -> Result<(), Error> {
+    let change = UserChange {
+        name: seen.name.clone(),
+        goal,
+        dry_run: DryRun::None,
+        force_conflicts: false,
+        timeout,
+    };
+    Box::pin(user::run_declared(context, &change)).await
+}
+
+/// Returns the users that the identity or the intent lists, except the plugin's own.
+fn listed(name: &EnsembleName, seen: Option<&Observed>, identity: &Secret) -> BTreeSet<String> {
+    let secrets = identity_secret::registered(identity);
+    let loaded = seen.and_then(Observed::ensemble).into_iter();
+    let loaded = loaded.flat_map(|it| it.security.sasl_users.keys().cloned());
+    let registered = secrets.iter().filter_map(|it| name.user_of_secret(it));
+    registered
+        .chain(loaded)
+        .filter(|it| it != PLUGIN_USER)
+        .collect()
+}
+
+/// What exists of the declared users. It has passwords, and so no `Debug`.
+struct Roster<'a> {
+    seen: Option<&'a Observed>,
+    declaration: &'a Declaration,
+    listed: BTreeSet<String>,
+    deleting: BTreeSet<String>,
+    secrets: BTreeMap<String, Secret>,
+}
+
+impl<'a> Roster<'a> {
+    /// Fails if the Secret of a declared user cannot be used.
+    async fn read(
+        context: &Context<'_>,
+        seen: Option<&'a Observed>,
+        declaration: &'a Declaration,
+    ) -> Result<Self, Error> {
+        let (cluster, Ensemble { name, security, .. }) = (context.cluster, &declaration.ensemble);
+        let users = declaration.users.keys().map(String::as_str);
+        let users = users.chain(security.has_sasl().then_some(PLUGIN_USER));
+        let names = users
+            .map(|it| name.user_secret(it))
+            .chain([name.identity()]);
+        let mut secrets = cluster.secrets(&cluster.namespace, names).await?;
+        let identity = secrets.remove(&name.identity()).unwrap_or_default();
+        let roster = Self {
+            seen,
+            declaration,
+            listed: listed(name, seen, &identity),
+            deleting: user_records::deleting_users(&identity),
+            secrets,
+        };
+        for user in declaration.users.keys() {
+            roster.check_secret(context, user)?;
+        }
+        Ok(roster)
+    }
+
+    fn exists(&self, user: &str) -> bool {
+        self.listed.contains(user) && !self.deleting.contains(user)
+    }
+
+    fn secret(&self, user: &str) -> Option<&Secret> {
+        self.secrets
+            .get(&self.declaration.ensemble.name.user_secret(user))
+    }
+
+    fn loaded_revision(&self, user: &str) -> Option<u32> {
+        self.seen?
+            .ensemble()?
+            .security
+            .sasl_users
+            .get(user)
+            .copied()
+    }
+
+    fn password_state(&self, user: &str) -> UserState {
+        UserState {
+            secret: self
+                .secret(user)
+                .map(|it| summarize(it, &self.declaration.ensemble)),
+            sasl: Some(SaslState {
+                revision: self.loaded_revision(user),
+                ..SaslState::default()
+            }),
+            ..UserState::default()
+        }
+    }
+
+    fn check_secret(&self, context: &Context<'_>, user: &str) -> Result<(), Error> {
+        let (name, state) = (&self.declaration.ensemble.name, self.password_state(user));
+        if !state.owns_secret() && !self.listed.contains(user) {
+            require_username(context, name, user, self.secret(user))?;
+        }
+        let (problem, remedy) = match state.problem() {
+            None => return Ok(()),
+            Some(_) if state.secret.is_none() => ("is missing".to_owned(), "restore"),
+            Some(problem) => (problem.to_string(), "correct"),
+        };
+        let text = format!("Secret {} of user {user} {problem}", name.user_secret(user));
+        let error = Error::new(Kind::Refused, text).hint(format!(
+            "{remedy} the Secret, and run the same command again"
+        ));
+        if self.exists(user) {
+            let command = context.in_namespace(&goal(user, UserAction::NewPassword).command(name));
+            return Err(error.hint(format!(
+                "or give the user and its clients a new password: {command}"
+            )));
+        }
+        predict(&UserAction::Create(None), state)
+            .map(drop)
+            .map_err(|_| error)
+    }
+
+    fn intent(&self) -> Ensemble {
+        let users = self.declaration.users.keys().map(String::as_str);
+        let users = users.chain([PLUGIN_USER]);
+        let mut ensemble = self.declaration.ensemble.clone();
+        ensemble.security.sasl_users = users.map(|it| (it.to_owned(), self.revision(it))).collect();
+        ensemble
+    }
+
+    /// Returns the revision of the password that the servers must load.
+    fn revision(&self, user: &str) -> u32 {
+        let (state, loaded) = (self.password_state(user), self.loaded_revision(user));
+        let mut pods = self.seen.into_iter().flat_map(Observed::pod_users);
+        match (&state.secret, loaded) {
+            // Only `user passwd` continues a rotation.
+            (_, Some(loaded)) if state.rotation() != PasswordRotation::default() => loaded,
+            (Some(secret), _) if secret.problem.is_none() => secret.revision,
+            // `create` writes the intent before this Secret, and resumes only the same intent.
+            _ if user == PLUGIN_USER && !pods.any(|(_, it)| it.contains_key(user)) => {
+                loaded.unwrap_or(0)
+            }
+            _ => state.next_revision(),
+        }
+    }
+
+    /// Stores each password before its user is listed, so a listed user without one has lost it.
+    async fn store_passwords(&self, context: &Context<'_>) -> Result<(), Error> {
+        let (cluster, ensemble) = (context.cluster, &self.declaration.ensemble);
+        for user in self.declaration.users.keys().filter(|it| !self.exists(it)) {
+            let existing = self.secret(user);
+            let mut secret = existing
+                .cloned()
+                .unwrap_or_else(|| credential_secrets::user(ensemble, user, "", 0));
+            if self.password_state(user).problem().is_some() {
+                let (password, revision) = (new_password()?, self.revision(user).to_string());
+                let values = [
+                    (PASSWORD, Some(password.as_str())),
+                    (PASSWORD_REVISION, Some(revision.as_str())),
+                ];
+                secret = credential_secrets::with_values(&secret, &values);
+                cluster.write_secret(existing, &secret).await?;
+                let name = ensemble.name.user_secret(user);
+                context
+                    .ui
+                    .status(&format!("the password of user {user} is in Secret {name}"));
+            }
+            // A listed user without this record would inherit the ACLs of any namesake.
+            if !self.listed.contains(user)
+                && let Some(identity) = cluster.get::<Secret>(&ensemble.name.identity()).await?
+                && user_records::applied_ids(&identity, user).is_empty()
+            {
+                let id = user_records::current_id(user, &secret);
+                cluster
+                    .record_applied_ids(&identity, user, id.as_slice())
+                    .await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns what is left to do. Deletions come first, or a rollout could load their users again.
+    async fn goals(&self, context: &Context<'_>) -> Result<Vec<UserGoal>, Error> {
+        let declared = &self.declaration.users;
+        let removed = self.listed.iter().filter(|it| !declared.contains_key(*it));
+        let new = declared
+            .iter()
+            .filter(|(user, paths)| paths.is_empty() && !self.exists(user));
+        Ok(removed
+            .map(|it| goal(it, UserAction::Delete))
+            .chain(new.map(|(it, _)| goal(it, UserAction::Create(None))))
+            .chain(self.missing_grants(context).await?)
+            .collect())
+    }
+
+    async fn missing_grants(&self, context: &Context<'_>) -> Result<Vec<UserGoal>, Error> {
+        let grants = declared_grants(self.declaration)?;
+        let Some(seen) = self.seen.filter(|_| !grants.is_empty()) else {
+            return Ok(grants);
+        };
+        let all: Vec<&str> = grants.iter().filter_map(UserGoal::path).collect();
+        let acls = match paths::read_acls(context, seen, &all).await {
+            Ok(acls) => acls,
+            // The file may have the very change that makes the servers reachable.
+            Err(error) => {
+                context.ui.warning(&format!(
+                    "whether the users have their paths is unknown: {error}"
+                ));
+                return Ok(grants);
+            }
+        };
+        let mut missing = Vec::new();
+        for grant in grants {
+            let user = grant.user.as_str();
+            if let Some(acl) = grant.path().and_then(|it| acls.get(it)) {
+                if self.exists(user) && paths::is_granted(acl, user, &self.declaration.ensemble) {
+                    continue;
+                }
+                let known = self
+                    .secret(user)
+                    .map(|it| user_records::digest_ids(user, it));
+                paths::require_no_lockout(context, seen, &grant, acl, &known.unwrap_or_default())
+                    .await?;
+            }
+            missing.push(grant);
+        }
+        Ok(missing)
+    }
+}
+
+/// Returns a goal for each path, parents first: one that is created for a child belongs to nobody.
+fn declared_grants(declaration: &Declaration) -> Result<Vec<UserGoal>, Error> {
+    let mut by_path = BTreeMap::new();
+    for (user, paths) in &declaration.users {
+        for path in paths {
+            let grant = goal(user, UserAction::Create(Some(path.clone())));
+            if let Some(other) = by_path
+                .insert(path.to_string(), grant)
+                .filter(|it| it.user != *user)
+            {
+                let text = format!(
+                    "users {} and {user} both have the path {path}, which can belong to only one",
+                    other.user
+                );
+                return Err(
+                    Error::new(Kind::Usage, text).hint("remove it from the paths of one of them")
+                );
+            }
+        }
+    }
+    Ok(by_path.into_values().collect())
+}

@@ -150,29 +150,14 @@ impl<'a> Account<'a> {
     }
 
     fn require_related_secret(&self) -> Result<(), Error> {
-        let Self {
-            user,
-            state,
-            secret_name,
-            ..
-        } = self;
-        let is_known = state.owns_secret() || state.is_listed() || self.is_resumed();
-        let reason = match self.value(USERNAME) {
-            _ if self.secret.is_none() || is_known => return Ok(()),
-            Some(named) if named.trim_end() == *user => return Ok(()),
-            Some(_) => format!("its key `{USERNAME}` names another user"),
-            None => format!("it lacks the key `{USERNAME}`"),
-        };
-        let patch = format!(
-            r#"kubectl patch secret {secret_name} -p '{{"stringData":{{"{USERNAME}":"{user}"}}}}'"#
-        );
-        Err(
-            required_secrets::name_taken_error(self.context, &self.seen.name, secret_name)
-                .caused_by(reason)
-                .hint(format!(
-                    "if it is meant for this user: {}",
-                    self.context.in_namespace(&patch)
-                )),
+        if self.state.owns_secret() || self.state.is_listed() || self.is_resumed() {
+            return Ok(());
+        }
+        require_username(
+            self.context,
+            &self.seen.name,
+            self.user,
+            self.secret.as_ref(),
         )
     }
 
@@ -250,6 +235,35 @@ impl<'a> Account<'a> {
             self.command(UserAction::NewPassword)
         ))
     }
+}
+
+/// Fails if a Secret that the plugin did not create is not meant for this user.
+pub(crate) fn require_username(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    user: &str,
+    secret: Option<&Secret>,
+) -> Result<(), Error> {
+    let Some(secret) = secret else {
+        return Ok(());
+    };
+    let secret_name = name.user_secret(user);
+    let reason = match credential_secrets::text(secret, USERNAME) {
+        Some(named) if named.trim_end() == user => return Ok(()),
+        Some(_) => format!("its key `{USERNAME}` names another user"),
+        None => format!("it lacks the key `{USERNAME}`"),
+    };
+    let patch = format!(
+        r#"kubectl patch secret {secret_name} -p '{{"stringData":{{"{USERNAME}":"{user}"}}}}'"#
+    );
+    Err(
+        required_secrets::name_taken_error(context, name, &secret_name)
+            .caused_by(reason)
+            .hint(format!(
+                "if it is meant for this user: {}",
+                context.in_namespace(&patch)
+            )),
+    )
 }
 
 fn require_no_migration(

@@ -2,6 +2,7 @@
 
 pub(crate) mod account;
 mod acls;
+pub(crate) mod paths;
 mod preflight;
 mod reconciler;
 mod servers;
@@ -11,6 +12,7 @@ use std::time::Duration;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
 use crate::engine::driver::control_loop::reconcile;
+use crate::engine::file_warning::warn_if_declared;
 use crate::engine::lease;
 use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::RUN_AGAIN;
@@ -37,10 +39,37 @@ const WALK_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);
 
 pub(crate) async fn run(context: &Context<'_>, change: &UserChange) -> Result<(), Error> {
     let account = Box::pin(Account::observe(context, change)).await?;
+    let changes_list = match change.goal.action {
+        UserAction::Create(_) => !account.state.is_listed(),
+        UserAction::Delete => account.state.is_listed(),
+        UserAction::NewPassword | UserAction::DropOldPassword => false,
+    };
+    if changes_list {
+        warn_if_declared(context, &account.seen);
+    }
+    Box::pin(perform(&account, report)).await
+}
+
+/// Like `run`, for `apply`. That stores a new user's password itself, and says so.
+pub(crate) async fn run_declared(context: &Context<'_>, change: &UserChange) -> Result<(), Error> {
+    let account = Box::pin(Account::observe(context, change)).await?;
+    Box::pin(perform(&account, |account, steps| {
+        if account.change.goal.action == UserAction::Delete {
+            report(account, steps);
+        }
+    }))
+    .await
+}
+
+async fn perform(
+    account: &Account<'_>,
+    report: fn(&Account<'_>, &[UserStep]),
+) -> Result<(), Error> {
+    let (context, change) = (account.context, account.change);
     let steps = match predict(&change.goal.action, account.state.clone()) {
         Ok(steps) => steps,
         Err(refusal) => {
-            withdraw_if_void(&account, refusal).await?;
+            withdraw_if_void(account, refusal).await?;
             return Err(account.refusal_error(refusal));
         }
     };
@@ -52,9 +81,9 @@ pub(crate) async fn run(context: &Context<'_>, change: &UserChange) -> Result<()
         lease::check_conflict(context, &account.seen, &goal, &attempt()).await?;
     }
     if restarts {
-        Box::pin(servers::require_restartable(&account, &steps)).await?;
+        Box::pin(servers::require_restartable(account, &steps)).await?;
     }
-    let survey = Box::pin(preflight::check(&account, &steps)).await?;
+    let survey = Box::pin(preflight::check(account, &steps)).await?;
     let state = survey.complete(account.state.clone());
     let steps = predict(&change.goal.action, state).map_err(|it| account.refusal_error(it))?;
     if change.dry_run != DryRun::None {
@@ -71,11 +100,11 @@ pub(crate) async fn run(context: &Context<'_>, change: &UserChange) -> Result<()
         } else {
             change.timeout
         };
-        Box::pin(run_with_lease(&account, &survey, patience)).await?;
+        Box::pin(run_with_lease(account, &survey, patience)).await?;
     } else if !steps.is_empty() {
-        Box::pin(servers::log_in(&account, None)).await?;
+        Box::pin(servers::log_in(account, None)).await?;
     }
-    report(&account, &steps);
+    report(account, &steps);
     if change.goal.action == UserAction::DropOldPassword || steps.contains(&UserStep::AdmitPassword)
     {
         let warn = async {

@@ -108,7 +108,7 @@ impl Survey {
     }
 }
 
-fn is_revoked(entry: &Acl, user: &str) -> bool {
+pub(super) fn is_revoked(entry: &Acl, user: &str) -> bool {
     let revoke = AclEdit::Revoke { user };
     revoke.apply(std::slice::from_ref(entry)).is_none()
 }
@@ -234,6 +234,13 @@ fn warn_of_password(account: &Account<'_>) {
     }
 }
 
+pub(super) fn foreign_path_error(path: &str, user: &str) -> Error {
+    let text = format!(
+        "znode {path:?} exists and does not belong to user {user}, so a new ACL could lock its clients out"
+    );
+    Error::new(Kind::Refused, text)
+}
+
 async fn check_path(account: &Account<'_>, path: &str) -> Result<Survey, Error> {
     let Account {
         context,
@@ -243,10 +250,7 @@ async fn check_path(account: &Account<'_>, path: &str) -> Result<Survey, Error> 
     } = account;
     let survey = Survey::of(account, path).await?;
     if survey.root.as_ref().is_some_and(Vec::is_empty) {
-        let text = format!(
-            "znode {path:?} exists and does not belong to user {user}, so a new ACL could lock its clients out"
-        );
-        return Err(Error::new(Kind::Refused, text).hint(
+        return Err(foreign_path_error(path, user).hint(
             "choose another path, or leave out --path and let the application set its ACLs",
         ));
     }

@@ -1,1 +1,244 @@
-//! Tests of `apply`.
+//! The users of an ensemble file, and the warning of the verbs whose changes `apply` undoes.
+
+use base64::prelude::*;
+use serde_json::json;
+
+use crate::apply::applied;
+use crate::apply::apply;
+use crate::apply::with_file;
+use crate::fake::World;
+use crate::fake::tls::decoded;
+
+const APP: &str = "users: [{name: app, paths: [/app]}]";
+const BEFORE: &str = "sasl: true, users: [{name: a, paths: [/a]}, {name: b}]";
+const AFTER: &str =
+    "sasl: true, memory: 2Gi, users: [{name: c, paths: [/d/c]}, {name: d, paths: [/d]}]";
+const DELETING: &str = "--yes --delete-users";
+const WARNING: &str = "a file manages ensemble zk";
+
+fn restarts(world: &World) -> usize {
+    let mut pods = 0;
+    world.api.store(|store| {
+        pods = store
+            .controllers
+            .made
+            .iter()
+            .filter(|it| it.starts_with("zk-"))
+            .count()
+    });
+    pods - 3
+}
+
+fn acl(world: &World, path: &str) -> String {
+    world.servers.tree(|tree| tree.acl(path))
+}
+
+fn password(world: &World, user: &str) -> Option<String> {
+    let secret = world.api.object("secrets", &format!("zk-user-{user}"))?;
+    Some(decoded(&secret, "password"))
+}
+
+fn put_secret(world: &World, username: &str) {
+    let data = json!({"username": BASE64_STANDARD.encode(username), "password": BASE64_STANDARD.encode("mine")});
+    let secret = json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "zk-user-app"}, "data": data});
+    world
+        .api
+        .store(|store| store.put("secrets", "default", secret));
+}
+
+async fn assert_settled(world: &World, spec: &str) {
+    world.api.reset();
+    let outcome = apply(world, spec, "--yes").await;
+    assert!(!outcome.succeeded().stderr.contains(WARNING), "{outcome}");
+    assert_eq!(world.api.applied_changes(), "");
+}
+
+/// Returns the message of a refusal that changed nothing.
+async fn refused(world: &World, spec: &str, reason: &str) -> String {
+    world.api.reset();
+    let outcome = apply(world, spec, "--yes").await;
+    assert!(outcome.failed().stderr.contains(reason), "{outcome}");
+    assert_eq!(world.api.applied_changes(), "");
+    outcome.stderr
+}
+
+async fn follow_hint(world: &World, message: &str) {
+    let (_, rest) = message.split_once("kubectl zk user ").unwrap();
+    let line = rest.lines().next().unwrap();
+    world.zk(&format!("user {line} --yes")).await.succeeded();
+}
+
+async fn assert_replaced(world: &World) {
+    assert_eq!(restarts(world), 3);
+    let list = world.zk("user list zk -o jsonpath={.items[*].name}").await;
+    assert_eq!((list.stdout.trim(), list.stderr.as_str()), ("c d", ""));
+    assert_eq!([password(world, "a"), password(world, "b")], [None, None]);
+    assert_eq!(acl(world, "/a"), "digest:a:revoked:cdrwa");
+    assert!(acl(world, "/d").contains("sasl:d:") && acl(world, "/d/c").contains("sasl:c:"));
+    assert_settled(world, AFTER).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn users_cost_no_restart_at_creation_and_one_together_with_settings() {
+    let world = applied(BEFORE).await;
+    assert_eq!(restarts(&world), 0);
+    assert!(acl(&world, "/a").contains("sasl:a:"));
+    assert_settled(&world, BEFORE).await;
+    refused(&world, AFTER, "--delete-users").await;
+    let outcome = apply(&world, AFTER, DELETING).await;
+    assert!(!outcome.succeeded().stderr.contains(WARNING), "{outcome}");
+    assert_replaced(&world).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_change_of_users_continues_after_a_kill() {
+    let world = applied(BEFORE).await;
+    apply(&world, AFTER, DELETING).await.succeeded();
+    let total = world.api.count();
+    for requests in (total / 12..total).step_by(total / 6) {
+        let world = applied(BEFORE).await;
+        tokio::select! {
+            biased;
+            () = world.api.await_requests(requests) => {}
+            outcome = apply(&world, AFTER, DELETING) => panic!("not killed: {outcome}"),
+        }
+        let stored = password(&world, "c");
+        apply(&world, AFTER, DELETING).await.succeeded();
+        assert!(stored.is_none() || stored == password(&world, "c"));
+        assert_replaced(&world).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_path_gains_new_schemes_and_outlives_its_declaration() {
+    let world = applied(APP).await;
+    apply(&world, &format!("sasl: true, {APP}"), "--yes")
+        .await
+        .succeeded();
+    let granted = acl(&world, "/app");
+    assert!(granted.contains("digest:app:") && granted.contains("sasl:app:"));
+    apply(&world, "sasl: true, users: [{name: app}]", "--yes")
+        .await
+        .succeeded();
+    assert_eq!((acl(&world, "/app"), restarts(&world)), (granted, 3));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_users_own_secret_is_used_and_kept() {
+    let (world, spec) = (applied("sasl: true").await, format!("sasl: true, {APP}"));
+    put_secret(&world, "other");
+    refused(&world, &spec, "names another user").await;
+    put_secret(&world, "app");
+    apply(&world, &spec, "--yes").await.succeeded();
+    assert_settled(&world, &spec).await;
+    apply(&world, "sasl: true", DELETING).await.succeeded();
+    assert_eq!(password(&world, "app").as_deref(), Some("mine"));
+    assert_eq!(restarts(&world), 6);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_password_is_neither_rotated_nor_replaced() {
+    let world = applied(BEFORE).await;
+    world.zk("user passwd zk a --yes").await.succeeded();
+    assert_settled(&world, BEFORE).await;
+    world
+        .api
+        .store(|store| store.remove("secrets", "zk-user-b"));
+    follow_hint(
+        &world,
+        &refused(&world, BEFORE, "zk-user-b of user b is missing").await,
+    )
+    .await;
+    assert_settled(&world, BEFORE).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_path_that_would_lock_clients_out_is_refused() {
+    let world = applied("").await;
+    refused(
+        &world,
+        "users: [{name: a, paths: [/shared]}, {name: b, paths: [/shared]}]",
+        "/shared",
+    )
+    .await;
+    world.servers.tree(|tree| tree.add(["/app"]));
+    refused(&world, APP, "does not belong to user app").await;
+    world
+        .servers
+        .tree(|tree| tree.protect("/app", "digest:app:other:cdrwa"));
+    follow_hint(&world, &refused(&world, APP, "would be locked out").await).await;
+    apply(&world, APP, "--yes").await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn export_finds_the_paths_but_not_an_applications_znodes() {
+    let world = applied("users: [{name: app, paths: [/app, /teams/one]}]").await;
+    world.servers.tree(|tree| {
+        tree.add(["/open", "/open/lock", "/app/lock"]);
+        for path in ["/open/lock", "/app/lock"] {
+            tree.protect(path, &tree.acl("/app"));
+        }
+    });
+    let file = world.zk("export zk").await.stdout;
+    assert!(
+        file.contains("/app") && file.contains("/teams/one") && !file.contains("/lock"),
+        "{file}"
+    );
+    with_file(&world, "diff", file).await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn other_verbs_keep_the_record_and_warn_of_what_apply_undoes() {
+    let world = applied("").await;
+    let record = || {
+        world.api.object("configmaps", "zk").unwrap()["metadata"]["annotations"]["kubectl-zk/applied"].take()
+    };
+    let before = record();
+    let claim = json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "backups"}});
+    world
+        .api
+        .store(|store| store.put("persistentvolumeclaims", "default", claim));
+    for (line, warnings) in [
+        ("diff zk", 0),
+        ("create zk", 0),
+        ("update zk", 0),
+        ("scale zk --replicas 3", 0),
+        ("update zk --annotation team=a", 1),
+        ("update zk --undo", 1),
+        ("scale zk --replicas 5", 1),
+        ("user create zk app", 1),
+        ("user passwd zk app", 0),
+        ("user delete zk app", 1),
+        (
+            "backup zk --schedule @daily --to pvc/backups --image plugin:1",
+            1,
+        ),
+        ("backup zk --schedule none", 1),
+        ("delete zk --dry-run", 1),
+    ] {
+        let outcome = world.zk(&format!("{line} --yes")).await;
+        assert_eq!(
+            outcome.succeeded().stderr.matches(WARNING).count(),
+            warnings,
+            "{line}: {outcome}"
+        );
+        assert_eq!(record(), before, "{line}");
+    }
+    let line = "scale zk --replicas 3 --dry-run";
+    assert!(
+        world
+            .zk(line)
+            .await
+            .stderr
+            .contains("kubectl annotate configmap zk kubectl-zk/applied-")
+    );
+    world.api.store(|store| {
+        store.change("configmaps", "zk", |it| {
+            it["metadata"]["annotations"]
+                .as_object_mut()
+                .unwrap()
+                .remove("kubectl-zk/applied");
+        });
+    });
+    assert!(!world.zk(line).await.succeeded().stderr.contains(WARNING));
+}

@@ -1,0 +1,140 @@
+//! Tells from ACLs which znodes `user create --path` has given to a user.
+
+use std::collections::BTreeMap;
+use std::collections::VecDeque;
+
+use crate::cluster::server::access::ServerSession;
+use crate::engine::Context;
+use crate::ensemble::Chroot;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::announcement::user_goal::UserGoal;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::workflow::security::acl_rewrite;
+use crate::workflow::security::acl_rewrite::superuser_session;
+use crate::workflow::security::acl_rewrite::znode_error;
+use crate::workflow::user::preflight::foreign_path_error;
+use crate::workflow::user::preflight::is_revoked;
+use crate::workflow::user::preflight::is_unexplained;
+use crate::zookeeper::acl_edit::names_user;
+use crate::zookeeper::error::Code;
+use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::message::stat_and_acl::Stat;
+
+/// The limit on the znodes that a search reads.
+const MAX_SEARCHED: usize = 1000;
+
+/// Whether an ACL admits the user with every scheme that the ensemble supports.
+pub(crate) fn is_granted(acl: &[Acl], user: &str, ensemble: &Ensemble) -> bool {
+    let has = |scheme: &str| {
+        acl.iter()
+            .any(|it| it.scheme == scheme && names_user(it, user) && !is_revoked(it, user))
+    };
+    let security = &ensemble.security;
+    has("digest") && (has("sasl") || !security.has_sasl()) && (has("x509") || !security.tls.is_on())
+}
+
+/// Returns the ACLs of the existing znodes among `paths`.
+pub(crate) async fn read_acls(
+    context: &Context<'_>,
+    seen: &Observed,
+    paths: &[&str],
+) -> Result<BTreeMap<String, Vec<Acl>>, Error> {
+    let mut session = Box::pin(superuser_session(context, seen)).await?;
+    let mut found = BTreeMap::new();
+    for path in paths {
+        if let Some((acl, _)) = read_acl(&mut session, path).await? {
+            found.insert((*path).to_owned(), acl);
+        }
+    }
+    drop(session.close().await);
+    Ok(found)
+}
+
+async fn read_acl(
+    session: &mut ServerSession,
+    path: &str,
+) -> Result<Option<(Vec<Acl>, Stat)>, Error> {
+    match session.get_acl(path).await {
+        Err(SessionError::Server(Code::NoNode)) => Ok(None),
+        read => read.map(Some).map_err(|why| znode_error(path, why)),
+    }
+}
+
+/// Fails if granting an existing znode with this ACL could lock a client out. `known` are the digest
+/// ids of the passwords in the user's Secret.
+pub(crate) async fn require_no_lockout(
+    context: &Context<'_>,
+    seen: &Observed,
+    grant: &UserGoal,
+    acl: &[Acl],
+    known: &[String],
+) -> Result<(), Error> {
+    let (user, path) = (grant.user.as_str(), grant.path().unwrap_or("/"));
+    if !acl.iter().any(|it| names_user(it, user)) {
+        return Err(foreign_path_error(path, user).hint("choose another path, or remove it from the user's paths and let the application set its ACLs"));
+    }
+    let mut has_other = false;
+    let mut note = |_: &str, acl: &[Acl]| {
+        has_other |= acl.iter().any(|it| is_unexplained(it, user, known));
+    };
+    Box::pin(acl_rewrite::visit(context, seen, path, &mut note)).await?;
+    if !has_other {
+        return Ok(());
+    }
+    let secret = seen.name.user_secret(user);
+    let text = format!(
+        "ACLs in {path:?} admit user {user} with a password that is not in Secret {secret}, and its clients would be locked out"
+    );
+    let command = context.in_namespace(&grant.command(&seen.name));
+    Err(Error::new(Kind::Refused, text)
+        .hint(
+            "to keep that password, store it in the Secret with the keys `username` and `password`",
+        )
+        .hint(format!("to replace it: {command}")))
+}
+
+/// Adds the persistent znodes that belong to one of `users` alone. It searches only below the root
+/// and the read-only parents that `--path` creates: other znodes are an application's data.
+pub(crate) async fn find(
+    context: &Context<'_>,
+    seen: &Observed,
+    ensemble: &Ensemble,
+    users: &mut BTreeMap<String, Vec<Chroot>>,
+) -> Result<(), Error> {
+    let mut session = Box::pin(superuser_session(context, seen)).await?;
+    let mut queue = VecDeque::from(["/".to_owned()]);
+    for _ in 0..MAX_SEARCHED {
+        let Some(path) = queue.pop_front() else { break };
+        let Some((acl, stat)) = read_acl(&mut session, &path).await? else {
+            continue;
+        };
+        if path == "/" || acl == [Acl::world(Acl::READ)] {
+            let (mut names, _) = session
+                .get_children2(&path)
+                .await
+                .map_err(|why| znode_error(&path, why))?;
+            names.sort();
+            let children = names
+                .iter()
+                .map(|it| format!("{}/{it}", path.trim_end_matches('/')));
+            queue.extend(children.filter(|it| it != "/zookeeper"));
+        } else if stat.ephemeral_owner == 0 {
+            for (user, paths) in &mut *users {
+                if is_granted(&acl, user, ensemble) && acl.iter().all(|it| names_user(it, user)) {
+                    paths.extend(path.parse::<Chroot>());
+                }
+            }
+        }
+    }
+    drop(session.close().await);
+    if queue.is_empty() {
+        return Ok(());
+    }
+    Err(Error::new(
+        Kind::Refused,
+        format!("only the first {MAX_SEARCHED} znodes were searched"),
+    ))
+}
