@@ -21,6 +21,8 @@ pub(crate) mod unset;
 pub(crate) mod update;
 pub mod value_parsers;
 
+pub use self::ensemble_file::schema::ensemble_file_schema;
+
 // Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::create as ensemble;

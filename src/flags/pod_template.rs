@@ -51,15 +51,22 @@ const MAX_PROBLEMS: usize = 100;
 /// Fails if the file cannot be read, is not YAML or JSON, or has a field that cannot be set.
 pub(super) fn read(path: &Path) -> Result<PodTemplate, Error> {
     let text = file_argument::read_text(path)?;
-    let unusable = |why: String| {
-        Error::new(
-            Kind::Usage,
-            format!("{}: {why}", file_argument::display_name(path)),
-        )
-    };
-    let mut document = yaml_input::documents(&text)
-        .and_then(single_document)
-        .map_err(unusable)?;
+    let document = yaml_input::documents(&text).and_then(single_document);
+    document
+        .map_err(unusable)
+        .and_then(parse)
+        .map_err(|error| Error {
+            message: format!("{}: {}", file_argument::display_name(path), error.message),
+            ..error
+        })
+}
+
+fn unusable(why: String) -> Error {
+    Error::new(Kind::Usage, why)
+}
+
+/// Validates a pod template, or the one in a Pod or workload.
+pub(super) fn parse(mut document: Value) -> Result<PodTemplate, Error> {
     normalize(&mut document);
     let (template, mut wrong) = match embedded_template(&document).map_err(unusable)? {
         Some(template) => {

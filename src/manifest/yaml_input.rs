@@ -1,5 +1,6 @@
 //! Parses the YAML that users write for Kubernetes, and explains why it cannot be parsed.
 
+use serde::de::DeserializeOwned;
 use serde_json::Value;
 use serde_saphyr::Error;
 use serde_saphyr::UserMessageFormatter;
@@ -9,6 +10,11 @@ use serde_saphyr::UserMessageFormatter;
 /// # Errors
 /// The text is not valid YAML.
 pub(crate) fn documents(text: &str) -> Result<Vec<Value>, String> {
+    documents_as(text)
+}
+
+/// Like [`documents`], for any type.
+pub(crate) fn documents_as<T: DeserializeOwned>(text: &str) -> Result<Vec<T>, String> {
     let options = serde_saphyr::options! { legacy_octal_numbers: true };
     serde_saphyr::from_str_multiple_with_options(text, options).map_err(|error| explain(&error))
 }

@@ -11,8 +11,8 @@ use crate::ensemble::certificate::x509::DAY_SECONDS;
 /// Annotation of a client Secret: `true` if the ensemble had no such user when `tls client` wrote it.
 pub(crate) const WITHOUT_USER: &str = "kubectl-zk/client-without-user";
 
-const DEFAULT_DAYS: u32 = 365;
-const MAX_DAYS: u32 = 3650;
+pub(crate) const DEFAULT_DAYS: u32 = 365;
+pub(crate) const MAX_DAYS: u32 = 3650;
 
 #[derive(Clone, Debug)]
 pub(crate) struct ClientSecret {

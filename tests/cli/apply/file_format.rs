@@ -1,1 +1,25 @@
-//! Tests of `apply`.
+//! How `apply` and `diff` report an invalid file. The reader's own tests are in `flags::ensemble_file`.
+
+use kubectl_zk::error::Exit;
+
+use crate::apply::document;
+use crate::apply::with_file;
+use crate::fake::World;
+
+#[tokio::test(start_paused = true)]
+async fn a_mistake_in_a_later_document_changes_nothing() {
+    let world = World::default();
+    let second = document("replica: 3").replace("name: zk", "name: other");
+    let text = format!("{}---\n{second}", document(""));
+    for command in ["apply --yes", "diff"] {
+        let outcome = with_file(&world, command, &text).await;
+        assert_eq!(outcome.exit, Exit::Usage, "{outcome}");
+        for part in [
+            "line 9: spec.replica: unknown field",
+            "did you mean replicas?",
+        ] {
+            assert!(outcome.stderr.contains(part), "{outcome}");
+        }
+    }
+    assert_eq!(world.api.changes(), "");
+}

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use kubectl_zk::flags::ensemble_file_schema;
 use kubectl_zk::ui::format::serialize;
 use kubectl_zk::view::schema::schemas;
 use serde_json::Value;
@@ -33,7 +34,12 @@ fn text(file: &str) -> String {
 fn a_page_for_each_view() {
     let readme = text("README.md");
     let mut files = BTreeMap::new();
-    for (name, schema) in schemas() {
+    let input = ("ensemble", ensemble_file_schema());
+    for (name, schema) in schemas()
+        .into_iter()
+        .map(|(name, it)| (name, it.to_value()))
+        .chain([input])
+    {
         let file = format!("{name}.schema.json");
         assert!(
             readme.contains(&format!("]({file})")),

@@ -1,0 +1,131 @@
+//! Turns a `spec` into the desired state, with the validation of the flags.
+
+use std::collections::BTreeMap;
+
+use clap::CommandFactory as _;
+use serde_json::json;
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::certificate::client_secret::DEFAULT_DAYS;
+use crate::ensemble::certificate::client_secret::MAX_DAYS;
+use crate::ensemble::chroot::Chroot;
+use crate::ensemble::declaration::Declaration;
+use crate::ensemble::intent::labels::Labels;
+use crate::error::Error;
+use crate::flags::backup_schedule;
+use crate::flags::backup_schedule::ScheduleFlags;
+use crate::flags::create::EnsembleFlags;
+use crate::flags::ensemble_file::arguments;
+use crate::flags::ensemble_file::problem::Problem;
+use crate::flags::ensemble_file::spec::BackupSpec;
+use crate::flags::ensemble_file::spec::ClientCertificateSpec;
+use crate::flags::ensemble_file::spec::MonitoringSpec;
+use crate::flags::ensemble_file::spec::Spec;
+use crate::flags::ensemble_file::spec::UserSpec;
+use crate::flags::pod_template;
+use crate::flags::security::existing_user_name;
+use crate::flags::security::user_name;
+use crate::flags::value_parsers;
+
+impl Spec {
+    /// Returns the equivalent flags of `create`, without the pod template.
+    pub(crate) fn flags(&self) -> Result<EnsembleFlags, Error> {
+        arguments::parse(self).map_err(Problem::in_spec)
+    }
+
+    /// Returns the desired state. `base` has the values of omitted fields.
+    pub(crate) fn over(&self, base: Ensemble) -> Result<Declaration, Error> {
+        self.declare(base).map_err(Problem::in_spec)
+    }
+
+    pub(super) fn declare(&self, mut base: Ensemble) -> Result<Declaration, Problem> {
+        let flags = arguments::parse(self)?;
+        if let Some(template) = self.pod_template.clone() {
+            let template = pod_template::parse(template);
+            base.pod_template =
+                Some(template.map_err(|it| arguments::problem(&it).under("podTemplate"))?);
+        }
+        let backup = self.backup.as_ref().map(backup).transpose();
+        let monitoring = self.monitoring.as_ref().map(monitoring).transpose();
+        let declared = Declaration {
+            ensemble: flags.over(base).map_err(|it| arguments::problem(&it))?,
+            users: by_name(&self.users, user).map_err(|it| it.under("users"))?,
+            client_certificates: by_name(&self.client_certificates, certificate)
+                .map_err(|it| it.under("clientCertificates"))?,
+            backup: backup.map_err(|it| it.under("backup"))?,
+            monitoring: monitoring.map_err(|it| it.under("monitoring"))?,
+        };
+        if !declared.client_certificates.is_empty() && !declared.ensemble.security.tls.is_on() {
+            return Err(Problem::new("client certificates need TLS")
+                .hint("add tls: both")
+                .under("clientCertificates"));
+        }
+        Ok(declared)
+    }
+}
+
+fn by_name<T, V>(
+    items: &[T],
+    parse: impl Fn(&T) -> Result<(String, V), Problem>,
+) -> Result<BTreeMap<String, V>, Problem> {
+    let mut parsed = BTreeMap::new();
+    for (index, item) in items.iter().enumerate() {
+        let (name, value) = parse(item).map_err(|it| it.under(index))?;
+        if parsed.insert(name.clone(), value).is_some() {
+            return Err(Problem::new(format!("{name} is listed twice"))
+                .hint("merge the two items")
+                .under(index));
+        }
+    }
+    Ok(parsed)
+}
+
+fn user(user: &UserSpec) -> Result<(String, Vec<Chroot>), Problem> {
+    let name = existing_user_name(&user.name).map_err(|why| Problem::new(why).under("name"))?;
+    let mut paths = Vec::new();
+    for (index, path) in user.paths.iter().enumerate() {
+        let path = path
+            .parse::<Chroot>()
+            .map_err(|why| Problem::new(why).under(index).under("paths"))?;
+        if !paths.contains(&path) {
+            paths.push(path);
+        }
+    }
+    Ok((name, paths))
+}
+
+fn certificate(client: &ClientCertificateSpec) -> Result<(String, u32), Problem> {
+    let name = user_name(&client.name).map_err(|why| Problem::new(why).under("name"))?;
+    match client.days.unwrap_or(DEFAULT_DAYS) {
+        days @ 1..=MAX_DAYS => Ok((name, days)),
+        _ => Err(Problem::new(format!("expected a number from 1 to {MAX_DAYS}")).under("days")),
+    }
+}
+
+fn backup(backup: &BackupSpec) -> Result<Vec<String>, Problem> {
+    if backup.to.is_none() || matches!(backup.schedule.as_deref(), None | Some("none")) {
+        return Err(Problem::new("backups need a schedule and a destination")
+            .hint("write backup: {schedule: \"@daily\", to: pvc/CLAIM}, or leave out backup to have none"));
+    }
+    if let Some(index) = backup
+        .encrypt_to
+        .iter()
+        .position(|it| !it.trim().starts_with("age1"))
+    {
+        return Err(Problem::new("expected a public age key, which starts with age1")
+            .hint("keep the private key out of this file; age-keygen -y KEY_FILE prints its public key")
+            .under(index)
+            .under("encryptTo"));
+    }
+    let (given, _) = arguments::parse_fields(&json!(backup), &ScheduleFlags::command())?;
+    backup_schedule::parse(&given).map_err(|it| arguments::problem(&it))?;
+    Ok(given)
+}
+
+fn monitoring(monitoring: &MonitoringSpec) -> Result<Labels, Problem> {
+    for (key, value) in &monitoring.labels {
+        value_parsers::label(&format!("{key}={value}"))
+            .map_err(|why| Problem::new(why).under(key).under("labels"))?;
+    }
+    Ok(monitoring.labels.clone())
+}

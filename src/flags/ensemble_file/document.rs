@@ -1,0 +1,132 @@
+//! Validates one document of an ensemble file.
+
+use serde_json::Value;
+use serde_json::json;
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::flags::ensemble_file::node::Content;
+use crate::flags::ensemble_file::node::Node;
+use crate::flags::ensemble_file::problem::Problem;
+use crate::flags::ensemble_file::schema;
+use crate::flags::ensemble_file::shape;
+use crate::flags::ensemble_file::spec::Document;
+use crate::flags::ensemble_file::spec::KIND;
+use crate::flags::ensemble_file::spec::Spec;
+use crate::flags::value_parsers;
+use crate::view::API_VERSION;
+
+/// The maximum number of entries of a map or list that are tried as the cause of a problem.
+const MAX_SUSPECTS: usize = 100;
+
+/// A valid document.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct EnsembleFile {
+    pub(crate) name: EnsembleName,
+    pub(crate) namespace: Option<String>,
+    pub(crate) spec: Spec,
+}
+
+/// Returns the documents of a file, with the items of a `List` in its place.
+pub(super) fn objects(text: &str) -> Result<Vec<Node>, String> {
+    let items = |document: Node| match (
+        document.string("kind"),
+        document.get("items").map(|it| &it.content),
+    ) {
+        (Some("List"), Some(Content::List(items))) => items.clone(),
+        _ => vec![document],
+    };
+    Ok(Node::documents(text)?.into_iter().flat_map(items).collect())
+}
+
+/// Returns the kind of an object that is clearly not meant for the plugin.
+pub(super) fn other_kind(object: &Node) -> Option<&str> {
+    let (version, kind) = (object.string("apiVersion")?, object.string("kind")?);
+    (!version.starts_with("kubectl-zk") && !kind.eq_ignore_ascii_case(KIND)).then_some(kind)
+}
+
+pub(super) fn parse(object: &Node) -> Result<EnsembleFile, Problem> {
+    check_header(object)?;
+    let fields = shape::conform("", object, &schema::SHAPE)?;
+    let Document { metadata, spec, .. } = serde_json::from_value(fields).map_err(Problem::new)?;
+    let name = metadata
+        .name
+        .parse::<EnsembleName>()
+        .map_err(|why| Problem::new(why).under("name").under("metadata"))?;
+    let namespace = value_parsers::namespace(&metadata.namespace)
+        .map_err(|why| Problem::new(why).under("namespace").under("metadata"))?;
+    let base = Ensemble::recommended(name.clone());
+    if let Err(mut problem) = spec.declare(base.clone()) {
+        problem.path = cause(&json!(spec), &base, &problem);
+        return Err(problem.under("spec"));
+    }
+    let namespace = Some(namespace).filter(|it| !it.is_empty());
+    Ok(EnsembleFile {
+        name,
+        namespace,
+        spec,
+    })
+}
+
+fn check_header(object: &Node) -> Result<(), Problem> {
+    if !matches!(object.content, Content::Map(_)) {
+        return Err(
+            Problem::new("expected a map with apiVersion, kind, metadata and spec")
+                .hint("check that it is the right file, and separate several ensembles with ---"),
+        );
+    }
+    if let Some(kind) = other_kind(object) {
+        return Err(Problem::new(format!("expected {KIND}, but found {kind}"))
+            .hint("move this object to another file, and create it with kubectl apply")
+            .under("kind"));
+    }
+    for (key, expected) in [("apiVersion", API_VERSION), ("kind", KIND)] {
+        let problem = match object.string(key) {
+            Some(found) if found == expected => continue,
+            Some(_) => Problem::new(format!("this version of the plugin reads only {expected}")),
+            None => Problem::new("this field is required"),
+        };
+        return Err(problem.hint(format!("write {key}: {expected}")).under(key));
+    }
+    Ok(())
+}
+
+/// Returns the path of the innermost field without which the problem is gone. The validation of the flags sees the whole
+/// ensemble, so it cannot name one.
+fn cause(spec: &Value, base: &Ensemble, problem: &Problem) -> Vec<String> {
+    let mut path = problem.path.clone();
+    loop {
+        let pointer: String = path
+            .iter()
+            .flat_map(|it| ["/".to_owned(), it.replace('/', "~1")])
+            .collect();
+        let keys: Vec<String> = match spec.pointer(&pointer) {
+            Some(Value::Object(fields)) => fields.keys().cloned().collect(),
+            Some(Value::Array(items)) => (0..items.len()).map(|it| it.to_string()).collect(),
+            _ => return path,
+        };
+        let remaining_problem = |key: &String| {
+            let mut rest = spec.clone();
+            match rest.pointer_mut(&pointer)? {
+                Value::Array(items) => items.remove(key.parse().ok()?),
+                fields => fields.as_object_mut()?.shift_remove(key)?,
+            };
+            let rest: Spec = serde_json::from_value(rest).ok()?;
+            Some(rest.declare(base.clone()).err())
+        };
+        // Removing an innocent field of a nested object can cause another problem in that object.
+        let is_unrelated = |other: &Problem| {
+            other != problem
+                && (problem.path.is_empty() || other.path.first() != problem.path.first())
+        };
+        let suspects = keys.into_iter().rev().take(MAX_SUSPECTS);
+        let found = suspects
+            .filter_map(|key| Some((remaining_problem(&key)?, key)))
+            .filter(|(other, _)| other.as_ref().is_none_or(is_unrelated))
+            .min_by_key(|(other, _)| other.is_some());
+        match found {
+            Some((_, key)) => path.push(key),
+            None => return path,
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! An error in one field of an ensemble file.
+
+use std::fmt::Display;
+
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::ensemble_file::node::Content;
+use crate::flags::ensemble_file::node::Node;
+
+/// A key with one of these includes its value by mistake, as in `{password:secret}`.
+pub(super) const SEPARATORS: [char; 3] = [':', '=', ' '];
+
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Problem {
+    /// The keys and indexes that lead to the field.
+    pub(super) path: Vec<String>,
+    pub(super) message: String,
+    pub(super) hints: Vec<String>,
+}
+
+impl Problem {
+    pub(super) fn new(message: impl Display) -> Self {
+        Self {
+            path: Vec::new(),
+            message: message.to_string(),
+            hints: Vec::new(),
+        }
+    }
+
+    pub(super) fn hint(mut self, text: impl Into<String>) -> Self {
+        self.hints.push(text.into());
+        self
+    }
+
+    /// Adds the enclosing key or index.
+    pub(super) fn under(mut self, key: impl Display) -> Self {
+        self.path.insert(0, key.to_string());
+        self
+    }
+
+    /// Names the file, the line and the field. A missing field has the line of its parent.
+    pub(super) fn in_file(self, file: &str, document: &Node) -> Error {
+        let (mut node, mut parts) = (document, Vec::new());
+        for key in &self.path {
+            parts.push(match node.content {
+                Content::List(_) => format!("[{key}]"),
+                _ => format!(".{:.320}", key.split(SEPARATORS).next().unwrap_or_default()),
+            });
+            node = node.get(key).unwrap_or(node);
+        }
+        let field = parts.concat().replacen('.', ": ", 1);
+        self.at(&format!("{file}, line {}{field}", node.line))
+    }
+
+    /// Names the field of a `spec` that has no file.
+    pub(super) fn in_spec(self) -> Error {
+        let problem = self.under("spec");
+        let field = problem.path.join(".");
+        problem.at(&field)
+    }
+
+    fn at(self, place: &str) -> Error {
+        let error = Error::new(Kind::Usage, format!("{place}: {}", self.message));
+        Error {
+            hints: self.hints,
+            ..error
+        }
+    }
+}

@@ -1,0 +1,359 @@
+//! Tests of reading ensemble files.
+
+use std::collections::BTreeSet;
+use std::fs;
+
+use clap::CommandFactory as _;
+use clap::FromArgMatches as _;
+use serde_json::Value;
+use serde_json::json;
+
+use super::*;
+use crate::ensemble::Ensemble;
+use crate::flags::backup_schedule::ScheduleFlags;
+use crate::flags::create::EnsembleFlags;
+
+/// A file in which the fields of `spec` start in line 5.
+fn file(spec: &str) -> String {
+    let spec = spec.replace('\n', "\n  ");
+    format!("apiVersion: kubectl-zk/v1\nkind: Ensemble\nmetadata: {{name: zk}}\nspec:\n  {spec}\n")
+}
+
+fn named(name: &str) -> String {
+    file("").replace("name: zk", &format!("name: {name}"))
+}
+
+fn load(content: impl AsRef<[u8]>) -> Result<Vec<EnsembleFile>, String> {
+    let directory = tempfile::tempdir().unwrap();
+    let paths = [directory.path().join("zk.yaml")];
+    fs::write(&paths[0], content).unwrap();
+    read(&paths, false).map_err(|error| {
+        assert_eq!(error.kind, Kind::Usage);
+        let cause = error.source.map(|it| it.to_string());
+        let lines: Vec<String> = [error.message]
+            .into_iter()
+            .chain(cause)
+            .chain(error.hints)
+            .collect();
+        lines
+            .join(" | ")
+            .replace(paths[0].to_str().unwrap(), "zk.yaml")
+    })
+}
+
+fn spec_of(fields: &str) -> Spec {
+    load(file(fields)).unwrap().remove(0).spec
+}
+
+fn names(files: &[EnsembleFile]) -> Vec<&str> {
+    files.iter().map(|it| it.name.as_str()).collect()
+}
+
+fn matches_schema(text: &str) -> bool {
+    let document: Value = serde_saphyr::from_str(text).unwrap();
+    jsonschema::draft202012::is_valid(&schema::ensemble_file_schema(), &document)
+}
+
+#[test]
+fn every_flag_has_a_documented_field() {
+    let fields = schema::SHAPE["properties"]["spec"]["properties"]
+        .as_object()
+        .unwrap();
+    let flags: Vec<String> = arguments::command()
+        .get_arguments()
+        .map(arguments::field_of)
+        .collect();
+    let only_flags: Vec<_> = flags
+        .iter()
+        .filter(|it| !fields.contains_key(*it))
+        .collect();
+    assert_eq!(only_flags, ["configFile"]);
+    let only_fields: Vec<_> = fields.keys().filter(|it| !flags.contains(it)).collect();
+    assert_eq!(
+        only_fields,
+        ["users", "clientCertificates", "backup", "monitoring"]
+    );
+    let page = fs::read_to_string("docs/ensemble-file.md").unwrap();
+    for field in fields
+        .keys()
+        .chain(fields["backup"]["properties"].as_object().unwrap().keys())
+    {
+        assert!(page.contains(&format!("`{field}`")), "{field}");
+    }
+}
+
+#[test]
+fn backup_has_the_flags_of_a_schedule() {
+    let backup = &schema::SHAPE["properties"]["spec"]["properties"]["backup"];
+    let fields: BTreeSet<String> = backup["properties"]
+        .as_object()
+        .unwrap()
+        .keys()
+        .cloned()
+        .collect();
+    let flags: BTreeSet<String> = ScheduleFlags::command()
+        .get_arguments()
+        .map(arguments::field_of)
+        .collect();
+    assert_eq!(fields, flags);
+}
+
+#[test]
+fn fields_equal_their_flags() {
+    for (fields, line) in [
+        ("", ""),
+        ("ephemeral: false", ""),
+        ("ephemeral: true", "--ephemeral"),
+        ("replicas: 5\ncpu: 0.5", "--replicas 5 --cpu 0.5"),
+        (
+            "tls: true\ntlsNames: [a, b]",
+            "--tls --tls-name a --tls-name b",
+        ),
+        ("tls: off\nsasl: no", "--tls=off --sasl=false"),
+        ("networkPolicy: false", "--network-policy=false"),
+        ("runAsUser: 1.00068e+09", "--run-as-user 1000680000"),
+        ("jvmFlags: >\n  -Da=b", "--jvm-flags -Da=b"),
+        ("heap:\nlabels: {a: null}\nusers: ~", ""),
+        (
+            "config: {snapCount: 1e+06, syncEnabled: off}",
+            "--config snapCount=1000000 --config syncEnabled=false",
+        ),
+        (
+            "# größe\nlabels: {a: 1.10, b: no, c: 010, 4: 12e3}",
+            "--label 4=12e3 --label a=1.10 --label b=no --label c=010",
+        ),
+        (
+            "labels: &all {a: &v 1.0}\npodLabels: {<<: *all, b: *v}",
+            "--label a=1.0 --pod-label a=1.0 --pod-label b=1.0",
+        ),
+    ] {
+        let matches = arguments::command().try_get_matches_from(line.split_whitespace());
+        let flags = EnsembleFlags::from_arg_matches(&matches.unwrap()).unwrap();
+        assert_eq!(spec_of(fields).flags().unwrap(), flags, "{fields}");
+        assert!(matches_schema(&file(fields)), "{fields}");
+    }
+}
+
+#[test]
+fn declares_what_other_verbs_create() {
+    let spec = spec_of(
+        "tls: both\nusers: [{name: no, paths: [/a, /a]}]\nclientCertificates: [{name: a}, {name: b, days: 30}]\n\
+         backup: {schedule: '@daily', to: pvc/b, keepDays: 3}\nmonitoring: true\n\
+         serviceAccount: zk\npodTemplate: {spec: {schedulerName: own}}",
+    );
+    let declared = spec
+        .over(Ensemble::recommended("zk".parse().unwrap()))
+        .unwrap();
+    assert_eq!(declared.users["no"], ["/a".parse().unwrap()]);
+    assert_eq!(
+        json!(declared.client_certificates),
+        json!({"a": 365, "b": 30})
+    );
+    assert_eq!(declared.monitoring, Some(BTreeMap::new()));
+    assert_eq!(spec_of("monitoring: false").monitoring, None);
+    assert_eq!(
+        json!(declared.ensemble.pod_template),
+        json!({"spec": {"schedulerName": "own", "serviceAccountName": "zk"}})
+    );
+    let backup = declared.backup.unwrap();
+    assert_eq!(backup, ["--schedule=@daily", "--to=pvc/b", "--keep-days=3"]);
+    assert_eq!(BackupSpec::from_arguments(&backup).ok(), spec.backup);
+}
+
+#[test]
+fn encodings_and_line_ends_keep_values_and_lines() {
+    let variants: [fn(&str) -> Vec<u8>; 6] = [
+        |it| it.replace('\n', "\r\n").into(),
+        |it| it.replace('\n', "\r").into(),
+        |it| it.trim_end().into(),
+        |it| format!("\u{feff}{it}").into(),
+        |it| {
+            format!("\u{feff}{it}")
+                .encode_utf16()
+                .flat_map(u16::to_le_bytes)
+                .collect()
+        },
+        |it| {
+            format!("\u{feff}{it}")
+                .encode_utf16()
+                .flat_map(u16::to_be_bytes)
+                .collect()
+        },
+    ];
+    for variant in variants {
+        let files = load(variant(&file("annotations: {a: é}\ncpu: 0.5"))).unwrap();
+        assert_eq!(
+            json!(files[0].spec),
+            json!({"annotations": {"a": "é"}, "cpu": "0.5"})
+        );
+        let error = load(variant(&file("cpu: 1\nreplica: 3"))).unwrap_err();
+        assert!(error.starts_with("zk.yaml, line 6:"), "{error}");
+    }
+}
+
+#[test]
+fn reads_documents_and_lists() {
+    let item = |name| json!({"apiVersion": API_VERSION, "kind": KIND, "metadata": {"name": name}});
+    let list = json!({"apiVersion": "v1", "kind": "List", "items": [item("b"), item("c")]});
+    let list = format!("{list:#}").replace("  ", "\t");
+    let text = format!(
+        "---\n# empty\n---\n{}---\n{list}\n---\n{}---\n",
+        named("a"),
+        named("a, namespace: other")
+    );
+    let files = load(text).unwrap();
+    assert_eq!(names(&files), ["a", "b", "c", "a"]);
+    assert_eq!(files[3].namespace.as_deref(), Some("other"));
+}
+
+#[test]
+fn reads_directories() {
+    let directory = tempfile::tempdir().unwrap();
+    let paths = [directory.path().to_owned()];
+    assert!(read(&paths, false).unwrap_err().hints[0].contains("-R"));
+    for (name, text) in [
+        ("b.yml", named("b")),
+        ("a.yaml", named("a")),
+        ("a.yaml.orig", named("a")),
+        ("..data/a.yaml", named("a")),
+        ("more/c.yaml", named("c")),
+        (
+            "namespace.yaml",
+            "apiVersion: v1\nkind: Namespace".to_owned(),
+        ),
+    ] {
+        let path = paths[0].join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, text).unwrap();
+    }
+    assert_eq!(names(&read(&paths, false).unwrap()), ["a", "b"]);
+    assert_eq!(names(&read(&paths, true).unwrap()), ["a", "b", "c"]);
+    fs::write(
+        paths[0].join("a.yaml"),
+        named("a").replace(KIND, "Ensembel"),
+    )
+    .unwrap();
+    assert_eq!(
+        read(&paths, false).unwrap_err().hints,
+        ["write kind: Ensemble"]
+    );
+}
+
+fn errors(texts: &[String]) -> String {
+    let errors: Vec<_> = texts.iter().map(|it| load(it).expect_err(it)).collect();
+    errors.join("\n")
+}
+
+#[test]
+fn wrong_names_and_types() {
+    let texts = [
+        "replica: 3",
+        "storage-class: fast",
+        "replicaCount: 3",
+        "tickTime: 3000",
+        "backup:\nkeep: 3",
+        "users:\n- name: a\n- name: b\n  path: /b",
+        "users: [app]",
+        "users: [{paths: [/a]}]",
+        "replicas: '3'",
+        "replicas: 2.5",
+        "tls: {enabled: true}",
+        "tlsNames: a",
+        "tolerations: [{key: a}]",
+        "config: [a=b]",
+        "config:\n  autopurge: {purgeInterval: 1}",
+        "serviceType: nodeport",
+    ]
+    .map(file);
+    for text in &texts {
+        assert!(!matches_schema(text), "{text}");
+    }
+    insta::assert_snapshot!(errors(&texts), @"");
+}
+
+#[test]
+fn wrong_values() {
+    let texts = [
+        "replicas: 10",
+        "memory: 2GB",
+        "memory: 1Gi\nheap: 2Gi\ntls: both",
+        "storage: 1Gi\nephemeral: true",
+        "cpu: 1\ntlsSecret: own",
+        "requireAuth: x509",
+        "config:\n  initLimit: 5\n  tiktime: 1",
+        "config: {leaderServes: false}",
+        "labels:\n  a: b\n  app.kubernetes.io/name: c",
+        "labels: {a=b: c}",
+        "podTemplate:\n  spec:\n    schedulerName: a\n    nodeSelector: {a: b}",
+        "users:\n- name: a\n- name: a",
+        "users: [{name: a, paths: [a]}]",
+        "clientCertificates: [{name: a}]",
+        "tls: both\nclientCertificates: [{name: a, days: 0}]",
+        "backup: {keep: 1}",
+        "backup:\n  to: pvc/b\n  schedule: daily",
+        "backup:\n  to: pvc/b\n  schedule: '@daily'\n  keep: 0",
+        "monitoring: {labels: {a: b c}}",
+    ];
+    insta::assert_snapshot!(errors(&texts.map(file)), @"");
+}
+
+#[test]
+fn wrong_documents() {
+    let texts = [
+        "# nothing".to_owned(),
+        "tickTime=2000".to_owned(),
+        "spec: {}".to_owned(),
+        "apiVersion: v1\nkind: Secret".to_owned(),
+        file("").replace("v1", "v2"),
+        file("") + "replicas: 3",
+        named("ZK"),
+        format!("{0}---\n{0}", file("")),
+        file("cpu: 1\ncpu: 2"),
+        file("backup:\n  schedule: @daily"),
+        file(&format!(
+            "podTemplate: {}{}",
+            "[".repeat(63),
+            "]".repeat(63)
+        )),
+        file(&"#".repeat(1 << 20)),
+    ];
+    insta::assert_snapshot!(errors(&texts), @"");
+}
+
+#[test]
+fn errors_never_show_a_password() {
+    for fields in [
+        "password: hunter2",
+        "users: [{name: a, password: hunter2}]",
+        "users: [{name: a, password:hunter2}]",
+        "users: [{name: a, password: *hunter2}]",
+        "users: [{name: a, password: \"hunter2}]",
+        "users: [{name: a, password: hunter2, password: hunter2}]",
+        "users: ['a:hunter2']",
+        "users: {a: hunter2}",
+        "config: {ssl.keyStore.password: hunter2}",
+        "config: {ssl.keyStore.password=hunter2}",
+        "backup: {schedule: '@daily', to: pvc/b, s3Endpoint: 'https://a:hunter2@s3.invalid'}",
+        "backup: {schedule: '@daily', to: pvc/b, encryptTo: [AGE-SECRET-KEY-hunter2]}",
+    ] {
+        let error = load(file(fields)).expect_err(fields);
+        assert!(
+            error.contains("line ") && !error.contains("hunter2"),
+            "{error}"
+        );
+    }
+}
+
+#[test]
+fn the_examples_are_valid() {
+    assert_eq!(
+        names(&read(&["examples".into()], false).unwrap()),
+        ["dev", "prod", "zk"]
+    );
+    let example = |name| fs::read_to_string(format!("examples/{name}.yaml")).unwrap();
+    for name in ["development", "production", "secure"] {
+        assert!(matches_schema(&example(name)), "{name}");
+    }
+    let page = fs::read_to_string("docs/ensemble-file.md").unwrap();
+    assert!(page.contains(example("secure").split_once('\n').unwrap().1));
+}
