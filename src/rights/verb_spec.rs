@@ -53,7 +53,9 @@ impl VerbSpec {
 
     /// Whether the verb needs more than the Role for all verbs has ever granted.
     pub(crate) fn is_granted_only_by_name(&self) -> bool {
-        self.changes_other_tools_objects() || self.name.starts_with("apply")
+        self.changes_other_tools_objects()
+            || self.name.starts_with("apply")
+            || self.name == "export"
     }
 
     pub(crate) fn is_subcommand(&self) -> bool {

@@ -7,6 +7,7 @@ use clap::ValueEnum;
 use serde_json::json;
 
 use crate::engine::Context;
+use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -57,6 +58,11 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
         required("services", "list", "whether everything can be seen"),
         required(BUDGETS, "list", "whether everything can be seen"),
         required("secrets", "get", "the users and client certificates"),
+        required(
+            "cronjobs.batch",
+            "get",
+            "the backup schedule, if there is one",
+        ),
         optional(PORT_FORWARD, "get", WHY_CONNECT),
         optional(PORT_FORWARD, "create", WHY_CONNECT),
     ],
@@ -99,6 +105,11 @@ pub(crate) async fn run(context: &Context<'_>, args: ExportArgs) -> Result<Exit,
         backup: Box::pin(schedule::current(context, &seen)).await?,
         monitoring: Box::pin(monitoring::current(context, &seen)).await?,
     };
+    if !state.users.is_empty() && !seen.missing_rights.is_empty() {
+        context
+            .ui
+            .warning(&missing_permissions_hint(seen.missing_rights.clone()));
+    }
     let base = FileDefaults::of(&state.ensemble, seen.applied_record())
         .and_then(|it| it.base(&state.ensemble))
         .map_err(|error| desired::unreadable_defaults(context, name, error))?;

@@ -78,7 +78,7 @@ const MONITORING: [Case; 2] = [
     on("--tls", "monitoring zk -o name"),
 ];
 const REPORT: [Case; 1] = [on("", "report zk -o /dev/null")];
-const EXPORT: [Case; 1] = [after("", with_user, "export zk")];
+const EXPORT: [Case; 1] = [after("--sasl", with_user_and_schedule, "export zk")];
 const BACKUP: [Case; 2] = [
     on("", "backup zk -o /dev/null"),
     on("", "backup other -o -"),
@@ -272,6 +272,21 @@ fn with_user(world: &World) {
     world
         .api
         .store(|store| store.put("secrets", "default", secret));
+}
+
+fn with_user_and_schedule(world: &World) {
+    let mut map = world.api.object("configmaps", "zk").unwrap();
+    let text = &mut map["data"]["ensemble.json"];
+    *text = text
+        .as_str()
+        .unwrap()
+        .replace(r#""kubectl-zk": 1"#, r#""app": 1, "kubectl-zk": 1"#)
+        .into();
+    let record = json!({"metadata": {"name": "zk-backup", "labels": map["metadata"]["labels"]}});
+    world.api.store(|store| {
+        store.put("configmaps", "default", map);
+        store.put("configmaps", "default", record);
+    });
 }
 
 fn looking(world: &World) {
