@@ -8,6 +8,8 @@ use clap::ValueEnum as _;
 use crate::backup::encryption::Recipients;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
+use crate::engine::file_warning::look_up_and_warn;
+use crate::engine::file_warning::warn_if_declared;
 use crate::engine::manifest_output;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -202,6 +204,7 @@ async fn settings(
         }
     } else {
         let seen = require_managed(context, name, "schedule backups of").await?;
+        warn_if_declared(context, &seen);
         seen.ensemble().cloned()
     };
     Ok(known.unwrap_or_else(|| {
@@ -220,6 +223,7 @@ async fn delete_schedule(context: &Context<'_>, name: &EnsembleName) -> Result<(
             .status(&format!("ensemble/{name} has no schedule"));
         return Ok(());
     }
+    look_up_and_warn(context, name).await;
     for object in objects {
         context.cluster.delete_schedule_object(&object).await?;
         context.ui.data(&format!("{object} deleted\n"))?;
