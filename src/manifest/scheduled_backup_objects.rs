@@ -21,9 +21,6 @@ use k8s_openapi::api::core::v1::VolumeMount;
 use k8s_openapi::api::rbac::v1::PolicyRule;
 use k8s_openapi::apimachinery::pkg::api::resource::Quantity;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
-use ring::digest::SHA256;
-use ring::digest::digest;
-use serde::Serialize;
 
 use crate::ensemble;
 use crate::ensemble::Ensemble;
@@ -83,31 +80,15 @@ pub(crate) fn read_last_backup(record: &ConfigMap) -> Option<LastBackup> {
 
 /// Returns whether the pods of a schedule would inherit different settings from these two states.
 pub(crate) fn inherited_settings_differ(before: &Ensemble, after: &Ensemble) -> bool {
-    inherited_settings(before) != inherited_settings(after)
-}
-
-/// Returns a checksum of every setting that a schedule's CronJob takes from the ensemble.
-pub(crate) fn inherited_settings_checksum(ensemble: &Ensemble) -> String {
-    let of_job = (
-        &ensemble.labels,
-        &ensemble.annotations,
-        ensemble.placement.run_as_user,
-    );
-    let text = serde_json::to_vec(&(inherited_settings(ensemble), of_job)).unwrap_or_default();
-    let sum = digest(&SHA256, &text);
-    let start = sum.as_ref()[..8]
-        .iter()
-        .fold(0_u64, |all, byte| all << 8 | u64::from(*byte));
-    format!("{start:016x}")
-}
-
-fn inherited_settings(ensemble: &Ensemble) -> impl PartialEq + Serialize + use<> {
-    (
-        helper_metadata(ensemble),
-        pull_secrets(ensemble),
-        ensemble.placement.node_selector.clone(),
-        scheduling::tolerations(&ensemble.placement),
-    )
+    let inherited = |it: &Ensemble| {
+        (
+            helper_metadata(it),
+            pull_secrets(it),
+            it.placement.node_selector.clone(),
+            scheduling::tolerations(&it.placement),
+        )
+    };
+    inherited(before) != inherited(after)
 }
 
 /// The parameters of a backup schedule.

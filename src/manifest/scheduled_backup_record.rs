@@ -4,8 +4,12 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::batch::v1::CronJob;
 use k8s_openapi::api::core::v1::ConfigMap;
+use ring::digest::SHA256;
+use ring::digest::digest;
 use serde::Deserialize;
 use serde::Serialize;
+
+use crate::ensemble::Ensemble;
 
 /// The key of the [`ScheduleRecord`] in the schedule's ConfigMap.
 pub(crate) const SCHEDULE_KEY: &str = "schedule";
@@ -82,4 +86,23 @@ pub(crate) fn schedule_flags(job: &CronJob) -> Option<Vec<String>> {
 /// Returns whether a schedule with these flags encrypts its backups.
 pub(crate) fn encrypts(flags: &[String]) -> bool {
     flags.iter().any(|it| it.starts_with("--encrypt-to"))
+}
+
+/// Returns a checksum of the fields that a CronJob takes from the ensemble's settings.
+pub(crate) fn inherited_settings_checksum(job: &CronJob, ensemble: &Ensemble) -> Option<String> {
+    let template = &job.spec.as_ref()?.job_template.spec.as_ref()?.template;
+    let pod = template.spec.as_ref()?;
+    let mut annotations = job.metadata.annotations.clone().unwrap_or_default();
+    annotations.retain(|key, _| ensemble.annotations.contains_key(key));
+    let fields = (
+        annotations,
+        &template.metadata,
+        &pod.image_pull_secrets,
+        &pod.node_selector,
+        &pod.tolerations,
+        pod.security_context.as_ref().map(|it| it.run_as_user),
+    );
+    let sum = digest(&SHA256, &serde_json::to_vec(&fields).ok()?);
+    let start = u64::from_be_bytes(*sum.as_ref().first_chunk()?);
+    Some(format!("{start:016x}"))
 }

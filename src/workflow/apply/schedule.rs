@@ -22,8 +22,8 @@ use crate::flags::backup_schedule;
 use crate::flags::backup_schedule::ScheduleFlags;
 use crate::flags::value_parsers;
 use crate::manifest::scheduled_backup_access::secrets_to_save;
-use crate::manifest::scheduled_backup_objects::inherited_settings_checksum;
 use crate::manifest::scheduled_backup_record::encrypts;
+use crate::manifest::scheduled_backup_record::inherited_settings_checksum;
 use crate::manifest::scheduled_backup_record::schedule_flags;
 use crate::workflow::backup_schedule::job_image::JobImage;
 use crate::workflow::backup_schedule::job_image::RELEASE_IMAGE;
@@ -36,7 +36,7 @@ use crate::workflow::backup_schedule::preflight::schedule_objects;
 const IMAGE_VARIABLE: &str = "KUBECTL_ZK_IMAGE";
 
 /// The CronJob's annotation with a checksum of the settings that it took from the ensemble.
-/// Admission webhooks often edit those fields, so they cannot be compared directly.
+/// Admission webhooks often edit those fields, and every run would then find a difference.
 const INHERITED: &str = "kubectl-zk/inherited-settings";
 
 pub(crate) async fn changes(
@@ -72,8 +72,8 @@ pub(crate) async fn changes(
             .and_then(|it| it.get(INHERITED));
         let inherited = recorded
             .cloned()
-            .or_else(|| seen?.ensemble().map(inherited_settings_checksum));
-        if inherited != Some(inherited_settings_checksum(ensemble)) {
+            .or_else(|| inherited_settings_checksum(job, ensemble));
+        if inherited != inherited_settings_checksum(&schedule.cron_job(ensemble), ensemble) {
             details.push("the jobs take the ensemble's new settings".to_owned());
         }
         if objects.len() < OBJECT_COUNT {
@@ -158,7 +158,8 @@ async fn write(
         .await?;
     let mut objects = documents(&schedule, ensemble, &registered)?;
     if let Some(job) = objects.last_mut() {
-        job["metadata"]["annotations"][INHERITED] = inherited_settings_checksum(ensemble).into();
+        job["metadata"]["annotations"][INHERITED] =
+            inherited_settings_checksum(&schedule.cron_job(ensemble), ensemble).into();
     }
     check_omitted_flags(context, &schedule, flags.keep.or(flags.keep_days).is_some()).await?;
     cluster.apply_schedule(&objects).await?;
