@@ -181,7 +181,13 @@ impl Run<'_> {
                         .as_ref()
                         .is_some_and(|it| users::is_own_change(&it.aim)) =>
             {
-                Box::pin(users::resume(context, seen, flags.timeout)).await?;
+                Box::pin(users::resume(
+                    context,
+                    seen,
+                    &survey.declaration,
+                    flags.timeout,
+                ))
+                .await?;
             }
             (None, _) | (_, Some(Stage::Create)) => Box::pin(self.create(&survey)).await?,
             (Some(seen), Some(stage)) => {

@@ -139,16 +139,20 @@ pub(crate) fn is_own_change(goal: &ChangeGoal) -> bool {
     own_goal(goal).is_some()
 }
 
-/// Finishes the announced creation or deletion of a user, if there is one.
+/// Finishes the announced creation or deletion of a user. One that is declared again is kept instead.
 pub(crate) async fn resume(
     context: &Context<'_>,
     seen: &Observed,
+    declaration: &Declaration,
     timeout: Duration,
 ) -> Result<(), Error> {
-    match seen.change.as_ref().and_then(|it| own_goal(&it.aim)) {
-        Some(goal) => run(context, seen, goal, timeout).await,
-        None => Ok(()),
+    let Some(mut goal) = seen.change.as_ref().and_then(|it| own_goal(&it.aim)) else {
+        return Ok(());
+    };
+    if goal.action == UserAction::Delete && declaration.users.contains_key(&goal.user) {
+        goal.action = UserAction::Create(None);
     }
+    run(context, seen, goal, timeout).await
 }
 
 /// Returns the users, with the paths that their ACLs reveal.

@@ -7,6 +7,8 @@ use crate::apply::applied;
 use crate::apply::apply;
 use crate::apply::with_file;
 use crate::fake::World;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::tls::decoded;
 
 const APP: &str = "users: [{name: app, paths: [/app]}]";
@@ -107,6 +109,22 @@ async fn a_change_of_users_continues_after_a_kill() {
         assert!(stored.is_none() || stored == password(&world, "c"));
         assert_replaced(&world).await;
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn reverting_the_file_keeps_a_user_whose_deletion_failed() {
+    let world = applied(APP).await;
+    let before = (password(&world, "app"), acl(&world, "/app"));
+    world.api.fault(
+        Trigger::Always("delete secrets/zk-user-app"),
+        ApiFault::Forbidden,
+    );
+    apply(&world, "", DELETING).await.failed();
+    assert_eq!(acl(&world, "/app"), "digest:app:revoked:cdrwa");
+    world.api.reset();
+    apply(&world, APP, "--yes").await.succeeded();
+    assert_eq!((password(&world, "app"), acl(&world, "/app")), before);
+    assert_settled(&world, APP).await;
 }
 
 #[tokio::test(start_paused = true)]
