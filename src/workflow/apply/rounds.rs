@@ -52,6 +52,7 @@ pub(crate) async fn run(
         file,
         flags,
         done: Vec::new(),
+        new_users: Vec::new(),
         known_file: None,
         checked: None,
         attempted: None,
@@ -83,6 +84,8 @@ struct Run<'a> {
     file: &'a EnsembleFile,
     flags: &'a ApplyFlags,
     done: Vec<Change>,
+    /// The users to create. A rollout makes them look complete before their logins are tried.
+    new_users: Vec<Change>,
     /// The hash of the file that managed the ensemble when this run last looked.
     known_file: Option<String>,
     /// The stages that have been checked and confirmed.
@@ -154,7 +157,7 @@ impl Run<'_> {
         } else if self.known_file.is_some() {
             return Err(refusal(&file.name, "it was deleted meanwhile").hint(self.status_command()));
         }
-        let survey = Box::pin(Survey::take(context, file, seen)).await?;
+        let mut survey = Box::pin(Survey::take(context, file, seen)).await?;
         self.check_superseded(&survey)?;
         let deletes = Box::pin(preflight::check_flags(context, flags, &survey)).await?;
         if !self
@@ -171,6 +174,7 @@ impl Run<'_> {
             self.checked = Some(survey.stages.clone());
         }
         self.attempted = Some(remaining(&survey));
+        self.carry_new_users(&mut survey.users);
         match (&survey.seen, survey.stages.first().copied()) {
             (Some(seen), _) if seen.leader().is_none() && self.renew().await? => {}
             (Some(seen), _)
@@ -200,6 +204,17 @@ impl Run<'_> {
             (Some(seen), None) => return Box::pin(self.finish(&survey, seen)).await,
         }
         Ok(false)
+    }
+
+    fn carry_new_users(&mut self, changes: &mut Vec<Change>) {
+        changes.retain(|it| self.new_users.iter().all(|new| new.subject != it.subject));
+        changes.append(&mut self.new_users);
+        self.new_users.extend(
+            changes
+                .iter()
+                .filter(|it| it.action == Action::Create)
+                .cloned(),
+        );
     }
 
     async fn wait_for_turn(&mut self) -> Result<Option<Observed>, Error> {
@@ -394,6 +409,7 @@ impl Run<'_> {
         let (context, declaration, timeout) =
             (self.context, &survey.declaration, self.flags.timeout);
         Box::pin(users::apply(context, declaration, &survey.users, timeout)).await?;
+        self.new_users.clear();
         self.done.extend_from_slice(&survey.users);
         Box::pin(certificates::apply(
             context,

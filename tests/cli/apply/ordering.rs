@@ -130,9 +130,14 @@ async fn one_server_grows_to_three_before_a_single_update() {
     ]) {
         assert!(step.contains(part), "{planned}");
     }
-    assert_says(
-        apply(&world, spec, "").await.succeeded(),
-        "ensemble/zk configured",
+    let outcome = apply(&world, spec, "-o json").await;
+    assert_says(outcome.succeeded(), "ensemble/zk configured");
+    let view: Value = serde_json::from_str(&outcome.stdout).unwrap();
+    let done = view["steps"].as_array().unwrap().iter();
+    assert_eq!(
+        done.map(|it| it["what"].as_str().unwrap())
+            .collect::<Vec<_>>(),
+        steps
     );
     assert_eq!(pod_starts(&world), 5 + 3);
     assert_unchanged(&world, spec).await;
