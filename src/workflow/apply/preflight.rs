@@ -16,6 +16,7 @@ use crate::plan::apply::Stage;
 use crate::plan::apply::ownership::foreign_change;
 use crate::plan::apply::weakening::weakenings;
 use crate::workflow::apply::options::ApplyFlags;
+use crate::workflow::apply::schedule;
 use crate::workflow::apply::survey::Survey;
 use crate::workflow::create;
 use crate::workflow::scale;
@@ -67,6 +68,7 @@ pub(super) async fn check_flags(
     {
         weakened = &weakened & &weakenings(&previous, desired);
     }
+    weakened.extend(schedule::weakening(&survey.schedule));
     let moves_disks = seen.is_some_and(Observed::is_moving_disks)
         || current.storage != desired.storage
             && !Box::pin(cluster.disks_to_replace(desired))

@@ -39,6 +39,16 @@ const IMAGE_VARIABLE: &str = "KUBECTL_ZK_IMAGE";
 /// Admission webhooks often edit those fields, and every run would then find a difference.
 const INHERITED: &str = "kubectl-zk/inherited-settings";
 
+const STOPS_ENCRYPTING: &str = "stops encrypting the backups";
+
+/// Completes "the file …" if these changes need `--weaken-security`.
+pub(super) fn weakening(changes: &[Change]) -> Option<&'static str> {
+    changes
+        .iter()
+        .any(|it| it.detail.contains(STOPS_ENCRYPTING))
+        .then_some(STOPS_ENCRYPTING)
+}
+
 pub(crate) async fn changes(
     context: &Context<'_>,
     seen: Option<&Observed>,
@@ -65,6 +75,9 @@ pub(crate) async fn changes(
     let objects = schedule_objects(context, name).await?;
     let needed = if let Some(job) = &job {
         let mut details = Vec::from_iter(flag_difference(job, &flags));
+        if flags.encrypt_to.is_empty() && schedule_flags(job).is_some_and(|it| encrypts(&it)) {
+            details.push(STOPS_ENCRYPTING.to_owned());
+        }
         let recorded = job
             .metadata
             .annotations

@@ -259,6 +259,25 @@ async fn the_jobs_follow_the_ensembles_settings() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn dropping_the_encryption_of_backups_needs_a_flag() {
+    let world = with_claim("").await;
+    let key = age::pq::Identity::generate().to_public();
+    converge(
+        &world,
+        &backup(&format!("image: plugin, encryptTo: [{key}]")),
+        "",
+    )
+    .await;
+    says(
+        apply(&world, &backup(""), "--yes").await.failed(),
+        "--weaken-security",
+    );
+    assert_eq!(world.api.changes(), "");
+    converge(&world, &backup(""), "--yes --weaken-security").await;
+    assert!(!text(&world, JOBS, "zk-backup").contains("--encrypt-to"));
+}
+
+#[tokio::test(start_paused = true)]
 async fn an_exported_schedule_is_equal() {
     let world = with_claim("").await;
     let key = age::pq::Identity::generate().to_public();
