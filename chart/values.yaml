@@ -13,6 +13,11 @@ deleteUsers: false
 replaceDisks: false
 weakenSecurity: false
 
+rbac:
+  # Whether the Role covers PodMonitors and PrometheusRules, which spec.monitoring needs.
+  # Set this to false if you may not grant that, as with the built-in role "admin".
+  monitoring: true
+
 # The plugin's image, which scheduled backups also use. spec.image is ZooKeeper's.
 image:
   # The published chart names the published image.

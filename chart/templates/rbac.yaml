@@ -9,7 +9,12 @@ kind: Role
 metadata:
   name: {{ include "kubectl-zk.runner" . }}
   {{- include "kubectl-zk.metadata" . | nindent 2 }}
-{{ .Files.Get "rules.yaml" }}
+rules:
+{{- range (.Files.Get "rules.yaml" | fromYaml).rules }}
+  {{- if or $.Values.rbac.monitoring (not (has "monitoring.coreos.com" .apiGroups)) }}
+  {{- list . | toYaml | nindent 2 }}
+  {{- end }}
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

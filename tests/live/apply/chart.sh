@@ -14,6 +14,7 @@ fail_with_logs() {
 }
 
 check_out() {
+    kubectl create rolebinding team --clusterrole=admin --user=team
     cp -R "$ROOT/tests/live/apply/parent" .
     mkdir parent/charts
     cp -R "$CHART" parent/charts/kubectl-zk
@@ -35,11 +36,11 @@ await_job() {
     [[ ${BASH_REMATCH[0]} == Complete ]] || fail_with_logs
 }
 
-# sync_rendered VALUE...: applies and prunes the chart's objects, waits for the Job, and prints its name.
+# sync_rendered VALUE...: applies and prunes the chart's objects as the namespace's administrator, waits for the Job, and prints its name.
 sync_rendered() {
     local job
-    helm template shop parent --no-hooks "${@/#/--set=zookeeper.}" |
-        kubectl apply --prune -l "$runs" --prune-allowlist batch/v1/Job --prune-allowlist core/v1/ConfigMap -f - >&2
+    helm template shop parent --no-hooks --set=zookeeper.rbac.monitoring=false "${@/#/--set=zookeeper.}" |
+        kubectl apply --as=team --prune -l "$runs" --prune-allowlist batch/v1/Job --prune-allowlist core/v1/ConfigMap -f - >&2
     for job in $(kubectl get jobs -l "$runs" -o name); do
         await_job "$job"
         echo "$job"
