@@ -32,8 +32,8 @@ image:
 job:
   # When the CronJob renews certificates and repeats "apply".
   schedule: "17 4 * * *"
-  # The value of "apply --timeout".
-  timeout: 15m
+  # The value of "apply --timeout". It also limits how long each try of the hook waits for the Job.
+  timeout: 30m
   activeDeadlineSeconds: 7200
   backoffLimit: 1
   # "none" lets the cluster assign the user, as OpenShift does.

@@ -33,10 +33,13 @@ spec:
   {{- .Values.spec | default dict | toYaml | nindent 2 }}
 {{- end -}}
 
-{{/* The spec of a Job that runs "apply". It takes a list of the root context and any further flags. */}}
+{{/*
+The spec of a Job that runs "apply". It takes a dictionary with "root" and "scheduled". The daily run
+outlives the consent to one release, and keeps only --replace-disks, which an unfinished move needs.
+*/}}
 {{- define "kubectl-zk.job" -}}
-{{- $flags := rest . -}}
-{{- with first . -}}
+{{- $scheduled := .scheduled -}}
+{{- with .root -}}
 {{- $job := .Values.job -}}
 {{- $repository := required "set the value \"image.repository\" to an image of kubectl-zk: only the published chart has a default" .Values.image.repository -}}
 {{- $image := printf "%s:%s" $repository (.Values.image.tag | default .Chart.AppVersion) -}}
@@ -91,17 +94,17 @@ template:
           {{- if not .Values.bootstrap }}
           - --bootstrap=false
           {{- end }}
-          {{- if .Values.deleteUsers }}
+          {{- if and .Values.deleteUsers (not $scheduled) }}
           - --delete-users
           {{- end }}
           {{- if .Values.replaceDisks }}
           - --replace-disks
           {{- end }}
-          {{- if .Values.weakenSecurity }}
+          {{- if and .Values.weakenSecurity (not $scheduled) }}
           - --weaken-security
           {{- end }}
-          {{- range $flags }}
-          - {{ . }}
+          {{- if $scheduled }}
+          - --scheduled
           {{- end }}
         env:
           - name: KUBECTL_ZK_IMAGE

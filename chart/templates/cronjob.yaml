@@ -12,4 +12,4 @@ spec:
       labels:
         {{- include "kubectl-zk.labels" . | nindent 8 }}
     spec:
-      {{- include "kubectl-zk.job" (list . "--scheduled") | nindent 6 }}
+      {{- include "kubectl-zk.job" (dict "root" . "scheduled" true) | nindent 6 }}

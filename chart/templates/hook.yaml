@@ -11,4 +11,4 @@ metadata:
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     helm.sh/hook-output-log-policy: hook-failed
 spec:
-  {{- include "kubectl-zk.job" (list .) | nindent 2 }}
+  {{- include "kubectl-zk.job" (dict "root" .) | nindent 2 }}

@@ -5,7 +5,7 @@ A Job is immutable, so each change needs a new name. The revision retries unchan
 hash serves "helm template", whose revision is always 1. A time to live would make a GitOps tool
 recreate the Job endlessly.
 */ -}}
-{{- $spec := include "kubectl-zk.job" (list .) -}}
+{{- $spec := include "kubectl-zk.job" (dict "root" .) -}}
 {{- $hash := print $spec (include "kubectl-zk.file" .) | sha256sum | trunc 8 -}}
 apiVersion: batch/v1
 kind: Job
