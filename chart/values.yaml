@@ -25,7 +25,7 @@ image:
   # The default is the chart's appVersion.
   tag: ""
   pullPolicy: IfNotPresent
-  # The names of Secrets.
+  # The names of Secrets. Backups use spec.imagePullSecrets instead, so list them there too.
   pullSecrets: []
 
 # The settings of every Job that runs "apply".
