@@ -4,6 +4,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::certificate::client_secret::DEFAULT_DAYS;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyMode;
@@ -30,7 +31,7 @@ pub(super) fn spec(state: &Declaration, base: &Ensemble) -> Result<Spec, Error> 
         .iter()
         .map(|(name, days)| ClientCertificateSpec {
             name: name.clone(),
-            days: Some(*days).filter(|it| *it != 365),
+            days: Some(*days).filter(|it| *it != DEFAULT_DAYS),
         });
     Ok(Spec {
         image: Some(state.ensemble.image.clone()),

@@ -426,3 +426,18 @@ async fn unreadable_defaults_are_refused_until_they_are_discarded() {
     world.api.store(|it| it.change("configmaps", "zk", discard));
     apply(&world, "", "--yes").await.succeeded();
 }
+
+#[tokio::test(start_paused = true)]
+async fn reverting_a_stalled_image_returns_to_the_recorded_default() {
+    let world = created(&format!("--image {OLD_IMAGE}")).await;
+    apply(&world, "", "--yes").await.succeeded();
+    apply(
+        &world,
+        "image: 'mirror/zookeeper:3.9.5'",
+        "--yes --timeout 1ms",
+    )
+    .await;
+    assert_eq!(intent(&world)["image"], "mirror/zookeeper:3.9.5");
+    apply(&world, "", "--yes").await.succeeded();
+    assert_eq!(intent(&world)["image"], OLD_IMAGE);
+}
