@@ -10,8 +10,10 @@ use crate::ensemble::certificate::client_secret::DEFAULT_DAYS;
 use crate::ensemble::certificate::client_secret::MAX_DAYS;
 use crate::ensemble::chroot::Chroot;
 use crate::ensemble::declaration::Declaration;
+use crate::ensemble::intent::harmful_settings;
 use crate::ensemble::intent::labels::Labels;
 use crate::error::Error;
+use crate::error::Kind;
 use crate::flags::backup_schedule;
 use crate::flags::backup_schedule::ScheduleFlags;
 use crate::flags::create::EnsembleFlags;
@@ -39,7 +41,11 @@ impl Spec {
     }
 
     pub(super) fn declare(&self, mut base: Ensemble) -> Result<Declaration, Problem> {
-        let flags = arguments::parse(self)?;
+        let mut flags = arguments::parse(self)?;
+        // An ensemble may keep an old release or a harmful setting, so only `apply` can judge those.
+        base.image = flags.change.image.take().unwrap_or(base.image);
+        base.config.extend(self.config.clone());
+        base.jvm_flags = self.jvm_flags.clone().unwrap_or(base.jvm_flags);
         if let Some(template) = self.pod_template.clone() {
             let template = pod_template::parse(template);
             base.pod_template =
@@ -62,6 +68,20 @@ impl Spec {
         }
         Ok(declared)
     }
+}
+
+/// Refuses a harmful setting, unless the ensemble already has it.
+pub(crate) fn check_new_settings(
+    current: Option<&Ensemble>,
+    desired: &Ensemble,
+) -> Result<(), Error> {
+    let new = Ensemble::new(desired.name.clone());
+    harmful_settings::check(current.unwrap_or(&new), desired).map_err(|why| {
+        Error::new(Kind::Usage, arguments::reword(&why)).hint(format!(
+            "remove it from spec.config or spec.jvmFlags of ensemble {}",
+            desired.name
+        ))
+    })
 }
 
 fn by_name<T, V>(

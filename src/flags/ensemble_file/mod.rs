@@ -20,6 +20,7 @@ use walkdir::WalkDir;
 
 use crate::error::Error;
 use crate::error::Kind;
+pub(crate) use crate::flags::ensemble_file::declare::check_new_settings;
 pub(crate) use crate::flags::ensemble_file::document::EnsembleFile;
 pub(crate) use crate::flags::ensemble_file::spec::BackupSpec;
 pub(crate) use crate::flags::ensemble_file::spec::ClientCertificateSpec;

@@ -161,6 +161,18 @@ fn declares_what_other_verbs_create() {
 }
 
 #[test]
+fn an_ensemble_may_keep_what_an_earlier_release_accepted() {
+    let spec = spec_of("image: zookeeper:3.7.2\nconfig: {preAllocSize: 67108864}");
+    let declared = spec
+        .over(Ensemble::new("zk".parse().unwrap()))
+        .unwrap()
+        .ensemble;
+    assert_eq!(declared.image, "zookeeper:3.7.2");
+    check_new_settings(Some(&declared), &declared).unwrap();
+    check_new_settings(None, &declared).unwrap_err();
+}
+
+#[test]
 fn encodings_and_line_ends_keep_values_and_lines() {
     let variants: [fn(&str) -> Vec<u8>; 6] = [
         |it| it.replace('\n', "\r\n").into(),
@@ -281,7 +293,7 @@ fn wrong_values() {
         "cpu: 1\ntlsSecret: own",
         "requireAuth: x509",
         "config:\n  initLimit: 5\n  tiktime: 1",
-        "config: {leaderServes: false}",
+        "image: a b",
         "labels:\n  a: b\n  app.kubernetes.io/name: c",
         "labels: {a=b: c}",
         "podTemplate:\n  spec:\n    schedulerName: a\n    nodeSelector: {a: b}",

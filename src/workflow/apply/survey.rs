@@ -18,6 +18,7 @@ use crate::ensemble::formatting::format_member_counts;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::flags::ensemble_file::EnsembleFile;
+use crate::flags::ensemble_file::check_new_settings;
 use crate::plan::apply::Condition;
 use crate::plan::apply::Stage;
 use crate::plan::apply::at_size_of;
@@ -95,6 +96,7 @@ impl Survey {
         let stored = observed.and_then(Observed::applied_record);
         let (mut declaration, record) =
             Box::pin(desired::resolve(context, file, current.as_ref(), stored)).await?;
+        check_new_settings(current.as_ref(), &declaration.ensemble)?;
         let (desired, users, certificates, schedule, monitoring) = try_join!(
             Box::pin(users::intent(context, observed, &declaration)),
             Box::pin(users::changes(context, observed, &declaration, stored)),

@@ -2,6 +2,8 @@
 
 use kubectl_zk::error::Exit;
 
+use crate::apply::applied;
+use crate::apply::apply;
 use crate::apply::document;
 use crate::apply::with_file;
 use crate::fake::World;
@@ -22,4 +24,25 @@ async fn a_mistake_in_a_later_document_changes_nothing() {
         }
     }
     assert_eq!(world.api.changes(), "");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_new_harmful_setting_or_old_release_is_refused() {
+    for world in [World::default(), applied("").await] {
+        for (spec, why) in [
+            (
+                "config: {leaderServes: false}",
+                "leaderServes=no cannot be set",
+            ),
+            (
+                "jvmFlags: -Dzookeeper.electionAlg=1",
+                "electionAlg=1 cannot be set",
+            ),
+            ("image: 'zookeeper:3.7.2'", "is too old"),
+        ] {
+            let outcome = apply(&world, spec, "--yes").await;
+            assert!(outcome.stderr.contains(why), "{outcome}");
+            assert_eq!(world.api.applied_changes(), "");
+        }
+    }
 }
