@@ -5,6 +5,7 @@ pub(crate) mod weakening;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
 use crate::ensemble::Size;
 use crate::ensemble::announcement::Operation;
 
@@ -24,6 +25,10 @@ pub(crate) struct Condition {
     pub(crate) creation: Creation,
     /// During a scale, the numbers of voters and observers in the member list.
     pub(crate) scaling_from: Option<(Size, u8)>,
+    /// The size at which the update must run, if an earlier scale has decided it.
+    pub(crate) update_size: Option<(Size, u8)>,
+    /// The lowest id of a voter that does not serve.
+    pub(crate) failed_voter: Option<u8>,
     pub(crate) is_updating: bool,
     pub(crate) lacks_quorum: bool,
 }
@@ -39,7 +44,8 @@ pub(crate) enum Creation {
 }
 
 impl Condition {
-    pub(crate) fn of(seen: Option<&Observed>) -> Self {
+    /// `file` is the hash of the file to apply.
+    pub(crate) fn of(seen: Option<&Observed>, file: &str) -> Self {
         let Some((seen, current)) = seen.and_then(|it| Some((it, it.ensemble()?))) else {
             return Self {
                 creation: Creation::Partial,
@@ -62,8 +68,19 @@ impl Condition {
             Some((voters, u8::try_from(list.observers().count()).ok()?))
         });
         let is_scaling = seen.is_scaling() || announced == Some(Operation::Scale);
+        let is_down = |id: &ServerId| seen.response_of(*id).is_none();
+        let update_size = match seen.applied_record().filter(|it| it.file == file) {
+            Some(record) => record
+                .pending
+                .as_ref()
+                .and_then(|it| Some((Size::try_from(it.voters?).ok()?, it.observers?))),
+            // The edit may be what lets the new servers start.
+            None => listed.filter(|it| it.0 < current.replicas && roles.keys().any(is_down)),
+        };
         Self {
             creation,
+            update_size,
+            failed_voter: current.replicas.ids().find(is_down).map(ServerId::get),
             scaling_from: is_scaling.then(|| listed.unwrap_or(size_of_intent(current))),
             is_updating: seen.updating
                 || announced == Some(Operation::Update) && ownership::is_own(seen),
@@ -88,7 +105,8 @@ pub(crate) fn stages(current: &Ensemble, desired: &Ensemble, condition: Conditio
     let (mut size, goal) = (size_of_intent(current), size_of_intent(desired));
     let (mut stages, mut scaling_from) = (Vec::new(), condition.scaling_from);
     // The update may be what lets the servers start, and the other stages would wait for them.
-    let may_cure = updates && (condition.is_updating || condition.lacks_quorum);
+    let may_cure =
+        condition.is_updating || condition.failed_voter.is_some_and(|id| id <= goal.0.get());
     if condition.creation == Creation::Partial
         || condition.creation == Creation::Starting && !updates
     {
@@ -98,7 +116,9 @@ pub(crate) fn stages(current: &Ensemble, desired: &Ensemble, condition: Conditio
     if updates {
         let can_scale = !condition.lacks_quorum && condition.creation != Creation::Starting;
         if can_scale && (scaling_from.is_some() || !may_cure) {
-            let interim = size_for_update(scaling_from.unwrap_or(size), goal);
+            let interim = condition
+                .update_size
+                .unwrap_or_else(|| size_for_update(scaling_from.unwrap_or(size), goal));
             if scaling_from.take().is_some() || interim != size {
                 stages.push(Stage::Scale(interim.0, interim.1));
                 size = interim;

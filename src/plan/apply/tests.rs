@@ -51,6 +51,10 @@ fn an_update_that_may_cure_the_servers_comes_first() {
     let idle = Condition::default();
     for condition in [
         Condition {
+            failed_voter: Some(1),
+            ..idle
+        },
+        Condition {
             is_updating: true,
             ..idle
         },

@@ -61,21 +61,26 @@ pub(super) async fn check_flags(
         Box::pin(check_bootstrap(context, flags, survey)).await?;
     }
     let mut weakened = weakenings(current, desired);
-    // An unfinished update has not protected anything yet.
-    if !weakened.is_empty()
-        && seen.is_some_and(|it| it.updating)
+    let mut deleted = survey.users.clone();
+    deleted.retain(|it| it.action == Action::Delete);
+    // Reverting an unfinished update needs no flag for what that update has added.
+    if seen.is_some_and(|it| it.updating)
         && let Some(previous) = cluster.previous_intent(&desired.name).await?
     {
         weakened = &weakened & &weakenings(&previous, desired);
+        // The update only unloads such a user. Its deletion still needs the flag afterwards.
+        let before = &previous.security.sasl_users;
+        if !before.is_empty() || !desired.security.has_sasl() {
+            deleted.retain(|it| before.contains_key(it.subject.trim_start_matches("user/")));
+        }
     }
-    weakened.extend(schedule::weakening(&survey.schedule));
     let moves_disks = seen.is_some_and(Observed::is_moving_disks)
         || current.storage != desired.storage
             && !Box::pin(cluster.disks_to_replace(desired))
                 .await?
                 .is_empty();
-    let deleted = survey.users.iter().filter(|it| it.action == Action::Delete);
     let deleted: Vec<String> = deleted
+        .iter()
         .map(|it| format!("deletes {}", it.subject))
         .collect();
     let deletes = moves_disks || !deleted.is_empty();

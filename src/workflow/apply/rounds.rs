@@ -4,11 +4,13 @@
 use std::time::Duration;
 
 use crate::cluster::change::write_desired_state::Written;
+use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::four_letter::require_probe_permission;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
 use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
@@ -35,11 +37,14 @@ use crate::workflow::create;
 use crate::workflow::scale;
 use crate::workflow::update;
 
-/// A run needs up to five rounds, and more for each race that it loses.
-const MAX_ROUNDS: usize = 30;
+/// A run needs up to five rounds, and more for each step of another run that it waits for.
+const MAX_ROUNDS: usize = 100;
 
 /// The time allowed for an election that the run has not caused.
 const ELECTION_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// The time for recording a failed creation. It is short because the user may have pressed Ctrl-C.
+const RECORD_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Returns the changes that were made, or planned in a dry run, and how the run ended.
 pub(crate) async fn run(
@@ -151,7 +156,15 @@ impl Run<'_> {
             flags,
             ..
         } = *self;
-        let seen = Box::pin(self.wait_for_turn()).await?;
+        let seen = observe(context, &file.name).await?;
+        let stored = seen.as_ref().and_then(Observed::applied_record);
+        self.known_file = self
+            .known_file
+            .take()
+            .or_else(|| stored.map(|it| it.file.clone()));
+        if let Some(seen) = seen.as_ref().filter(|it| is_held(it)) {
+            return Box::pin(self.wait_for_step(seen)).await.map(|()| false);
+        }
         if let Some(seen) = &seen {
             preflight::check_other_change(context, flags, seen).await?;
         } else if self.known_file.is_some() {
@@ -217,28 +230,32 @@ impl Run<'_> {
         );
     }
 
-    async fn wait_for_turn(&mut self) -> Result<Option<Observed>, Error> {
-        let (context, name) = (self.context, &self.file.name);
-        let seen = observe(context, name).await?;
-        let stored = seen.as_ref().and_then(Observed::applied_record);
-        self.known_file = self
-            .known_file
-            .take()
-            .or_else(|| stored.map(|it| it.file.clone()));
-        let held = seen.as_ref().filter(|it| is_held(it));
-        let Some(change) = held.and_then(|it| Some(it.change.as_ref()?.describe(it.now))) else {
-            return Ok(seen);
-        };
+    /// Waits until the holder of the lease has finished its step. As for the holder, each rolling
+    /// restart of a TLS migration has its own deadline.
+    async fn wait_for_step(&self, seen: &Observed) -> Result<(), Error> {
+        let (context, name) = (self.context, &seen.name);
+        let change = seen
+            .change
+            .as_ref()
+            .map(|it| it.describe(seen.now))
+            .unwrap_or_default();
         context.ui.status(&format!(
             "waiting for another change of ensemble {name}: {change}"
         ));
+        let step = |it: &Observed| {
+            (
+                it.change
+                    .as_ref()
+                    .map(|it| (it.aim.verb, it.aim.changes_logins())),
+                it.ensemble().map(|it| it.security.tls),
+            )
+        };
         let free = poll::until(self.flags.timeout, || async {
-            match context.cluster.announced(name).await {
-                Ok(Some(change)) if change.is_lease_held(context.cluster.now()) => Ok(None),
+            match Box::pin(context.cluster.observe(name, ProbeOptions::nobody())).await {
                 Err(fault) if fault.is_transient() => Ok(None),
-                _ => observe(context, name)
-                    .await
-                    .map(|seen| (!seen.as_ref().is_some_and(is_held)).then_some(seen)),
+                now => Ok(now?
+                    .is_none_or(|it| !is_held(&it) || step(&it) != step(seen))
+                    .then_some(())),
             }
         });
         free.await.map_err(|error: Error| match error.kind {
@@ -267,20 +284,75 @@ impl Run<'_> {
     }
 
     async fn create(&mut self, survey: &Survey) -> Result<(), Error> {
-        let ensemble = match &survey.current {
-            Some(current) => current.clone(),
-            None => {
-                Box::pin(users::prepare(
-                    self.context,
-                    None,
-                    &survey.declaration,
-                    &survey.users,
-                ))
-                .await?
-            }
+        let (context, seen, pending) = (
+            self.context,
+            survey.seen.as_ref(),
+            Some(ChangeGoal::of(Operation::Create)),
+        );
+        if let Some(seen) = seen
+            && self.begin(survey, seen, pending.clone()).await?.is_none()
+        {
+            return Ok(());
+        }
+        let mut ensemble = survey.origin().clone();
+        let is_unused = |it: &Observed| {
+            it.sealed.is(&false)
+                && it.disks.is_empty()
+                && it
+                    .members
+                    .values()
+                    .all(|it| it.workload.is_none() && it.pod.is_none())
         };
-        let options = self.flags.for_create(survey.seen.is_some());
-        Box::pin(create::converge(self.context, ensemble, options)).await?;
+        if survey.current.is_none() || seen.is_some_and(is_unused) {
+            let desired = Box::pin(users::prepare(
+                context,
+                seen,
+                &survey.declaration,
+                &survey.users,
+            ))
+            .await?;
+            ensemble = at_size_of(&ensemble, &desired);
+        }
+        // No server has had the stored settings, and the cluster may have rejected them.
+        if let Some(seen) = seen.filter(|it| it.ensemble() != Some(&ensemble))
+            && context
+                .cluster
+                .set_intent(seen, &ensemble, &seen.leaving)
+                .await?
+                == Written::Stale
+        {
+            return Ok(());
+        }
+        let is_outdated = ensemble != survey.declaration.ensemble;
+        if let Err(mut error) = Box::pin(create::converge(
+            context,
+            ensemble,
+            self.flags.for_create(seen.is_some()),
+        ))
+        .await
+        {
+            // Best effort: the record lets a scheduled run continue.
+            let (name, record) = (
+                &self.file.name,
+                AppliedRecord {
+                    pending,
+                    ..survey.record.clone()
+                },
+            );
+            if error.kind != Kind::Refused {
+                let _ = tokio::time::timeout(
+                    RECORD_TIMEOUT,
+                    context.cluster.write_applied_record(name, None, &record),
+                )
+                .await;
+            }
+            if is_outdated && seen.is_some_and(|it| it.sealed.is(&false) && !it.remembered) {
+                let delete =
+                    context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
+                error = error.hint(format!("the creation keeps the size and settings that it began with; to start over without its data: {delete}"));
+            }
+            return Err(error);
+        }
         self.known_file
             .get_or_insert_with(|| survey.record.file.clone());
         self.done.push(survey.describe(Stage::Create));

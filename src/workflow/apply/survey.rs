@@ -112,7 +112,7 @@ impl Survey {
         let stages = stages(
             current.as_ref().unwrap_or(&desired),
             &desired,
-            Condition::of(observed),
+            Condition::of(observed, &record.file),
         );
         declaration.ensemble = desired;
         Ok(Self {

@@ -453,3 +453,64 @@ fn the_role_covers_those_of_its_workflows() {
         }
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_growth_whose_servers_cannot_start_is_corrected_by_the_file() {
+    let world = empty(1);
+    apply(&world, &format!("replicas: 1, {BAD_IMAGE}"), "")
+        .await
+        .succeeded();
+    break_image(&world);
+    assert_ne!(
+        apply(&world, BAD_IMAGE, "--timeout 20s").await.exit,
+        Exit::Success
+    );
+    apply(&world, "", "--yes --timeout 60s").await.succeeded();
+    assert_unchanged(&world, "").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_rejected_creation_starts_with_the_corrected_settings() {
+    let world = empty(3);
+    break_image(&world);
+    world.api.fault(
+        Trigger::Always("patch statefulsets"),
+        ApiFault::Message(400, "this registry is not allowed"),
+    );
+    apply(&world, BAD_IMAGE, "").await.failed();
+    world.api.reset();
+    apply(&world, "", "").await.succeeded();
+    assert_eq!(pod_starts(&world), 3);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_scheduled_run_seals_a_creation_that_timed_out() {
+    let world = empty(3);
+    world.servers.set_behaviour(3, Behaviour::Refuses);
+    assert_eq!(apply(&world, "", "--timeout 3s").await.exit, Exit::Deadline);
+    world.servers.set_behaviour(3, Behaviour::Serves);
+    apply(&world, "", "--scheduled").await.succeeded();
+    assert_unchanged(&world, "").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_revert_cures_the_servers_before_it_needs_a_flag_for_a_new_user() {
+    let world = applied("sasl: true").await;
+    break_image(&world);
+    apply(
+        &world,
+        &format!("sasl: true, users: [{{name: app}}], {BAD_IMAGE}"),
+        "",
+    )
+    .await
+    .failed();
+    assert_says(
+        apply(&world, "sasl: true", "--yes").await.failed(),
+        "--delete-users",
+    );
+    assert_eq!(pod_starts(&world), 3 + 2);
+    apply(&world, "sasl: true", "--yes --delete-users")
+        .await
+        .succeeded();
+    assert_unchanged(&world, "sasl: true").await;
+}
