@@ -14,6 +14,7 @@ use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers::check_release;
 use crate::plan::apply::Stage;
 use crate::plan::apply::ownership::foreign_change;
+use crate::plan::apply::ownership::is_own;
 use crate::plan::apply::weakening::weakenings;
 use crate::workflow::apply::options::ApplyFlags;
 use crate::workflow::apply::schedule;
@@ -74,6 +75,7 @@ pub(super) async fn check_flags(
             deleted.retain(|it| before.contains_key(it.subject.trim_start_matches("user/")));
         }
     }
+    weakened.extend(schedule::weakening(&survey.schedule));
     let moves_disks = seen.is_some_and(Observed::is_moving_disks)
         || current.storage != desired.storage
             && !Box::pin(cluster.disks_to_replace(desired))
@@ -84,6 +86,17 @@ pub(super) async fn check_flags(
         .map(|it| format!("deletes {}", it.subject))
         .collect();
     let deletes = moves_disks || !deleted.is_empty();
+    // The run that began the step had the flags, and the next step is checked again.
+    let is_begun = |it: &Observed| {
+        it.change.is_some()
+            && is_own(it)
+            && it
+                .applied_record()
+                .is_some_and(|it| it.file == survey.record.file)
+    };
+    if flags.scheduled && seen.is_some_and(is_begun) && (flags.replace_disks || !moves_disks) {
+        return Ok(deletes);
+    }
     let all = [
         (!deleted.is_empty() && !flags.delete_users)
             .then(|| ("--delete-users", deleted.join(", "))),

@@ -370,6 +370,7 @@ impl Run<'_> {
         stage: Stage,
     ) -> Result<(), Error> {
         let Self { context, flags, .. } = *self;
+        Box::pin(context.cluster.protect_from_pruning(&seen.name)).await?;
         if let Stage::Scale(voters, observers) = stage {
             let options = flags.for_scale(&seen.name, voters, observers);
             if self
@@ -428,6 +429,12 @@ impl Run<'_> {
         record
             .client_certificates
             .extend(survey.declaration.client_certificates.keys().cloned());
+        for (key, value) in seen.applied_record().iter().flat_map(|it| &it.defaults) {
+            record
+                .defaults
+                .entry(key.clone())
+                .or_insert_with(|| value.clone());
+        }
         record.monitoring |= survey.declaration.monitoring.is_some();
         let written = self
             .context
@@ -467,7 +474,7 @@ impl Run<'_> {
             client_certificates: declaration.client_certificates.keys().cloned().collect(),
             monitoring: declaration.monitoring.is_some(),
             pending: None,
-            ..begun.clone()
+            ..survey.record.clone()
         };
         Ok(context
             .cluster

@@ -514,3 +514,18 @@ async fn a_revert_cures_the_servers_before_it_needs_a_flag_for_a_new_user() {
         .succeeded();
     assert_unchanged(&world, "sasl: true").await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_scheduled_run_finishes_a_weakening_that_had_its_flag() {
+    let world = applied("sasl: true").await;
+    kill(
+        &world,
+        Trigger::Always("patch persistentvolumeclaims"),
+        apply(&world, "", "--weaken-security"),
+    )
+    .await;
+    expire_lease(&world);
+    assert_refused(&world, "memory: 2Gi", "--scheduled", "--weaken-security").await;
+    apply(&world, "", "--scheduled").await.succeeded();
+    assert_unchanged(&world, "").await;
+}
