@@ -27,6 +27,7 @@ use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::ensemble::observed::user_logins::AppliedPassword;
 use crate::ensemble::observed::user_logins::PasswordRotation;
 use crate::error::Error;
 use crate::error::Kind;
@@ -43,6 +44,7 @@ use crate::workflow::user;
 use crate::workflow::user::account::UserChange;
 use crate::workflow::user::account::require_username;
 use crate::workflow::user::paths;
+use crate::workflow::user::paths::PathAcls;
 
 /// Returns the users to create, to give a path to, and to delete. Changes nothing.
 pub(crate) async fn changes(
@@ -52,7 +54,14 @@ pub(crate) async fn changes(
     _: Option<&AppliedRecord>,
 ) -> Result<Vec<Change>, Error> {
     let roster = Roster::read(context, seen, declaration).await?;
-    let goals = Box::pin(roster.goals(context)).await?;
+    // The file may have the very change that makes the servers reachable.
+    let acls = roster.read_acls(context).await.unwrap_or_else(|error| {
+        context.ui.warning(&format!(
+            "whether the users have their paths is unknown: {error}"
+        ));
+        PathAcls::new()
+    });
+    let goals = Box::pin(roster.goals(context, &acls)).await?;
     let users: BTreeSet<&str> = goals.iter().map(|it| it.user.as_str()).collect();
     let change = |user: &str| {
         let own = goals.iter().filter(|it| it.user == user);
@@ -64,7 +73,12 @@ pub(crate) async fn changes(
                 (true, true) => Action::Update,
             },
             subject: subject(user),
-            detail: if paths.is_empty() {
+            detail: if paths.is_empty()
+                && roster.exists(user)
+                && declaration.users.contains_key(user)
+            {
+                "its Secret has another password".to_owned()
+            } else if paths.is_empty() {
                 String::new()
             } else {
                 format!("access to {}", paths.join(", "))
@@ -86,14 +100,14 @@ pub(crate) async fn intent(
     Ok(Roster::read(context, seen, declaration).await?.intent())
 }
 
-/// Like `intent`, but also stores the passwords that the servers will need.
+/// Like `intent`, but also stores the passwords of new users.
 pub(crate) async fn prepare(
     context: &Context<'_>,
     seen: Option<&Observed>,
     declaration: &Declaration,
     changes: &[Change],
 ) -> Result<Ensemble, Error> {
-    if changes.is_empty() || !declaration.ensemble.security.has_sasl() {
+    if changes.is_empty() {
         return intent(context, seen, declaration).await;
     }
     let roster = Roster::read(context, seen, declaration).await?;
@@ -118,13 +132,14 @@ pub(crate) async fn apply(
             .iter()
             .any(|it| it.action == action && it.subject == subject(user))
     };
-    let mut goals = Box::pin(roster.goals(context)).await?;
+    let acls = roster.read_acls(context).await?;
+    let mut goals = Box::pin(roster.goals(context, &acls)).await?;
     // Nobody has agreed to delete a user that was created in the meantime.
     goals.retain(|it| it.action != UserAction::Delete || is_planned(Action::Delete, &it.user));
     for user in declaration.users.keys() {
         // The rollout has listed such a user, but has not tried its login.
-        if is_planned(Action::Create, user) && goals.iter().all(|it| it.user != *user) {
-            goals.push(goal(user, UserAction::Create(None)));
+        if is_planned(Action::Create, user) {
+            include(&mut goals, user);
         }
     }
     Box::pin(roster.store_passwords(context)).await?;
@@ -230,7 +245,7 @@ struct Roster<'a> {
     seen: Option<&'a Observed>,
     declaration: &'a Declaration,
     listed: BTreeSet<String>,
-    deleting: BTreeSet<String>,
+    identity: Secret,
     secrets: BTreeMap<String, Secret>,
 }
 
@@ -253,7 +268,7 @@ impl<'a> Roster<'a> {
             seen,
             declaration,
             listed: listed(name, seen, &identity),
-            deleting: user_records::deleting_users(&identity),
+            identity,
             secrets,
         };
         for user in declaration.users.keys() {
@@ -263,7 +278,7 @@ impl<'a> Roster<'a> {
     }
 
     fn exists(&self, user: &str) -> bool {
-        self.listed.contains(user) && !self.deleting.contains(user)
+        self.listed.contains(user) && !user_records::deleting_users(&self.identity).contains(user)
     }
 
     fn secret(&self, user: &str) -> Option<&Secret> {
@@ -322,7 +337,10 @@ impl<'a> Roster<'a> {
         let users = self.declaration.users.keys().map(String::as_str);
         let users = users.chain([PLUGIN_USER]);
         let mut ensemble = self.declaration.ensemble.clone();
-        ensemble.security.sasl_users = users.map(|it| (it.to_owned(), self.revision(it))).collect();
+        if ensemble.security.has_sasl() {
+            ensemble.security.sasl_users =
+                users.map(|it| (it.to_owned(), self.revision(it))).collect();
+        }
         ensemble
     }
 
@@ -377,52 +395,73 @@ impl<'a> Roster<'a> {
         Ok(())
     }
 
-    /// Returns what is left to do. Deletions come first, or a rollout could load their users again.
-    async fn goals(&self, context: &Context<'_>) -> Result<Vec<UserGoal>, Error> {
-        let declared = &self.declaration.users;
-        let removed = self.listed.iter().filter(|it| !declared.contains_key(*it));
-        let new = declared
-            .iter()
-            .filter(|(user, paths)| paths.is_empty() && !self.exists(user));
-        Ok(removed
-            .map(|it| goal(it, UserAction::Delete))
-            .chain(new.map(|(it, _)| goal(it, UserAction::Create(None))))
-            .chain(self.missing_grants(context).await?)
-            .collect())
+    /// Whether another tool has replaced the password that the user's ACLs have.
+    fn has_replaced_password(&self, user: &str) -> bool {
+        user_records::applied_password(&self.identity, user, self.secret(user))
+            == AppliedPassword::Other
+            && self.password_state(user).rotation() == PasswordRotation::default()
     }
 
-    async fn missing_grants(&self, context: &Context<'_>) -> Result<Vec<UserGoal>, Error> {
-        let grants = declared_grants(self.declaration)?;
-        let Some(seen) = self.seen.filter(|_| !grants.is_empty()) else {
-            return Ok(grants);
-        };
-        let all: Vec<&str> = grants.iter().filter_map(UserGoal::path).collect();
-        let acls = match paths::read_acls(context, seen, &all).await {
-            Ok(acls) => acls,
-            // The file may have the very change that makes the servers reachable.
-            Err(error) => {
-                context.ui.warning(&format!(
-                    "whether the users have their paths is unknown: {error}"
-                ));
-                return Ok(grants);
-            }
-        };
-        let mut missing = Vec::new();
-        for grant in grants {
-            let user = grant.user.as_str();
-            if let Some(acl) = grant.path().and_then(|it| acls.get(it)) {
-                if self.exists(user) && paths::is_granted(acl, user, &self.declaration.ensemble) {
-                    continue;
-                }
-                let known = self
-                    .secret(user)
-                    .map(|it| user_records::digest_ids(user, it));
-                paths::require_no_lockout(context, seen, &grant, acl, &known.unwrap_or_default())
-                    .await?;
-            }
-            missing.push(grant);
+    /// Returns the ACLs of the declared paths that exist.
+    async fn read_acls(&self, context: &Context<'_>) -> Result<PathAcls, Error> {
+        let declared = self.declaration.users.values().flatten();
+        let all: Vec<&str> = declared.filter_map(Chroot::path).collect();
+        match self.seen {
+            Some(seen) if !all.is_empty() => Box::pin(paths::read_acls(context, seen, &all)).await,
+            _ => Ok(PathAcls::new()),
         }
-        Ok(missing)
+    }
+
+    /// Returns what is left to do. Deletions come first, or a rollout could load their users again.
+    async fn goals(&self, context: &Context<'_>, acls: &PathAcls) -> Result<Vec<UserGoal>, Error> {
+        let declared = &self.declaration.users;
+        let removed = self.listed.iter().filter(|it| !declared.contains_key(*it));
+        let mut goals: Vec<UserGoal> = removed.map(|it| goal(it, UserAction::Delete)).collect();
+        for grant in declared_grants(self.declaration)? {
+            if self.is_due(context, &grant, acls).await? {
+                goals.push(grant);
+            }
+        }
+        for user in declared.keys() {
+            if !self.exists(user) || self.has_replaced_password(user) {
+                include(&mut goals, user);
+            }
+        }
+        Ok(goals)
+    }
+
+    async fn is_due(
+        &self,
+        context: &Context<'_>,
+        grant: &UserGoal,
+        acls: &PathAcls,
+    ) -> Result<bool, Error> {
+        let (user, ensemble) = (grant.user.as_str(), &self.declaration.ensemble);
+        let existing = grant.path().and_then(|it| acls.get_key_value(it));
+        let Some((seen, (path, acl))) = self.seen.zip(existing) else {
+            return Ok(true);
+        };
+        if self.exists(user) && paths::is_granted(acl, user, ensemble) {
+            return Ok(false);
+        }
+        // The user's own client may have created the znode first, or replaced its ACL. That must
+        // not keep certificates from being renewed.
+        if self.secret(user).is_some() && !paths::has_entry(acl, user) {
+            paths::warn_of_foreign(context, ensemble, user, path);
+            return Ok(false);
+        }
+        let known = self
+            .secret(user)
+            .map(|it| user_records::digest_ids(user, it));
+        paths::require_no_lockout(context, seen, grant, acl, &known.unwrap_or_default()).await?;
+        Ok(true)
+    }
+}
+
+/// Adds the creation of a user, unless the grant of a path covers it.
+fn include(goals: &mut Vec<UserGoal>, user: &str) {
+    if goals.iter().all(|it| it.user != user) {
+        goals.push(goal(user, UserAction::Create(None)));
     }
 }
 

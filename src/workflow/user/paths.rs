@@ -9,6 +9,7 @@ use crate::ensemble::Chroot;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::user_goal::UserGoal;
+use crate::ensemble::shell::quote;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::workflow::security::acl_rewrite;
@@ -18,6 +19,7 @@ use crate::workflow::user::preflight::foreign_path_error;
 use crate::workflow::user::preflight::is_revoked;
 use crate::workflow::user::preflight::is_unexplained;
 use crate::zookeeper::acl_edit::names_user;
+use crate::zookeeper::acl_edit::x509_id;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
@@ -25,6 +27,38 @@ use crate::zookeeper::message::stat_and_acl::Stat;
 
 /// The limit on the znodes that a search reads.
 const MAX_SEARCHED: usize = 1000;
+
+/// The ACLs of znodes, by path.
+pub(crate) type PathAcls = BTreeMap<String, Vec<Acl>>;
+
+pub(crate) fn has_entry(acl: &[Acl], user: &str) -> bool {
+    acl.iter().any(|it| names_user(it, user))
+}
+
+/// Warns that a znode without an entry for the user keeps its ACL.
+pub(crate) fn warn_of_foreign(context: &Context<'_>, ensemble: &Ensemble, user: &str, path: &str) {
+    let (name, security) = (&ensemble.name, &ensemble.security);
+    let mut entries = vec![format!("digest:{user}:x:cdrwa")];
+    entries.extend(security.has_sasl().then(|| format!("sasl:{user}:cdrwa")));
+    entries.extend(
+        security
+            .tls
+            .is_on()
+            .then(|| format!("x509:{}:cdrwa", x509_id(user))),
+    );
+    let command = context.in_namespace(&format!(
+        "kubectl zk znode acl set {name} {} {} --superuser",
+        quote(path),
+        entries.join(",")
+    ));
+    context.ui.warning(&format!(
+        "{}; it keeps its ACL",
+        foreign_path_error(path, user).message
+    ));
+    context
+        .ui
+        .hint(&format!("to give it to that user alone: {command}"));
+}
 
 /// Whether an ACL admits the user with every scheme that the ensemble supports.
 pub(crate) fn is_granted(acl: &[Acl], user: &str, ensemble: &Ensemble) -> bool {
@@ -41,7 +75,7 @@ pub(crate) async fn read_acls(
     context: &Context<'_>,
     seen: &Observed,
     paths: &[&str],
-) -> Result<BTreeMap<String, Vec<Acl>>, Error> {
+) -> Result<PathAcls, Error> {
     let mut session = Box::pin(superuser_session(context, seen)).await?;
     let mut found = BTreeMap::new();
     for path in paths {
@@ -73,7 +107,7 @@ pub(crate) async fn require_no_lockout(
     known: &[String],
 ) -> Result<(), Error> {
     let (user, path) = (grant.user.as_str(), grant.path().unwrap_or("/"));
-    if !acl.iter().any(|it| names_user(it, user)) {
+    if !has_entry(acl, user) {
         return Err(foreign_path_error(path, user).hint("choose another path, or remove it from the user's paths and let the application set its ACLs"));
     }
     let mut has_other = false;

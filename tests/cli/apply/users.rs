@@ -9,6 +9,7 @@ use crate::apply::with_file;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
+use crate::fake::operations::digest;
 use crate::fake::tls::decoded;
 
 const APP: &str = "users: [{name: app, paths: [/app]}]";
@@ -65,9 +66,9 @@ async fn refused(world: &World, spec: &str, reason: &str) -> String {
 }
 
 async fn follow_hint(world: &World, message: &str) {
-    let (_, rest) = message.split_once("kubectl zk user ").unwrap();
+    let (_, rest) = message.split_once("kubectl zk ").unwrap();
     let line = rest.lines().next().unwrap();
-    world.zk(&format!("user {line} --yes")).await.succeeded();
+    world.zk(&format!("{line} --yes")).await.succeeded();
 }
 
 async fn assert_replaced(world: &World) {
@@ -124,6 +125,34 @@ async fn reverting_the_file_keeps_a_user_whose_deletion_failed() {
     world.api.reset();
     apply(&world, APP, "--yes").await.succeeded();
     assert_eq!((password(&world, "app"), acl(&world, "/app")), before);
+    assert_settled(&world, APP).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_acl_that_the_application_has_set_is_kept_with_a_warning() {
+    let spec = format!("tls: both, sasl: true, {APP}");
+    let world = applied(&spec).await;
+    let granted = acl(&world, "/app");
+    world
+        .servers
+        .tree(|tree| tree.protect("/app", "world:anyone:cdrwa"));
+    let outcome = apply(&world, &spec, "--yes").await;
+    assert_eq!(acl(&world, "/app"), "world:anyone:cdrwa");
+    follow_hint(&world, &outcome.succeeded().stderr).await;
+    assert_eq!(acl(&world, "/app"), granted);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_password_that_another_tool_stores_joins_the_old_one() {
+    let world = applied(APP).await;
+    let before = acl(&world, "/app");
+    put_secret(&world, "app");
+    apply(&world, APP, "--yes").await.succeeded();
+    let after = acl(&world, "/app");
+    assert!(
+        after.contains(&before) && after.contains(&digest("app:mine")),
+        "{after}"
+    );
     assert_settled(&world, APP).await;
 }
 
