@@ -1,8 +1,10 @@
+# `make docs` copies these rules from `kubectl zk rbac apply`.
 rules:
 - apiGroups:
   - ""
   resources:
   - configmaps
+  - persistentvolumeclaims
   - pods
   - services
   verbs:
@@ -19,15 +21,6 @@ rules:
   - resourcequotas
   verbs:
   - list
-- apiGroups:
-  - ""
-  resources:
-  - persistentvolumeclaims
-  verbs:
-  - get
-  - list
-  - patch
-  - delete
 - apiGroups:
   - ""
   resources:
@@ -51,6 +44,7 @@ rules:
   - ""
   resources:
   - secrets
+  - serviceaccounts
   verbs:
   - get
   - create
@@ -68,6 +62,25 @@ rules:
   - statefulsets
   verbs:
   - get
+  - list
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  verbs:
+  - get
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - monitoring.coreos.com
+  resources:
+  - podmonitors
+  - prometheusrules
+  verbs:
   - list
   - create
   - patch
@@ -91,3 +104,13 @@ rules:
   - list
   - create
   - patch
+- apiGroups:
+  - rbac.authorization.k8s.io
+  resources:
+  - rolebindings
+  - roles
+  verbs:
+  - get
+  - create
+  - patch
+  - delete
