@@ -15,7 +15,8 @@ use crate::fake::World;
 use crate::fake::members::Members;
 use crate::random::Random;
 
-const WAIVERS: &str = "--yes --delete-users --weaken-security --replace-disks";
+/// The fake servers always report a client, which only `--force` may cut off.
+const WAIVERS: &str = "--yes --force --delete-users --weaken-security --replace-disks";
 
 /// A file has one choice from each row, or omits the row.
 const CHOICES: &[&[&str]] = &[
@@ -110,7 +111,7 @@ fn state(world: &World) -> BTreeMap<String, Value> {
 /// Returns whether the second file was refused without the flags that allow a loss.
 async fn check_pair(first: &str, second: &str) -> bool {
     let world = created(first).await;
-    let cautious = apply(&world, second, "--yes").await;
+    let cautious = apply(&world, second, "--yes --force").await;
     let is_refused = cautious.exit != Exit::Success;
     let is_removed = |text: &&str| first.contains(*text) && !second.contains(*text);
     let is_loss = [

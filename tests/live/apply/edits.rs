@@ -1,5 +1,6 @@
 //! Changes an ensemble by edits of one file, under writers and with the Role of `rbac apply`.
 
+use serde_json::Value;
 use tempfile::NamedTempFile;
 
 use crate::harness::namespace::Namespace;
@@ -55,14 +56,30 @@ impl<'a> ManagedFile<'a> {
     /// Kills ever longer runs until one finishes, and returns the number of kills.
     fn apply_despite_kills(&self, random: &mut Rng) -> u64 {
         for kills in 0..25 {
-            let ran = self.run_for(random.between(1, 3 + 8 * kills), "apply --yes");
+            let ran = self.run_for(random.between(1, 3 + 4 * kills), "apply --yes");
             if !matches!(ran.code, None | Some(137)) {
                 ran.ok();
                 self.assert_applied();
                 return kills;
             }
+            self.expire_lease();
         }
         panic!("apply makes no progress between the kills");
+    }
+
+    /// Ages a killed run's lease. Otherwise, most kills would hit a run that only waits for it.
+    fn expire_lease(&self) {
+        let path = "jsonpath={.metadata.annotations.kubectl-zk/change}";
+        let stored = self
+            .namespace
+            .kubectl(&["get", "configmap", "zk", "-o", path]);
+        if let Ok(mut change) = serde_json::from_str::<Value>(&stored.stdout) {
+            change["seen"] = (change["seen"].as_i64().unwrap() - 60).into();
+            let aged = format!("kubectl-zk/change={change}");
+            self.namespace
+                .kubectl(&["annotate", "configmap", "zk", "--overwrite", &aged])
+                .ok();
+        }
     }
 
     fn assert_applied(&self) {
