@@ -10,6 +10,8 @@ use crate::apply::applied;
 use crate::apply::apply;
 use crate::apply::with_file;
 use crate::fake::World;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 
 const OLD_IMAGE: &str = "docker.io/library/zookeeper:3.9.5";
@@ -431,12 +433,14 @@ async fn unreadable_defaults_are_refused_until_they_are_discarded() {
 async fn reverting_a_stalled_image_returns_to_the_recorded_default() {
     let world = created(&format!("--image {OLD_IMAGE}")).await;
     apply(&world, "", "--yes").await.succeeded();
-    apply(
-        &world,
-        "image: 'mirror/zookeeper:3.9.5'",
-        "--yes --timeout 1ms",
-    )
-    .await;
+    world.api.fault(
+        Trigger::Always("create pods/zk-server-"),
+        ApiFault::Forbidden,
+    );
+    apply(&world, "image: 'mirror/zookeeper:3.9.5'", "--yes")
+        .await
+        .failed();
+    world.api.reset();
     assert_eq!(intent(&world)["image"], "mirror/zookeeper:3.9.5");
     apply(&world, "", "--yes").await.succeeded();
     assert_eq!(intent(&world)["image"], OLD_IMAGE);
