@@ -34,12 +34,8 @@ fn text(file: &str) -> String {
 fn a_page_for_each_view() {
     let readme = text("README.md");
     let mut files = BTreeMap::new();
-    let input = ("ensemble", ensemble_file_schema());
-    for (name, schema) in schemas()
-        .into_iter()
-        .map(|(name, it)| (name, it.to_value()))
-        .chain([input])
-    {
+    let input = ("ensemble", ensemble_file_schema().try_into().unwrap());
+    for (name, schema) in schemas().into_iter().chain([input]) {
         let file = format!("{name}.schema.json");
         assert!(
             readme.contains(&format!("]({file})")),
