@@ -3,6 +3,7 @@
 use std::process::Command;
 
 use insta::assert_snapshot;
+use kubectl_zk::ensemble::diff::differences;
 use serde_json::Value;
 use serde_json::json;
 
@@ -54,11 +55,8 @@ fn put(world: &World, resource: &str, spec: &Value) {
     world.api.store(|it| it.put(resource, "default", object));
 }
 
-/// Gives the namespace other defaults for the user, the CPU request and the NetworkPolicy.
+/// Gives the namespace other defaults for the CPU request and the NetworkPolicy.
 fn restrict(world: &World) {
-    world
-        .api
-        .store(|it| it.groups = vec!["apps", "security.openshift.io"]);
     let limit =
         json!({"type": "Container", "defaultRequest": {"cpu": "100m"}, "default": {"cpu": "200m"}});
     put(world, "limitranges", &json!({"limits": [limit]}));
@@ -74,17 +72,34 @@ async fn exported(world: &World) -> Value {
     serde_json::from_str::<Value>(&said.succeeded().stdout).unwrap()["spec"].take()
 }
 
-/// Asserts that applying the exported file writes only the record of `apply`, and returns the file.
+/// Returns all objects, without the record and the protection from pruning that `apply` adds.
+fn objects(world: &World) -> Value {
+    let mut all = json!({});
+    world.api.store(|store| {
+        for ((resource, _, name), mut object) in store.objects.clone() {
+            let metadata = &mut object["metadata"];
+            let mut annotations = metadata["annotations"]
+                .as_object()
+                .cloned()
+                .unwrap_or_default();
+            annotations.retain(|key, _| key != "kubectl-zk/applied" && !key.starts_with("argocd."));
+            metadata["annotations"] = annotations.into();
+            metadata["resourceVersion"] = Value::Null;
+            all[format!("{resource}/{name}")] = object;
+        }
+    });
+    all
+}
+
+/// Asserts that applying the exported file changes no object, and returns the file.
 async fn round_trip(world: &World) -> String {
-    let before = intent(world);
+    let before = objects(world);
     world.api.reset();
     let file = world.zk("export zk").await;
     assert_eq!(file.succeeded().stderr, "");
     assert_eq!(world.api.changes(), "");
     with_file(world, "apply", &file.stdout).await.succeeded();
-    assert_eq!(intent(world), before, "{file}");
-    let writes = world.api.applied_changes();
-    assert!(writes.lines().count() <= 1, "{file}\n{writes}");
+    assert_eq!(differences(&before, &objects(world)), [], "{file}");
     assert_eq!(world.zk("export zk").await.stdout, file.stdout);
     file.stdout
 }
@@ -364,7 +379,9 @@ async fn an_ensemble_from_a_backup_keeps_an_omitted_image() {
         .zk("create zk --from tests/releases/2efd1db/backup.tgz")
         .await
         .succeeded();
-    apply(&world, "replicas: 1", "--yes").await.succeeded();
+    apply(&world, "replicas: 1, storage: 1Gi", "--yes")
+        .await
+        .succeeded();
     assert_eq!(intent(&world)["image"], OLD_IMAGE);
     round_trip(&world).await;
 }
@@ -444,4 +461,21 @@ async fn reverting_a_stalled_image_returns_to_the_recorded_default() {
     assert_eq!(intent(&world)["image"], "mirror/zookeeper:3.9.5");
     apply(&world, "", "--yes").await.succeeded();
     assert_eq!(intent(&world)["image"], OLD_IMAGE);
+}
+
+#[tokio::test(start_paused = true)]
+async fn openshift_assigns_an_omitted_user() {
+    let world = cluster();
+    world
+        .api
+        .store(|it| it.groups = vec!["apps", "security.openshift.io"]);
+    apply(&world, "", "-n team").await.succeeded();
+    let said = world.zk("export zk -n team").await;
+    assert!(
+        said.succeeded().stdout.contains("runAsUser: none"),
+        "{said}"
+    );
+    world.api.reset();
+    apply(&world, "", "-n team").await.succeeded();
+    assert_eq!(world.api.applied_changes(), "");
 }
