@@ -122,8 +122,11 @@ async fn apply(context: &Context<'_>, file: &EnsembleFile, args: &ApplyArgs) -> 
         Ok(())
     };
     result.and(printed)?;
-    context
-        .ui
-        .status(&format!("{subject} {word}{}", args.flags.dry_run.suffix()));
+    let summary = format!("{subject} {word}{}", args.flags.dry_run.suffix());
+    if args.output.is_human_readable() {
+        context.ui.data(&(summary + "\n"))?;
+    } else {
+        context.ui.status(&summary);
+    }
     Ok(())
 }

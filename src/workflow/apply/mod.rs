@@ -2,6 +2,7 @@
 
 pub(crate) mod certificates;
 pub(crate) mod desired;
+mod hints;
 pub(crate) mod monitoring;
 pub(crate) mod options;
 pub(crate) mod permissions;

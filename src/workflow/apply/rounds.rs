@@ -25,6 +25,7 @@ use crate::plan::conflict::Resolution;
 use crate::plan::conflict::resolve_observed;
 use crate::poll;
 use crate::workflow::apply::certificates;
+use crate::workflow::apply::hints;
 use crate::workflow::apply::monitoring;
 use crate::workflow::apply::options::ApplyFlags;
 use crate::workflow::apply::preflight;
@@ -39,6 +40,9 @@ use crate::workflow::update;
 
 /// A run needs up to five rounds, and more for each step of another run that it waits for.
 const MAX_ROUNDS: usize = 100;
+
+/// The number of conflicting writes that a run attributes to another run.
+const MAX_COLLISIONS: usize = 5;
 
 /// The time allowed for an election that the run has not caused.
 const ELECTION_TIMEOUT: Duration = Duration::from_secs(30);
@@ -61,8 +65,9 @@ pub(crate) async fn run(
         known_file: None,
         checked: None,
         attempted: None,
+        collisions: 0,
     };
-    let mut result = Box::pin(run.converge()).await;
+    let mut result = Box::pin(run.converge()).await.map_err(hints::for_file);
     let is_stopped = result
         .as_ref()
         .is_err_and(|it| matches!(it.kind, Kind::Interrupted | Kind::Terminated));
@@ -97,6 +102,7 @@ struct Run<'a> {
     checked: Option<Vec<Stage>>,
     /// What remained when the last round began to write.
     attempted: Option<(Option<Stage>, usize)>,
+    collisions: usize,
 }
 
 fn remaining(survey: &Survey) -> (Option<Stage>, usize) {
@@ -132,6 +138,16 @@ impl Run<'_> {
             || self.flags.is_dry_run()
         {
             return false;
+        }
+        // Secrets and the objects of backups and monitoring are written without the lease.
+        if self.collisions < MAX_COLLISIONS
+            && ["(AlreadyExists)", "(Conflict)"]
+                .iter()
+                .any(|it| error.message.contains(it))
+        {
+            self.collisions += 1;
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            return true;
         }
         let Ok(Some(seen)) = observe(self.context, &self.file.name).await else {
             return false;
@@ -398,17 +414,10 @@ impl Run<'_> {
             {
                 return Ok(());
             }
-            let updated = Box::pin(update::run_without_output(
+            Box::pin(update::run_without_output(
                 context, &options, seen, &desired,
             ))
-            .await;
-            updated.map_err(|mut error| {
-                // The next run would revert an undo.
-                for hint in error.hints.iter_mut().filter(|it| it.contains(" --undo")) {
-                    "correct or revert the file, and apply it again".clone_into(hint);
-                }
-                error
-            })?;
+            .await?;
         }
         self.done.push(survey.describe(stage));
         Ok(())

@@ -101,25 +101,25 @@ async fn assert_refused(world: &World, spec: &str, flags: &str, text: &str) {
 
 async fn assert_unchanged(world: &World, spec: &str) {
     world.api.reset();
-    assert_eq!(
-        apply(world, spec, "").await.succeeded().stderr,
-        "ensemble/zk unchanged\n"
-    );
+    let outcome = apply(world, spec, "").await;
+    assert_eq!(outcome.succeeded().stderr, "");
+    assert_eq!(outcome.stdout, "ensemble/zk unchanged\n");
     assert_eq!(world.api.changes(), "");
 }
 
 #[tokio::test(start_paused = true)]
 async fn one_server_grows_to_three_before_a_single_update() {
     let world = empty(1);
-    assert_says(
-        apply(&world, "replicas: 1", "").await.succeeded(),
-        "ensemble/zk created",
+    assert_eq!(
+        apply(&world, "replicas: 1", "").await.succeeded().stdout,
+        "ensemble/zk created\n",
     );
     let spec = "replicas: 5, memory: 2Gi, sasl: true, users: [{name: app}, {name: solr}]";
     world.api.reset();
     let planned = apply(&world, spec, "--dry-run").await;
     assert_eq!(world.api.applied_changes(), "");
-    let steps: Vec<&str> = planned.succeeded().stdout.lines().collect();
+    let mut steps: Vec<&str> = planned.succeeded().stdout.lines().collect();
+    assert_eq!(steps.pop(), Some("ensemble/zk configured (dry run)"));
     assert_eq!(steps.len(), 5, "{planned}");
     for (step, part) in steps.iter().zip([
         "scale to 3",
@@ -193,6 +193,13 @@ async fn each_loss_needs_its_flag() {
 async fn the_refusal_of_a_later_step_precedes_the_first() {
     let world = empty(1);
     apply(&world, "replicas: 1", "").await.succeeded();
+    assert_refused(
+        &world,
+        "tls: only",
+        "--yes",
+        "apply a file with the equivalent of --tls=both",
+    )
+    .await;
     assert_refused(&world, "tls: both, tlsSecret: absent", "--yes", "absent").await;
     let world = applied("").await;
     assert_refused(&world, "replicas: 1, memory: 2Gi", "", "--yes").await;
@@ -214,8 +221,10 @@ async fn a_broken_creation_is_corrected_by_the_file() {
     let world = empty(3);
     break_image(&world);
     apply(&world, BAD_IMAGE, "").await.failed();
+    // A fake leader needs no quorum, so it must not be the first server to restart.
+    world.servers.set_members(Members::new(3, 0, 2));
     let spec = "image: 'zookeeper:3.9.5'";
-    apply(&world, spec, "").await.succeeded();
+    apply(&world, spec, "--timeout 100s").await.succeeded();
     assert_unchanged(&world, spec).await;
 }
 
@@ -429,7 +438,7 @@ async fn each_document_has_its_own_namespace_and_result() {
     assert_eq!(world.api.changes(), "");
     let outcome = with_file(&world, "apply --bootstrap=false", &both).await;
     assert_says(outcome.failed(), "--from FILE -n team");
-    assert_says(&outcome, "ensemble/zk configured");
+    assert_eq!(outcome.stdout, "ensemble/zk configured\n");
 }
 
 #[test]
