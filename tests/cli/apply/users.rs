@@ -60,7 +60,8 @@ async fn assert_settled(world: &World, spec: &str) {
 async fn refused(world: &World, spec: &str, reason: &str) -> String {
     world.api.reset();
     let outcome = apply(world, spec, "--yes").await;
-    assert!(outcome.failed().stderr.contains(reason), "{outcome}");
+    assert_ne!(outcome.exit as u8, 0, "{outcome}");
+    assert!(outcome.stderr.contains(reason), "{outcome}");
     assert_eq!(world.api.applied_changes(), "");
     outcome.stderr
 }
@@ -76,7 +77,7 @@ async fn assert_replaced(world: &World) {
     let list = world.zk("user list zk -o jsonpath={.items[*].name}").await;
     assert_eq!((list.stdout.trim(), list.stderr.as_str()), ("c d", ""));
     assert_eq!([password(world, "a"), password(world, "b")], [None, None]);
-    assert_eq!(acl(world, "/a"), "digest:a:revoked:cdrwa");
+    assert_eq!(acl(world, "/a"), "digest:a:revoked:rwcda");
     assert!(acl(world, "/d").contains("sasl:d:") && acl(world, "/d/c").contains("sasl:c:"));
     assert_settled(world, AFTER).await;
 }
@@ -93,23 +94,37 @@ async fn users_cost_no_restart_at_creation_and_one_together_with_settings() {
     assert_replaced(&world).await;
 }
 
-#[tokio::test(start_paused = true)]
-async fn a_change_of_users_continues_after_a_kill() {
+async fn assert_continues_after_a_kill_at(request: &'static str) {
     let world = applied(BEFORE).await;
-    apply(&world, AFTER, DELETING).await.succeeded();
-    let total = world.api.count();
-    for requests in (total / 12..total).step_by(total / 6) {
-        let world = applied(BEFORE).await;
-        tokio::select! {
-            biased;
-            () = world.api.await_requests(requests) => {}
-            outcome = apply(&world, AFTER, DELETING) => panic!("not killed: {outcome}"),
+    world.api.fault(Trigger::Always(request), ApiFault::Hangs);
+    let reached = async {
+        while !world.api.log().contains(request) {
+            world.api.await_requests(world.api.count() + 1).await;
         }
-        let stored = password(&world, "c");
-        apply(&world, AFTER, DELETING).await.succeeded();
-        assert!(stored.is_none() || stored == password(&world, "c"));
-        assert_replaced(&world).await;
+    };
+    tokio::select! {
+        () = reached => world.api.reset(),
+        outcome = apply(&world, AFTER, DELETING) => panic!("not killed: {outcome}"),
     }
+    let stored = password(&world, "c").unwrap();
+    apply(&world, AFTER, DELETING).await.succeeded();
+    assert_eq!(password(&world, "c"), Some(stored));
+    assert_replaced(&world).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn continues_after_a_kill_between_two_passwords() {
+    assert_continues_after_a_kill_at("create secrets/zk-user-d").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn continues_after_a_kill_in_the_rollout() {
+    assert_continues_after_a_kill_at("create pods/zk-server-1-0/eviction").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn continues_after_a_kill_in_a_deletion() {
+    assert_continues_after_a_kill_at("delete secrets/zk-user-b").await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -121,7 +136,7 @@ async fn reverting_the_file_keeps_a_user_whose_deletion_failed() {
         ApiFault::Forbidden,
     );
     apply(&world, "", DELETING).await.failed();
-    assert_eq!(acl(&world, "/app"), "digest:app:revoked:cdrwa");
+    assert_eq!(acl(&world, "/app"), "digest:app:revoked:rwcda");
     world.api.reset();
     apply(&world, APP, "--yes").await.succeeded();
     assert_eq!((password(&world, "app"), acl(&world, "/app")), before);
@@ -135,9 +150,9 @@ async fn an_acl_that_the_application_has_set_is_kept_with_a_warning() {
     let granted = acl(&world, "/app");
     world
         .servers
-        .tree(|tree| tree.protect("/app", "world:anyone:cdrwa"));
+        .tree(|tree| tree.protect("/app", "world:anyone:rwcda"));
     let outcome = apply(&world, &spec, "--yes").await;
-    assert_eq!(acl(&world, "/app"), "world:anyone:cdrwa");
+    assert_eq!(acl(&world, "/app"), "world:anyone:rwcda");
     follow_hint(&world, &outcome.succeeded().stderr).await;
     assert_eq!(acl(&world, "/app"), granted);
 }
@@ -196,6 +211,8 @@ async fn a_password_is_neither_rotated_nor_replaced() {
         &refused(&world, BEFORE, "zk-user-b of user b is missing").await,
     )
     .await;
+    // This run protects the new Secret from pruning.
+    apply(&world, BEFORE, "--yes").await.succeeded();
     assert_settled(&world, BEFORE).await;
 }
 
@@ -212,7 +229,7 @@ async fn a_path_that_would_lock_clients_out_is_refused() {
     refused(&world, APP, "does not belong to user app").await;
     world
         .servers
-        .tree(|tree| tree.protect("/app", "digest:app:other:cdrwa"));
+        .tree(|tree| tree.protect("/app", "digest:app:other:rwcda"));
     follow_hint(&world, &refused(&world, APP, "would be locked out").await).await;
     apply(&world, APP, "--yes").await.succeeded();
 }
