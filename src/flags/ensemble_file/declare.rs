@@ -46,10 +46,9 @@ impl Spec {
         base.image = flags.change.image.take().unwrap_or(base.image);
         base.config.extend(self.config.clone());
         base.jvm_flags = self.jvm_flags.clone().unwrap_or(base.jvm_flags);
-        if let Some(template) = self.pod_template.clone() {
+        if let Some(template) = self.pod_template.clone().filter(|it| *it != json!({})) {
             let template = pod_template::parse(template);
-            base.pod_template =
-                Some(template.map_err(|it| arguments::problem(&it).under("podTemplate"))?);
+            base.pod_template = Some(template.map_err(|it| template_problem(&it))?);
         }
         let backup = self.backup.as_ref().map(backup).transpose();
         let monitoring = self.monitoring.as_ref().map(monitoring).transpose();
@@ -82,6 +81,15 @@ pub(crate) fn check_new_settings(
             desired.name
         ))
     })
+}
+
+fn template_problem(error: &Error) -> Problem {
+    let problem = arguments::problem(error).under("podTemplate");
+    if error.message.contains("use --") {
+        problem.hint("write that field beside podTemplate, not inside it")
+    } else {
+        problem
+    }
 }
 
 fn by_name<T, V>(

@@ -29,14 +29,30 @@ pub(crate) struct EnsembleFile {
 
 /// Returns the documents of a file, with the items of a `List` in its place.
 pub(super) fn objects(text: &str) -> Result<Vec<Node>, String> {
-    let items = |document: Node| match (
-        document.string("kind"),
-        document.get("items").map(|it| &it.content),
+    let list = json_stream_as_list(text);
+    let documents = Node::documents(list.as_deref().unwrap_or(text))?;
+    Ok(documents.iter().flat_map(flatten).collect())
+}
+
+fn flatten(object: &Node) -> Vec<Node> {
+    match (
+        object.string("kind"),
+        object.get("items").map(|it| &it.content),
     ) {
-        (Some("List"), Some(Content::List(items))) => items.clone(),
-        _ => vec![document],
-    };
-    Ok(Node::documents(text)?.into_iter().flat_map(items).collect())
+        (Some("List"), Some(Content::List(items))) => items.iter().flat_map(flatten).collect(),
+        _ => vec![object.clone()],
+    }
+}
+
+/// Joins consecutive JSON objects, which `jq` prints and YAML forbids. Each keeps its lines.
+fn json_stream_as_list(text: &str) -> Option<String> {
+    let mut stream = serde_json::Deserializer::from_str(text).into_iter::<Value>();
+    let (mut items, mut start) = (Vec::new(), 0);
+    while stream.next().transpose().ok()?.is_some() {
+        items.push(text.get(start..stream.byte_offset())?);
+        start = stream.byte_offset();
+    }
+    (items.len() > 1).then(|| format!("{{kind: List, items: [{}]}}", items.join(",")))
 }
 
 /// Returns the kind of an object that is clearly not meant for the plugin.

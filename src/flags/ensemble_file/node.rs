@@ -34,7 +34,8 @@ impl Node {
             .replace('\r', "\n")
             .replace("\n\u{feff}", "\n");
         let source: Vec<char> = text.chars().collect();
-        let parsed = yaml_input::documents_as::<Spanned<Parsed>>(&text)?;
+        let parsed = yaml_input::documents_as::<Spanned<Parsed>>(&text)
+            .map_err(|why| with_advice(why, &text))?;
         let documents = parsed.into_iter().map(|it| Self::new(it, &source));
         Ok(documents.filter(|it| !it.is_null()).collect())
     }
@@ -106,6 +107,21 @@ impl Node {
                 .collect(),
         }
     }
+}
+
+/// Adds the likely cause to a syntax error.
+fn with_advice(why: String, text: &str) -> String {
+    let needs_quotes = ["`@'", "reference to unknown value", "not a finite number"];
+    let advice = if needs_quotes.iter().any(|it| why.contains(it)) {
+        "if the value is text, put it in quotes"
+    } else if text.contains(":\u{a0}") {
+        "replace each non-breaking space (U+00A0) with a space"
+    } else if text.contains(": {{") {
+        "if the file is a template, render it first"
+    } else {
+        return why;
+    };
+    format!("{why}; {advice}")
 }
 
 enum Parsed {

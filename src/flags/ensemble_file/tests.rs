@@ -113,7 +113,7 @@ fn fields_equal_their_flags() {
         ("networkPolicy: false", "--network-policy=false"),
         ("runAsUser: 1.00068e+09", "--run-as-user 1000680000"),
         ("jvmFlags: >\n  -Da=b", "--jvm-flags -Da=b"),
-        ("heap:\nlabels: {a: null}\nusers: ~", ""),
+        ("heap:\nlabels: {a: null}\nusers: ~\npodTemplate: {}", ""),
         (
             "config: {snapCount: 1e+06, syncEnabled: off}",
             "--config snapCount=1000000 --config syncEnabled=false",
@@ -139,7 +139,7 @@ fn declares_what_other_verbs_create() {
     let spec = spec_of(
         "tls: both\nusers: [{name: no, paths: [/a, /a]}]\nclientCertificates: [{name: a}, {name: b, days: 30}]\n\
          backup: {schedule: '@daily', to: pvc/b, keepDays: 3}\nmonitoring: true\n\
-         serviceAccount: zk\npodTemplate: {spec: {schedulerName: own}}",
+         serviceAccount: zk\npodTemplate: {metadata: {labels: {a: b}}}",
     );
     let declared = spec
         .over(Ensemble::recommended("zk".parse().unwrap()))
@@ -153,7 +153,7 @@ fn declares_what_other_verbs_create() {
     assert_eq!(spec_of("monitoring: false").monitoring, None);
     assert_eq!(
         json!(declared.ensemble.pod_template),
-        json!({"spec": {"schedulerName": "own", "serviceAccountName": "zk"}})
+        json!({"metadata": {"labels": {"a": "b"}}, "spec": {"serviceAccountName": "zk"}})
     );
     let backup = declared.backup.unwrap();
     assert_eq!(backup, ["--schedule=@daily", "--to=pvc/b", "--keep-days=3"]);
@@ -219,6 +219,28 @@ fn reads_documents_and_lists() {
 }
 
 #[test]
+fn reads_consecutive_json_objects() {
+    let item = |name| json!({"apiVersion": API_VERSION, "kind": KIND, "metadata": {"name": name}});
+    let text = format!("{:#}\n{}\n", item("a"), item("b"));
+    assert_eq!(names(&load(&text).unwrap()), ["a", "b"]);
+    let error = load(format!("{text}{}", item("C"))).unwrap_err();
+    assert!(error.starts_with("zk.yaml, line 9:"), "{error}");
+}
+
+#[test]
+fn syntax_errors_name_their_likely_cause() {
+    for (fields, advice) in [
+        ("backup:\n  schedule: */5 * * * *", "in quotes"),
+        ("labels: {commit: 123e4567}", "in quotes"),
+        ("cpu:\u{a0}1\nmemory: 1Gi", "non-breaking space"),
+        ("memory: {{ .Values.memory }}", "render it"),
+    ] {
+        let error = load(file(fields)).unwrap_err();
+        assert!(error.contains(advice), "{error}");
+    }
+}
+
+#[test]
 fn reads_directories() {
     let directory = tempfile::tempdir().unwrap();
     let paths = [directory.path().to_owned()];
@@ -280,7 +302,24 @@ fn wrong_names_and_types() {
     for text in &texts {
         assert!(!matches_schema(text), "{text}");
     }
-    insta::assert_snapshot!(errors(&texts), @"");
+    insta::assert_snapshot!(errors(&texts), @r#"
+    zk.yaml, line 5: spec.replica: unknown field | did you mean replicas?
+    zk.yaml, line 5: spec.storage-class: unknown field | did you mean storageClass?
+    zk.yaml, line 5: spec.replicaCount: unknown field | did you mean spec.replicas?
+    zk.yaml, line 5: spec.tickTime: unknown field | did you mean spec.config.tickTime?
+    zk.yaml, line 6: spec.keep: unknown field | did you mean spec.backup.keep?
+    zk.yaml, line 8: spec.users[1].path: unknown field | did you mean paths?
+    zk.yaml, line 5: spec.users[0]: expected a map, but found a string | write - {name: NAME}
+    zk.yaml, line 5: spec.users[0].name: this field is required | add name: NAME
+    zk.yaml, line 5: spec.replicas: expected a whole number without quotes, but found a string | write replicas: NUMBER
+    zk.yaml, line 5: spec.replicas: expected a whole number, but found one that is negative, fractional or too large | write replicas: NUMBER
+    zk.yaml, line 5: spec.tls: expected a string, but found a map | write tls: both|only|off
+    zk.yaml, line 5: spec.tlsNames: expected a list, but found a string | write tlsNames: [HOST]
+    zk.yaml, line 5: spec.tolerations[0]: expected a string, but found a map | write - KEY=VALUE:EFFECT
+    zk.yaml, line 5: spec.config: expected a map, but found a list | write config: {KEY: VALUE}
+    zk.yaml, line 6: spec.config.autopurge: expected a string, but found a map | write the whole key with its dots, and the whole value in quotes, as in a.b: "c,d"
+    zk.yaml, line 5: spec.serviceType: expected one of ClusterIP, NodePort, LoadBalancer | did you mean NodePort?
+    "#);
 }
 
 #[test]
@@ -296,7 +335,7 @@ fn wrong_values() {
         "image: a b",
         "labels:\n  a: b\n  app.kubernetes.io/name: c",
         "labels: {a=b: c}",
-        "podTemplate:\n  spec:\n    schedulerName: a\n    nodeSelector: {a: b}",
+        "podTemplate:\n  spec:\n    serviceAccountName: a\n    nodeSelector: {a: b}",
         "users:\n- name: a\n- name: a",
         "users: [{name: a, paths: [a]}]",
         "clientCertificates: [{name: a}]",
@@ -306,7 +345,27 @@ fn wrong_values() {
         "backup:\n  to: pvc/b\n  schedule: '@daily'\n  keep: 0",
         "monitoring: {labels: {a: b c}}",
     ];
-    insta::assert_snapshot!(errors(&texts.map(file)), @"");
+    insta::assert_snapshot!(errors(&texts.map(file)), @r#"
+    zk.yaml, line 5: spec.replicas: an ensemble has 1 to 9 voting servers, not "10"
+    zk.yaml, line 5: spec.memory: Kubernetes does not write sizes this way; did you mean 2Gi?
+    zk.yaml, line 6: spec.heap: a heap of 2Gi leaves too little of 1Gi of memory for the JVM itself: at most 921Mi
+    zk.yaml, line 6: spec.ephemeral: it cannot be used with storage | remove one of the two
+    zk.yaml, line 6: spec.tlsSecret: tlsSecret and tlsNames need TLS | add tls: both
+    zk.yaml, line 5: spec.requireAuth: requireAuth: x509 needs TLS | use tls: both, or requireAuth: none
+    zk.yaml, line 7: spec.config.tiktime: ZooKeeper has no setting tiktime, did you mean tickTime?
+    zk.yaml, line 5: spec.image: "a b" is not a valid image name | for example image: docker.io/library/zookeeper:3.9.7
+    zk.yaml, line 7: spec.labels.app.kubernetes.io/name: the label app.kubernetes.io/name is reserved for the plugin
+    zk.yaml, line 5: spec.labels.a: a key cannot contain a colon, an equals sign or a space | write KEY: VALUE
+    zk.yaml, line 8: spec.podTemplate.spec.nodeSelector: spec.nodeSelector cannot be set in a pod template; use nodeSelector | write that field beside podTemplate, not inside it
+    zk.yaml, line 7: spec.users[1]: a is listed twice | merge the two items
+    zk.yaml, line 5: spec.users[0].paths[0]: a path must begin with /
+    zk.yaml, line 5: spec.clientCertificates[0]: client certificates need TLS | add tls: both
+    zk.yaml, line 6: spec.clientCertificates[0].days: expected a number from 1 to 3650
+    zk.yaml, line 5: spec.backup: backups need a schedule and a destination | write backup: {schedule: "@daily", to: pvc/CLAIM}, or leave out backup to have none
+    zk.yaml, line 7: spec.backup.schedule: five fields are needed, as in "0 3 * * *", or @daily
+    zk.yaml, line 8: spec.backup.keep: expected a number, 1 or more
+    zk.yaml, line 5: spec.monitoring.labels.a: "b c" is not a valid label value: at most 63 letters, digits, '-', '_' and '.'
+    "#);
 }
 
 #[test]
@@ -329,7 +388,20 @@ fn wrong_documents() {
         )),
         file(&"#".repeat(1 << 20)),
     ];
-    insta::assert_snapshot!(errors(&texts), @"");
+    insta::assert_snapshot!(errors(&texts), @r#"
+    there is no Ensemble in zk.yaml | to print the file of an existing ensemble: kubectl zk export NAME
+    zk.yaml, line 1: expected a map with apiVersion, kind, metadata and spec | check that it is the right file, and separate several ensembles with ---
+    zk.yaml, line 1: apiVersion: this field is required | write apiVersion: kubectl-zk/v1
+    zk.yaml, line 2: kind: expected Ensemble, but found Secret | move this object to another file, and create it with kubectl apply
+    zk.yaml, line 1: apiVersion: this version of the plugin reads only kubectl-zk/v1 | write apiVersion: kubectl-zk/v1
+    zk.yaml, line 6: replicas: unknown field | did you mean spec.replicas?
+    zk.yaml, line 3: metadata.name: "ZK" is not a valid ensemble name: use lower-case letters, digits and '-', starting with a letter and not ending in '-'
+    zk.yaml, line 7: ensemble zk is already declared in zk.yaml, line 1 | remove one of the two, or change its name or namespace
+    zk.yaml: line 6 column 3: cpu is set twice, so the first value would be lost; merge the two
+    zk.yaml: line 6 column 15: unexpected character: `@'; if the value is text, put it in quotes
+    zk.yaml: line 5 column 78: the YAML has too many values, aliases or levels of nesting; check that it is the right file
+    cannot read zk.yaml | it is larger than the limit of 1 MiB; check that it is the right file
+    "#);
 }
 
 #[test]
