@@ -3,6 +3,7 @@
 use crate::engine::Context;
 use crate::engine::lease::check_conflict;
 use crate::engine::refusal_hints::Attempt;
+use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
@@ -58,9 +59,6 @@ pub(super) async fn check_flags(
 ) -> Result<bool, Error> {
     let (current, desired) = (survey.origin(), &survey.declaration.ensemble);
     let (cluster, seen) = (context.cluster, survey.seen.as_ref());
-    if survey.stages.contains(&Stage::Create) || seen.is_some_and(|it| it.sealed.is(&false)) {
-        Box::pin(check_bootstrap(context, flags, survey)).await?;
-    }
     let mut weakened = weakenings(current, desired);
     let mut deleted = survey.users.clone();
     deleted.retain(|it| it.action == Action::Delete);
@@ -118,26 +116,28 @@ pub(super) async fn check_flags(
     })
 }
 
-async fn check_bootstrap(
+/// Refuses a forbidden creation. It comes first, because a lost namespace fails other checks too.
+pub(super) async fn check_bootstrap(
     context: &Context<'_>,
     flags: &ApplyFlags,
-    survey: &Survey,
+    name: &EnsembleName,
+    seen: Option<&Observed>,
 ) -> Result<(), Error> {
-    if flags.bootstrap && !flags.scheduled {
+    if flags.bootstrap && !flags.scheduled || seen.is_some_and(|it| it.sealed.is(&true)) {
         return Ok(());
     }
-    let name = &survey.origin().name;
+
     let found = context
         .cluster
-        .preflight(name, |_| survey.origin().clone())
+        .preflight(name, |_| Ensemble::new(name.clone()))
         .await?;
     let has_data = found
         .existing
         .claims
         .values()
         .any(|it| it.founded.is_some())
-        || survey.seen.as_ref().is_some_and(|it| it.leader().is_some());
-    let (why, flag) = match (flags.scheduled && survey.seen.is_none(), has_data) {
+        || seen.is_some_and(|it| it.leader().is_some());
+    let (why, flag) = match (flags.scheduled && seen.is_none(), has_data) {
         (true, _) => (
             "it does not exist, and a scheduled run creates no ensemble",
             "--scheduled",

@@ -186,6 +186,13 @@ impl Run<'_> {
         } else if self.known_file.is_some() {
             return Err(refusal(&file.name, "it was deleted meanwhile").hint(self.status_command()));
         }
+        Box::pin(preflight::check_bootstrap(
+            context,
+            flags,
+            &file.name,
+            seen.as_ref(),
+        ))
+        .await?;
         let mut survey = Box::pin(Survey::take(context, file, seen)).await?;
         self.check_superseded(&survey)?;
         let deletes = Box::pin(preflight::check_flags(context, flags, &survey)).await?;

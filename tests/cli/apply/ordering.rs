@@ -356,7 +356,8 @@ async fn a_superseded_run_stops_before_its_next_step() {
 #[tokio::test(start_paused = true)]
 async fn only_data_starts_without_bootstrap() {
     let world = empty(3);
-    assert_refused(&world, "", "--bootstrap=false", "create zk --from FILE").await;
+    let backup = "backup: {schedule: '@daily', to: pvc/lost, image: 'zk:1'}";
+    assert_refused(&world, backup, "--bootstrap=false", "create zk --from FILE").await;
     assert_refused(&world, "", "--scheduled", "creates no ensemble").await;
     kill(
         &world,
