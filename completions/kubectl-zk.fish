@@ -52,6 +52,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s y -l yes -d 'Answ
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s V -l version -d 'Print version'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "create" -d 'Create an ensemble, and wait until its servers report a quorum'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "apply" -d 'Create or change an ensemble so that it matches a file'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "status" -d 'Show the health of ensembles: the verdict, the servers, the problems and how to fix them'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "check" -d 'Check an ensemble: show every check, passed or failed'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "exec" -d 'Send four-letter words to the servers; a single response is printed verbatim, and multiple responses each get a heading'
@@ -60,6 +61,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "logs" -d 'Pri
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "top" -d 'Show the current load, by server, client pod or top-level znode'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "monitoring" -d 'Print alerts and a dashboard, with the configuration that scrapes their metrics'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "report" -d 'Collect diagnostics for troubleshooting, in one file'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "export" -d 'Print an ensemble as a file for `apply -f`'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "backup" -d 'Back up all data of an ensemble to one file'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "scale" -d 'Change the number of voting servers, using dynamic reconfiguration: no acknowledged write is lost, and client disruption is minimal'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "restart" -d 'Restart the servers one at a time, the leader last: no acknowledged write is lost, and client disruption is minimal'
@@ -174,6 +176,47 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l insecur
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s f -l filename -d 'Ensemble file, directory of such files, or - for standard input (can be repeated)' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l bootstrap -d 'Whether an ensemble that does not exist may be created without data' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l timeout -d 'Maximum time for each step, and for the wait for another command' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s o -l output -d 'Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s R -l recursive -d 'Also read the subdirectories of a directory'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l delete-users -d 'Allow deleting the users that the file does not list'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l replace-disks -d 'Allow replacing the disks whose class or size cannot be changed in place'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l weaken-security -d 'Allow weakening TLS, logins or the NetworkPolicy'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l force -d 'Continue even if connected clients are cut off, or the data is too large or cannot be examined'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l force-conflicts -d 'Take ownership of fields that other field managers own'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l scheduled -d 'Run unattended: create no ensemble, leave the unfinished changes of other commands alone, and renew certificates even if the file is refused'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s l -l selector -d 'Only ensembles whose objects match this label selector' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l sort-by -d 'Sort by the field at this path, such as .ageSeconds [default: by namespace and name]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l chunk-size -d 'Number of objects to request from the API server at once; 0 for all' -r
@@ -996,6 +1039,34 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l insecur
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s o -l output -d 'Output format' -r -f -a "json\t''
+yaml\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s o -l file -d 'Output file (a compressed tar archive), directory, s3://BUCKET/FOLDER/, or - for standard output [default: NAME-backup-TIME.tgz]' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l compression -d 'Compression format [default: zstd if the file name ends in .zst, otherwise gzip]' -r -f -a "gzip\t''
 zstd\t''"
@@ -1346,6 +1417,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l insecur
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s f -l filename -d 'Ensemble file, directory of such files, or - for standard input (can be repeated)' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l image -d 'Container image: the official `zookeeper` or a compatible one [default: docker.io/library/zookeeper:3.9.7]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l image-pull-policy -d 'Image pull policy [default: chosen by Kubernetes]' -r -f -a "Always\t'At every start'
 IfNotPresent\t'If it is not on the node'
@@ -1447,6 +1519,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l admin-por
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s R -l recursive -d 'Also read the subdirectories of a directory'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l replace-disks -d 'Delete disks that cannot be changed in place, one at a time; each server copies the data to a new disk'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
