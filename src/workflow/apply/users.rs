@@ -354,7 +354,7 @@ impl<'a> Roster<'a> {
             (Some(secret), _) if secret.problem.is_none() => secret.revision,
             // `create` writes the intent before this Secret, and resumes only the same intent.
             _ if user == PLUGIN_USER && !pods.any(|(_, it)| it.contains_key(user)) => {
-                loaded.unwrap_or(0)
+                loaded.unwrap_or(1)
             }
             _ => state.next_revision(),
         }
