@@ -276,12 +276,12 @@ async fn a_tls_migration_is_exported_with_its_goal() {
 async fn export_warns_of_values_that_need_an_edit() {
     let world = created("--jvm-flags=-Dagent.token=abc").await;
     edit(&world, INTENT, |it| {
-        it["config"] = json!({"electionAlg": "1"})
+        it["config"] = json!({"tickTime": "fast"})
     });
     let said = world.zk("export zk").await;
     for part in [
         "edit the file before you apply it",
-        "electionAlg=1",
+        "tickTime must be a number",
         "spec.jvmFlags has a literal value",
     ] {
         assert!(said.succeeded().stderr.contains(part), "{said}");
@@ -478,4 +478,13 @@ async fn openshift_assigns_an_omitted_user() {
     world.api.reset();
     apply(&world, "", "-n team").await.succeeded();
     assert_eq!(world.api.applied_changes(), "");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_harmful_setting_of_an_earlier_release_survives_a_round_trip() {
+    let world = created("").await;
+    edit(&world, INTENT, |it| {
+        it["config"] = json!({"preAllocSize": "67108864"})
+    });
+    assert!(round_trip(&world).await.contains("67108864"));
 }
