@@ -91,6 +91,7 @@ soak-live:
 soak-search:
 	SEARCH=all cargo test --locked $(optimised) --test cli search::all -- --nocapture
 	DAMAGE_CASES=3000 cargo test --locked $(optimised) --test cli no_single_damage -- --nocapture
+	APPLY_PAIRS=300 cargo test --locked $(optimised) --test cli any_two_files
 
 soak-platforms:
 	hack/versions

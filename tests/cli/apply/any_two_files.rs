@@ -13,6 +13,7 @@ use crate::apply::document;
 use crate::apply::with_file;
 use crate::fake::World;
 use crate::fake::members::Members;
+use crate::fake::objects::Store;
 use crate::random::Random;
 
 /// The fake servers always report a client, which only `--force` may cut off.
@@ -63,6 +64,7 @@ async fn created(spec: &str) -> World {
         members.listed_on_loopback = members.votes.keys().copied().collect();
     }
     world.servers.set_members(members);
+    world.api.store(Store::add_storage_classes);
     let claim = json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "backups"}});
     world
         .api
@@ -147,7 +149,7 @@ async fn the_second_file_decides_the_state() {
     let number =
         |name, default| std::env::var(name).map_or(default, |it| it.parse::<u64>().unwrap());
     let seed = number("SEED", 1);
-    for seed in seed..seed + number("APPLY_PAIRS", 12) {
+    for seed in seed..seed + number("APPLY_PAIRS", 8) {
         let mut random = Random(seed);
         let (first, second) = (any_spec(&mut random), any_spec(&mut random));
         println!("SEED={seed} APPLY_PAIRS=1\nfirst:  {first}\nsecond: {second}");
