@@ -86,7 +86,7 @@ fn state(world: &World) -> BTreeMap<String, Value> {
                 "/spec/template/spec/nodeSelector",
                 "/spec/template/spec/containers/0/image",
                 "/spec/template/spec/containers/0/resources",
-                "/spec/volumeClaimTemplates/0/spec",
+                "/spec/volumeClaimTemplates/0/spec/resources",
             ],
             "services" => &["/spec/ports"],
             "networkpolicies" | "poddisruptionbudgets" | "cronjobs" => &["/spec"],
