@@ -14,6 +14,7 @@ use crate::cluster::observe::user_logins::summarize;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::id_generation::new_password;
+use crate::engine::lease::ChangeLease;
 use crate::ensemble::Chroot;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -154,18 +155,29 @@ pub(crate) fn is_own_change(goal: &ChangeGoal) -> bool {
     own_goal(goal).is_some()
 }
 
-/// Finishes the announced creation or deletion of a user. One that is declared again is kept instead.
+/// Finishes the announced creation or deletion of a user. A user that is declared again is kept
+/// instead, and a path that is no longer declared is not granted.
 pub(crate) async fn resume(
     context: &Context<'_>,
     seen: &Observed,
     declaration: &Declaration,
     timeout: Duration,
 ) -> Result<(), Error> {
-    let Some(mut goal) = seen.change.as_ref().and_then(|it| own_goal(&it.aim)) else {
+    let Some((left, mut goal)) = seen
+        .change
+        .as_ref()
+        .and_then(|it| Some((it, own_goal(&it.aim)?)))
+    else {
         return Ok(());
     };
-    if goal.action == UserAction::Delete && declaration.users.contains_key(&goal.user) {
-        goal.action = UserAction::Create(None);
+    match (&goal.action, declaration.users.get(&goal.user)) {
+        (UserAction::Delete, Some(_)) => goal.action = UserAction::Create(None),
+        (UserAction::Create(Some(path)), paths) if paths.is_none_or(|it| !it.contains(path)) => {
+            return ChangeLease::new(context, &seen.name, left.clone(), true)
+                .release()
+                .await;
+        }
+        _ => {}
     }
     run(context, seen, goal, timeout).await
 }

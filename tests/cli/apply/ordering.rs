@@ -60,7 +60,7 @@ fn edit_annotation(store: &mut Store, key: &str, edit: impl FnOnce(&mut Value)) 
 }
 
 /// Leases expire by the wall clock, which does not advance with the tests' timers.
-fn expire_lease(world: &World) {
+pub(super) fn expire_lease(world: &World) {
     world.api.reset();
     if world.api.object("configmaps", "zk").is_some() {
         world
@@ -70,7 +70,7 @@ fn expire_lease(world: &World) {
 }
 
 /// Drops the command at the first request that `trigger` selects.
-async fn kill(world: &World, trigger: Trigger, command: impl Future<Output = Outcome>) {
+pub(super) async fn kill(world: &World, trigger: Trigger, command: impl Future<Output = Outcome>) {
     world.api.reset();
     world.api.fault(trigger.clone(), ApiFault::Hangs);
     let reached = async {

@@ -5,12 +5,15 @@ use serde_json::json;
 
 use crate::apply::applied;
 use crate::apply::apply;
+use crate::apply::ordering::expire_lease;
+use crate::apply::ordering::kill;
 use crate::apply::with_file;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::operations::digest;
 use crate::fake::tls::decoded;
+use crate::fake::traffic::SessionFault;
 
 const APP: &str = "users: [{name: app, paths: [/app]}]";
 const BEFORE: &str = "sasl: true, users: [{name: a, paths: [/a]}, {name: b}]";
@@ -96,16 +99,13 @@ async fn users_cost_no_restart_at_creation_and_one_together_with_settings() {
 
 async fn assert_continues_after_a_kill_at(request: &'static str) {
     let world = applied(BEFORE).await;
-    world.api.fault(Trigger::Always(request), ApiFault::Hangs);
-    let reached = async {
-        while !world.api.log().contains(request) {
-            world.api.await_requests(world.api.count() + 1).await;
-        }
-    };
-    tokio::select! {
-        () = reached => world.api.reset(),
-        outcome = apply(&world, AFTER, DELETING) => panic!("not killed: {outcome}"),
-    }
+    kill(
+        &world,
+        Trigger::Always(request),
+        apply(&world, AFTER, DELETING),
+    )
+    .await;
+    expire_lease(&world);
     let stored = password(&world, "c").unwrap();
     apply(&world, AFTER, DELETING).await.succeeded();
     assert_eq!(password(&world, "c"), Some(stored));
@@ -168,6 +168,22 @@ async fn a_password_that_another_tool_stores_joins_the_old_one() {
         after.contains(&before) && after.contains(&digest("app:mine")),
         "{after}"
     );
+    assert_settled(&world, APP).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn correcting_the_file_withdraws_a_grant_that_failed() {
+    let world = applied("").await;
+    world.servers.traffic(|it| {
+        it.faults
+            .push(("create /typo", 1, SessionFault::DropResponse))
+    });
+    apply(&world, "users: [{name: app, paths: [/typo/app]}]", "--yes")
+        .await
+        .failed();
+    apply(&world, APP, "--yes").await.succeeded();
+    assert_eq!(world.zk("znode ls zk /typo").await.succeeded().stdout, "");
+    assert!(acl(&world, "/app").contains("digest:app:"));
     assert_settled(&world, APP).await;
 }
 
