@@ -46,6 +46,7 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
+use crate::view::monitoring::objects::MONITORS;
 
 /// Examples and required permissions of `delete`. Permissions are listed in request order.
 pub const VERB: VerbSpec = VerbSpec {
@@ -161,6 +162,10 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
         warn_of_recreation(context, seen);
     }
     let has_schedule = seen.as_ref().is_some_and(Observed::has_backup_schedule);
+    let has_monitoring = seen
+        .as_ref()
+        .and_then(Observed::applied_record)
+        .is_some_and(|it| it.monitoring);
     let (going, staying): (Vec<_>, Vec<_>) = objects.into_iter().partition(goes);
     if args.dry_run == DryRun::None {
         confirm(context, name, seen.as_ref(), &going, &staying)?;
@@ -177,6 +182,14 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
     }
     if !staying.is_empty() && args.dry_run == DryRun::None {
         report_retained(context, name, &staying).await;
+    }
+    if has_monitoring {
+        let remove = context.in_namespace(&format!(
+            "kubectl delete podmonitor,prometheusrule,configmap -l {MONITORS}={name}"
+        ));
+        context.ui.hint(&format!(
+            "its alerts stay, and will fire; to remove them: {remove}"
+        ));
     }
     if has_schedule {
         let end = context.in_namespace(&format!("kubectl zk backup {name} --schedule none"));

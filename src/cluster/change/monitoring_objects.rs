@@ -35,6 +35,10 @@ impl Cluster {
             Err(Fault::NotFound { .. } | Fault::Server { code: 404, .. }) => {
                 Ok(Lookup::UnknownKind)
             }
+            // The API server checks permissions first, and no built-in role covers an unknown kind.
+            Err(fault) if fault.is_forbidden() && self.lacks_group_of(document).await => {
+                Ok(Lookup::UnknownKind)
+            }
             Err(fault) => Err(fault),
         }
     }
@@ -56,6 +60,17 @@ impl Cluster {
             Err(fault) if !fault.is_not_found() => Err(fault),
             _ => Ok(()),
         }
+    }
+
+    async fn lacks_group_of(&self, document: &Value) -> bool {
+        let Some((group, _)) = document["apiVersion"]
+            .as_str()
+            .and_then(|it| it.split_once('/'))
+        else {
+            return false;
+        };
+        let served = self.client.list_api_groups().await;
+        served.is_ok_and(|all| all.groups.iter().all(|it| it.name != group))
     }
 
     fn locate_document<'a>(&self, document: &'a Value) -> (Api<DynamicObject>, &'a str) {

@@ -25,6 +25,7 @@ use crate::flags::value_parsers;
 use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::manifest::scheduled_backup_record::encrypts;
+use crate::manifest::scheduled_backup_record::schedule_flags;
 use crate::ui::Format;
 use crate::ui::Ui;
 use crate::verbs::backup::args::BackupArgs;
@@ -34,7 +35,6 @@ use crate::verbs::backup::secrets;
 use crate::workflow::backup_schedule::job_image::JobImage;
 use crate::workflow::backup_schedule::job_image::RELEASE_IMAGE;
 use crate::workflow::backup_schedule::objects::documents;
-use crate::workflow::backup_schedule::preflight::check_omitted_flags;
 use crate::workflow::backup_schedule::preflight::require_dependencies;
 use crate::workflow::backup_schedule::preflight::schedule_objects;
 
@@ -144,7 +144,7 @@ async fn apply_schedule(
         context.print_api_warnings();
         return print();
     }
-    check_omitted_flags(context, schedule, args.keep.flag().is_some()).await?;
+    check_omitted_flags(context, schedule, args).await?;
     context.cluster.apply_schedule(&documents).await?;
     context.print_api_warnings();
     let (at, store, flags) = (schedule.cron, schedule.store, schedule.flags.join(" "));
@@ -189,6 +189,39 @@ async fn registered_secrets(
             Ok(BTreeSet::new())
         }
     }
+}
+
+/// An omitted flag returns to its default. Asks before that ends encryption, and warns if it changes the retention.
+async fn check_omitted_flags(
+    context: &Context<'_>,
+    schedule: &Schedule<'_>,
+    args: &BackupArgs,
+) -> Result<(), Error> {
+    let job = context
+        .cluster
+        .schedule_cron_job(schedule.namespace, schedule.ensemble)
+        .await?;
+    let earlier = job.as_ref().and_then(schedule_flags).unwrap_or_default();
+    let dropped = |prefix: &str| {
+        let flags = earlier
+            .iter()
+            .filter(|it| it.starts_with(prefix) && !schedule.flags.contains(it));
+        flags.map(String::as_str).collect::<Vec<_>>().join(" ")
+    };
+    if encrypts(&earlier) && !encrypts(&schedule.flags) {
+        context.ui.warning(&format!("new backups would be unencrypted, and lack the CAs and users; to keep encrypting them, add {}", dropped("--encrypt-to")));
+        if !context
+            .ui
+            .confirm("Stop encrypting the scheduled backups?")?
+        {
+            return Err(Error::new(Kind::Refused, "nothing was changed"));
+        }
+    }
+    let retention = dropped("--keep");
+    if args.keep.flag().is_none() && !retention.is_empty() {
+        context.ui.warning(&format!("the schedule had {retention}; unless you add that again, the next job deletes the backups that the default does not keep"));
+    }
+    Ok(())
 }
 
 /// The settings that the jobs take from the ensemble. A dry run works without the ensemble, and without a cluster.

@@ -90,9 +90,20 @@ pub(crate) async fn changes(
         stored = secrets.certificates(current);
         if seen.tls_servers().next().is_some() {
             warn_of_authorities(context, name, &stored);
+            all.extend(unrenewable(&stored, cluster.api_time()).map(|it| {
+                change(
+                    Action::Renew,
+                    &it.server_secret(name),
+                    "its CA must be restored or replaced first",
+                )
+            }));
         }
     }
     let (clients, _) = read_clients(context, name, &(&registered - &dropped)).await?;
+    warn_of_orphans(
+        context,
+        clients.iter().filter(|it| !declared.contains_key(&it.user)),
+    );
     for it in issuances(declared, &clients, &stored, cluster.api_time()) {
         let secret = name.client_certificate_secret(it.user);
         if it.replaces.is_none() {
@@ -134,7 +145,18 @@ pub(crate) async fn apply(
         Box::pin(servers.run(timeout)).await?;
         secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
     }
-    Box::pin(issue_clients(context, declaration, &secrets)).await
+    Box::pin(issue_clients(context, declaration, &secrets)).await?;
+    let Some(domain) = unrenewable(&secrets.certificates(ensemble), cluster.api_time()) else {
+        return Ok(());
+    };
+    let name = &ensemble.name;
+    let text = format!(
+        "cannot renew the certificate in Secret {}, because Secret {} has no usable CA",
+        domain.server_secret(name),
+        domain.ca_secret(name)
+    );
+    let hint = format!("restore the Secret, or replace the CA: kubectl zk tls rotate {name}");
+    Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&hint)))
 }
 
 /// Returns the lifetime of each client's certificate, except for those of deleted users.
@@ -147,9 +169,14 @@ pub(crate) async fn current(
     }
     let registered = context.cluster.registered_secrets(&seen.name).await?;
     let (clients, _) = read_clients(context, &seen.name, &registered).await?;
+    let is_declared = |client: &ClientSecret| {
+        seen.applied_record()
+            .is_some_and(|it| it.client_certificates.contains(&client.user))
+    };
+    warn_of_orphans(context, clients.iter().filter(|it| !is_declared(it)));
     Ok(clients
         .iter()
-        .filter(|it| !it.is_orphan)
+        .filter(|it| !it.is_orphan || is_declared(it))
         .map(|it| (it.user.clone(), it.days()))
         .collect())
 }
@@ -266,6 +293,28 @@ async fn delete(context: &Context<'_>, ensemble: &EnsembleName, name: &str) -> R
     Ok(cluster
         .register_secrets(ensemble, |names| names.retain(|it| it != name))
         .await?)
+}
+
+/// Returns a domain whose certificate is about to expire, and has no CA to renew it.
+fn unrenewable(stored: &StoredCertificates, now: i64) -> Option<TrustDomain> {
+    TrustDomain::ALL.into_iter().find(|domain| {
+        let secrets = stored.of(*domain);
+        let mut own = secrets.server.iter().flat_map(|it| it.chain.iter().take(1));
+        own.any(|it| it.expires_soon(now))
+            && secrets
+                .ca
+                .as_ref()
+                .is_none_or(|it| it.ca_problem(now).is_some())
+    })
+}
+
+fn warn_of_orphans<'a>(context: &Context<'_>, undeclared: impl Iterator<Item = &'a ClientSecret>) {
+    for ClientSecret { name, user, .. } in undeclared.filter(|it| it.is_orphan) {
+        context.ui.warning(&format!(
+            "Secret {name} is not renewed, because user {user} may have been deleted"
+        ));
+        context.ui.hint(&context.in_namespace(&format!("if a client needs it, add {user} to spec.clientCertificates; otherwise: kubectl delete secret {name}")));
+    }
 }
 
 /// Replacing a CA involves every client, so `apply` leaves it to a person.

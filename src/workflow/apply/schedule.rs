@@ -28,7 +28,6 @@ use crate::manifest::scheduled_backup_record::schedule_flags;
 use crate::workflow::backup_schedule::job_image::JobImage;
 use crate::workflow::backup_schedule::job_image::RELEASE_IMAGE;
 use crate::workflow::backup_schedule::objects::documents;
-use crate::workflow::backup_schedule::preflight::check_omitted_flags;
 use crate::workflow::backup_schedule::preflight::require_dependencies;
 use crate::workflow::backup_schedule::preflight::schedule_objects;
 
@@ -78,6 +77,7 @@ pub(crate) async fn changes(
         if flags.encrypt_to.is_empty() && schedule_flags(job).is_some_and(|it| encrypts(&it)) {
             details.push(STOPS_ENCRYPTING.to_owned());
         }
+        warn_of_risks(context, job, &flags);
         let recorded = job
             .metadata
             .annotations
@@ -174,7 +174,6 @@ async fn write(
         job["metadata"]["annotations"][INHERITED] =
             inherited_settings_checksum(&schedule.cron_job(ensemble), ensemble).into();
     }
-    check_omitted_flags(context, &schedule, flags.keep.or(flags.keep_days).is_some()).await?;
     cluster.apply_schedule(&objects).await?;
     context.print_api_warnings();
     context.ui.status(&format!(
@@ -222,7 +221,14 @@ fn resolve(arguments: &[String], job: Option<&CronJob>) -> Result<(ScheduleFlags
         ))
     };
     let running = earlier.as_ref().and_then(|it| it.image.as_deref());
-    let image = match (JobImage::new(given, RELEASE_IMAGE), running) {
+    // Another version of the plugin alone is no reason to change the schedule.
+    let with_running = ScheduleFlags {
+        image: running.map(str::to_owned),
+        ..flags.clone()
+    };
+    let release =
+        RELEASE_IMAGE.filter(|_| job.is_none_or(|it| flag_difference(it, &with_running).is_some()));
+    let image = match (JobImage::new(given, release), running) {
         (Some(image), Some(running)) => image.replacing(running),
         (Some(image), None) => image,
         (None, Some(running)) => JobImage::Kept(running),
@@ -239,6 +245,28 @@ fn resolve(arguments: &[String], job: Option<&CronJob>) -> Result<(ScheduleFlags
     value_parsers::check_image(&image)?;
     flags.image = Some(image.clone());
     Ok((flags, image))
+}
+
+fn warn_of_risks(context: &Context<'_>, job: &CronJob, declared: &ScheduleFlags) {
+    let Some(earlier) = existing_flags(job) else {
+        return;
+    };
+    let retention = backup_schedule::retention_flags(earlier.keep, earlier.keep_days);
+    if declared.keep.or(declared.keep_days).is_none()
+        && retention != backup_schedule::retention_flags(None, None)
+    {
+        context.ui.warning(&format!("the schedule had {}; without spec.backup.keep or keepDays, the next job deletes the backups that the default does not keep", retention.join(" ")));
+    }
+    let env = Env::from_process();
+    let is_current =
+        [env.any(&[IMAGE_VARIABLE]), RELEASE_IMAGE].contains(&declared.image.as_deref());
+    if earlier.encrypt_to.is_empty()
+        && !declared.encrypt_to.is_empty()
+        && earlier.image == declared.image
+        && !is_current
+    {
+        context.ui.warning("spec.backup.image is unchanged and may be too old to encrypt: every backup fails unless it has this version of kubectl-zk");
+    }
 }
 
 fn flag_difference(job: &CronJob, declared: &ScheduleFlags) -> Option<String> {

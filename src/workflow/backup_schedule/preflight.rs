@@ -6,8 +6,6 @@ use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::scheduled_backup_objects::Schedule;
-use crate::manifest::scheduled_backup_record::encrypts;
-use crate::manifest::scheduled_backup_record::schedule_flags;
 
 /// Fails if the claim or the Secret of the jobs is missing.
 pub(crate) async fn require_dependencies(
@@ -34,37 +32,4 @@ pub(crate) async fn schedule_objects(
         "nothing was changed: {other} exists, and belongs to no schedule of ensemble {name}"
     );
     Err(Error::new(Kind::Refused, text))
-}
-
-/// An omitted flag returns to its default. Asks before that ends encryption, and warns if it changes the retention.
-pub(crate) async fn check_omitted_flags(
-    context: &Context<'_>,
-    schedule: &Schedule<'_>,
-    has_retention: bool,
-) -> Result<(), Error> {
-    let job = context
-        .cluster
-        .schedule_cron_job(schedule.namespace, schedule.ensemble)
-        .await?;
-    let earlier = job.as_ref().and_then(schedule_flags).unwrap_or_default();
-    let dropped = |prefix: &str| {
-        let flags = earlier
-            .iter()
-            .filter(|it| it.starts_with(prefix) && !schedule.flags.contains(it));
-        flags.map(String::as_str).collect::<Vec<_>>().join(" ")
-    };
-    if encrypts(&earlier) && !encrypts(&schedule.flags) {
-        context.ui.warning(&format!("new backups would be unencrypted, and lack the CAs and users; to keep encrypting them, add {}", dropped("--encrypt-to")));
-        if !context
-            .ui
-            .confirm("Stop encrypting the scheduled backups?")?
-        {
-            return Err(Error::new(Kind::Refused, "nothing was changed"));
-        }
-    }
-    let retention = dropped("--keep");
-    if !has_retention && !retention.is_empty() {
-        context.ui.warning(&format!("the schedule had {retention}; unless you add that again, the next job deletes the backups that the default does not keep"));
-    }
-    Ok(())
 }

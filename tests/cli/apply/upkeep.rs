@@ -1,5 +1,6 @@
 //! `apply` keeps the certificates, the backup schedule and the monitoring objects.
 
+use kubectl_zk::error::Exit;
 use serde_json::Value;
 use serde_json::json;
 
@@ -67,13 +68,25 @@ async fn converge(world: &World, spec: &str, flags: &str) -> Outcome {
     outcome
 }
 
+/// A file with other text but the same meaning is only recorded, and the ConfigMap of a schedule
+/// from `backup --schedule` is protected against pruning.
+#[track_caller]
+fn assert_only_recorded(world: &World) {
+    let log = world.api.changes();
+    assert!(
+        log.lines().all(|it| it.starts_with("patch configmaps/zk")),
+        "{log}"
+    );
+}
+
 async fn exported_unchanged(world: &World) -> Outcome {
     let exported = world.zk("export zk").await;
+    with_file(world, "diff", &exported.stdout).await.succeeded();
     world.api.reset();
     with_file(world, "apply", &exported.succeeded().stdout)
         .await
         .succeeded();
-    assert_eq!(world.api.changes(), "", "{exported}");
+    assert_only_recorded(world);
     exported
 }
 
@@ -191,7 +204,12 @@ async fn a_renewal_does_not_replace_a_lost_ca() {
     assert!(world.api.object("secrets", "zk-quorum-ca").is_none());
     assert_ne!(certificate(&world, "zk-client-tls"), before);
     world.zk("tls rotate zk").await.succeeded();
-    assert!(!unchanged(&world, TLS).await.stderr.contains("tls rotate"));
+    assert!(
+        !converge(&world, TLS, "")
+            .await
+            .stderr
+            .contains("tls rotate")
+    );
 }
 
 #[tokio::test(start_paused = true)]
@@ -213,7 +231,8 @@ async fn what_cannot_work_is_refused_before_any_write() {
         ),
     ] {
         let outcome = apply(&world, &format!("memory: 3Gi, {spec}"), "--yes").await;
-        says(outcome.failed(), message);
+        assert_ne!(outcome.exit, Exit::Success);
+        says(&outcome, message);
         assert!(!outcome.to_string().contains("HIDDEN"));
         assert_eq!(world.api.applied_changes(), "");
     }
@@ -301,7 +320,14 @@ async fn an_exported_schedule_is_equal() {
         });
     });
     exported_unchanged(&world).await;
-    unchanged(&world, &backup("ephemeralStorage: 1024Mi, timeout: 10m")).await;
+    apply(
+        &world,
+        &backup("ephemeralStorage: 1024Mi, timeout: 10m"),
+        "",
+    )
+    .await
+    .succeeded();
+    assert_only_recorded(&world);
 }
 
 #[tokio::test(start_paused = true)]
@@ -378,4 +404,90 @@ async fn missing_crds_cause_only_a_warning() {
     assert!(world.api.object(RULES, "zk-alerts").is_none());
     converge(&world, "monitoring: true", "").await;
     assert!(world.api.object(RULES, "zk-alerts").is_some());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_denial_is_an_error_only_if_the_crds_exist() {
+    let world = applied("").await;
+    world
+        .api
+        .fault(Trigger::Always("list podmonitors"), ApiFault::Forbidden);
+    says(
+        apply(&world, "monitoring: true", "").await.succeeded(),
+        "lacks the CRDs",
+    );
+    world
+        .api
+        .store(|it| it.groups.push("monitoring.coreos.com"));
+    says(
+        apply(&world, "monitoring: true", "").await.failed(),
+        "podmonitors",
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn delete_names_the_alerts_that_stay() {
+    let world = applied("monitoring: true").await;
+    says(
+        &world.zk("delete zk --yes").await,
+        "-l kubectl-zk/monitors=zk",
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_dry_run_warns_of_less_retention_and_of_an_old_image() {
+    let world = with_claim("").await;
+    world.zk(&format!("{SCHEDULE} --keep 30")).await.succeeded();
+    let key = age::pq::Identity::generate().to_public();
+    let outcome = apply(
+        &world,
+        &backup(&format!("image: 'plugin:1', encryptTo: [{key}]")),
+        "--dry-run",
+    )
+    .await;
+    says(outcome.succeeded(), "the schedule had --keep=30");
+    says(&outcome, "too old to encrypt");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_client_secret_of_an_earlier_release_is_named_until_it_is_declared() {
+    let world = applied(TLS).await;
+    world.zk("tls client zk app --secret").await.succeeded();
+    world.api.store(|store| {
+        store.change("secrets", "zk-tls-app", |it| {
+            it["metadata"]["annotations"]["kubectl-zk/client-without-user"] = json!("false")
+        })
+    });
+    let advice = "add app to spec.clientCertificates";
+    says(&apply(&world, TLS, "").await, advice);
+    says(&world.zk("export zk").await, advice);
+    assert!(!converge(&world, CLIENT, "").await.stderr.contains(advice));
+    says(&exported_unchanged(&world).await, "name: app");
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_expiring_certificate_without_its_ca_fails_the_run() {
+    let world = aged(TLS, 340).await;
+    world.api.store(|it| it.remove("secrets", "zk-client-ca"));
+    says(
+        apply(&world, TLS, "--scheduled").await.failed(),
+        "zk-client-ca has no usable CA",
+    );
+    assert!(world.api.object("secrets", "zk-client-ca").is_none());
+    for line in ["tls rotate zk", "tls rotate zk --drop-old-ca"] {
+        says(&apply(&world, TLS, "").await, line);
+        // The certificate cannot be renewed while clients may trust only the lost CA.
+        let outcome = world.zk(&format!("{line} --yes")).await;
+        assert_eq!(
+            outcome.exit == Exit::Success,
+            line.ends_with("-ca"),
+            "{outcome}"
+        );
+    }
+    assert!(
+        !converge(&world, TLS, "")
+            .await
+            .stderr
+            .contains("tls rotate")
+    );
 }
