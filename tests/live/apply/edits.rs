@@ -86,7 +86,12 @@ impl<'a> ManagedFile<'a> {
         let kinds = "configmaps,secrets,services,networkpolicies";
         let versions = || {
             self.namespace
-                .kubectl(&["get", kinds, "-o", "jsonpath={..resourceVersion}"])
+                .kubectl(&[
+                    "get",
+                    kinds,
+                    "-o",
+                    "jsonpath={.items[*].metadata.resourceVersion}",
+                ])
                 .ok()
         };
         let before = versions();
