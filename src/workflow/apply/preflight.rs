@@ -62,8 +62,8 @@ pub(super) async fn check_flags(
     let mut weakened = weakenings(current, desired);
     let mut deleted = survey.users.clone();
     deleted.retain(|it| it.action == Action::Delete);
-    // Reverting an unfinished update needs no flag for what that update has added.
-    if seen.is_some_and(|it| it.updating)
+    // Reverting its own unfinished update needs no flag for what that update has added.
+    if seen.is_some_and(|it| it.updating && is_own(it))
         && let Some(previous) = cluster.previous_intent(&desired.name).await?
     {
         weakened = &weakened & &weakenings(&previous, desired);
@@ -83,17 +83,18 @@ pub(super) async fn check_flags(
         .iter()
         .map(|it| format!("deletes {}", it.subject))
         .collect();
-    let deletes = moves_disks || !deleted.is_empty();
+    let is_destructive = moves_disks || !deleted.is_empty();
+    let is_same_file = seen
+        .and_then(Observed::applied_record)
+        .is_some_and(|it| it.file == survey.record.file);
+    if flags.scheduled && moves_disks && is_same_file && !seen.is_some_and(is_own) {
+        let why = "its disks have changed since the file was applied, and a scheduled run does not replace them";
+        return Err(refusal(&desired.name, why).hint("put their class and size into the file, or apply it with --replace-disks and without --scheduled"));
+    }
     // The run that began the step had the flags, and the next step is checked again.
-    let is_begun = |it: &Observed| {
-        it.change.is_some()
-            && is_own(it)
-            && it
-                .applied_record()
-                .is_some_and(|it| it.file == survey.record.file)
-    };
+    let is_begun = |it: &Observed| is_same_file && it.change.is_some() && is_own(it);
     if flags.scheduled && seen.is_some_and(is_begun) && (flags.replace_disks || !moves_disks) {
-        return Ok(deletes);
+        return Ok(is_destructive);
     }
     let all = [
         (!deleted.is_empty() && !flags.delete_users)
@@ -105,7 +106,7 @@ pub(super) async fn check_flags(
     ];
     let (missing, effects): (Vec<&str>, Vec<String>) = all.into_iter().flatten().unzip();
     if missing.is_empty() {
-        return Ok(deletes);
+        return Ok(is_destructive);
     }
     let export = context.in_namespace(&format!("kubectl zk export {}", desired.name));
     let error = refusal(&desired.name, &format!("the file {}", effects.join(", ")))

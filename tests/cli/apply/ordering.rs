@@ -531,11 +531,37 @@ async fn a_scheduled_run_finishes_a_weakening_that_had_its_flag() {
     kill(
         &world,
         Trigger::Always("patch persistentvolumeclaims"),
-        apply(&world, "", "--weaken-security"),
+        apply(&world, "", "--yes --weaken-security"),
     )
     .await;
     expire_lease(&world);
-    assert_refused(&world, "memory: 2Gi", "--scheduled", "--weaken-security").await;
-    apply(&world, "", "--scheduled").await.succeeded();
+    assert_refused(
+        &world,
+        "memory: 2Gi",
+        "--yes --scheduled",
+        "--weaken-security",
+    )
+    .await;
+    apply(&world, "", "--yes --scheduled").await.succeeded();
     assert_unchanged(&world, "").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_scheduled_run_keeps_disks_that_somebody_expanded() {
+    let world = applied("").await;
+    world.zk("update zk --storage 20Gi").await.succeeded();
+    let flags = "--yes --scheduled --replace-disks";
+    assert_refused(&world, "", flags, "does not replace them").await;
+    apply(&world, "storage: 20Gi", flags).await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn reverting_the_update_of_another_command_needs_the_flags() {
+    let world = applied("").await;
+    break_image(&world);
+    world
+        .zk("update zk --sasl --image zookeeper:3.9.55")
+        .await
+        .failed();
+    assert_refused(&world, "", "--yes", "--weaken-security").await;
 }
