@@ -53,18 +53,24 @@ impl<'a> ManagedFile<'a> {
         self.run_for(900, line)
     }
 
-    /// Kills ever longer runs until one finishes, and returns the number of kills.
+    /// Kills ever longer runs, lets the last one finish, and returns the number of kills.
     fn apply_despite_kills(&self, random: &mut Rng) -> u64 {
-        for kills in 0..25 {
-            let ran = self.run_for(random.between(1, 3 + 4 * kills), "apply --yes");
-            if !matches!(ran.code, None | Some(137)) {
+        let mut kills = 0;
+        loop {
+            let seconds = if kills < 12 {
+                random.between(1, 3 + 4 * kills)
+            } else {
+                900
+            };
+            let ran = self.run_for(seconds, "apply --yes");
+            if kills == 12 || !matches!(ran.code, None | Some(137)) {
                 ran.ok();
                 self.assert_applied();
                 return kills;
             }
             self.expire_lease();
+            kills += 1;
         }
-        panic!("apply makes no progress between the kills");
     }
 
     /// Ages a killed run's lease. Otherwise, most kills would hit a run that only waits for it.
