@@ -38,6 +38,7 @@ async fn values(world: &World, line: &str) -> Vec<String> {
 async fn verbs() {
     insta::assert_snapshot!(tab(&World::default(), "").await, @r"
     create	Create an ensemble
+    apply	Create or change an ensemble so that it matches a file
     status	Show the health of ensembles
     check	Check an ensemble
     exec	Send four-letter words to the servers
@@ -46,6 +47,7 @@ async fn verbs() {
     top	Show the current load
     monitoring	Print alerts and a dashboard
     report	Collect diagnostics for troubleshooting
+    export	Print an ensemble as a file for `apply -f`
     backup	Back up all data of an ensemble to one file
     scale	Change the number of voting servers
     restart	Restart the servers one at a time

@@ -22,6 +22,7 @@ fn of_the_plugin() {
 
     Management commands:
       create              Create an ensemble
+      apply               Create or change an ensemble so that it matches a file
       scale               Change the number of voting servers
       update              Update an ensemble
       restart             Restart the servers one at a time
@@ -43,6 +44,7 @@ fn of_the_plugin() {
       exec                Send four-letter words to the servers
       znode               Read and change znodes
       report              Collect diagnostics for troubleshooting
+      export              Print an ensemble as a file for `apply -f`
       backup              Back up all data of an ensemble to one file
       diff                Compare an ensemble's objects with its desired state
       monitoring          Print alerts and a dashboard
