@@ -388,7 +388,11 @@ fn wrong_documents() {
         )),
         file(&"#".repeat(1 << 20)),
     ];
-    insta::assert_snapshot!(errors(&texts), @r#"
+    // Unoptimised, the parser needs a main thread's stack to reach the limit of nesting.
+    let thread = std::thread::Builder::new().stack_size(8 << 20);
+    let reader = thread.spawn(move || errors(&texts)).unwrap();
+    let messages = reader.join().unwrap();
+    insta::assert_snapshot!(messages, @r#"
     there is no Ensemble in zk.yaml | to print the file of an existing ensemble: kubectl zk export NAME
     zk.yaml, line 1: expected a map with apiVersion, kind, metadata and spec | check that it is the right file, and separate several ensembles with ---
     zk.yaml, line 1: apiVersion: this field is required | write apiVersion: kubectl-zk/v1
