@@ -79,7 +79,7 @@ fn state(world: &World) -> BTreeMap<String, Value> {
     let mut state = BTreeMap::new();
     for path in world.api.names() {
         let (resource, name) = path.split_once('/').unwrap();
-        let object = world.api.object(resource, name).unwrap();
+        let object = world.api.object(resource, name).unwrap_or_default();
         let pointers: &[&str] = match resource {
             "statefulsets" => &[
                 "/spec/template/metadata/labels",

@@ -169,8 +169,8 @@ fn the_recipe_recovers_a_lost_namespace() {
     }
     assert_eq!(user.run("kubectl get statefulsets,pvc -o name").ok(), "");
 
-    let backup = s3.path(&format!("zk/{}", s3.names("zk")[0]));
-    user.write("zk.tgz.age", fs::read(backup).unwrap());
+    let archive = s3.path(&format!("zk/{}", s3.names("zk")[0]));
+    user.write("zk.tgz.age", fs::read(archive).unwrap());
     user.run(&recover).ok();
     assert_eq!(credentials(), before);
     user.run("kubectl get cronjob shop-zk-backup").ok();
