@@ -90,6 +90,8 @@ template:
           - /etc/kubectl-zk/ensemble.yaml
           - --namespace={{ .Release.Namespace }}
           - --timeout={{ $job.timeout }}
+          {{- /* On a busy node, this pod can be too slow for the default. */}}
+          - --probe-timeout=10s
           - --yes
           {{- if not .Values.bootstrap }}
           - --bootstrap=false

@@ -6,7 +6,7 @@ zookeeper:
   job:
     backoffLimit: 0
     resources:
-      requests: {cpu: 10m}
+      requests: {cpu: 50m}
   spec:
     replicas: 1
     cpu: 0
