@@ -226,7 +226,7 @@ async fn the_ensemble_that_f68acf43_adopted_survives_a_round_trip() {
         let object: Value = serde_json::from_str(line).unwrap();
         if let Some(text) = object.pointer(INTENT).and_then(Value::as_str) {
             edit(&world, INTENT, |it| {
-                *it = serde_json::from_str(text).unwrap()
+                *it = serde_json::from_str(text).unwrap();
             });
         } else if ["zk-user-kafka", "zk-user-solr"]
             .contains(&object["metadata"]["name"].as_str().unwrap())
@@ -266,7 +266,7 @@ async fn a_tls_migration_is_exported_with_its_goal() {
     let world = created("--tls").await;
     for (goal, expected) in [("only", json!("only")), ("off", Value::Null)] {
         edit(&world, INTENT, |it| {
-            it["security"] = json!({"tls": "connecting", "tlsGoal": goal})
+            it["security"] = json!({"tls": "connecting", "tlsGoal": goal});
         });
         assert_eq!(exported(&world).await["tls"], expected);
     }
@@ -276,7 +276,7 @@ async fn a_tls_migration_is_exported_with_its_goal() {
 async fn export_warns_of_values_that_need_an_edit() {
     let world = created("--jvm-flags=-Dagent.token=abc").await;
     edit(&world, INTENT, |it| {
-        it["config"] = json!({"tickTime": "fast"})
+        it["config"] = json!({"tickTime": "fast"});
     });
     let said = world.zk("export zk").await;
     for part in [
@@ -427,7 +427,7 @@ async fn fields_that_cannot_change_are_refused_with_the_value_to_keep() {
 async fn unreadable_defaults_are_refused_until_they_are_discarded() {
     let world = applied("").await;
     edit(&world, RECORD, |it| {
-        it["defaults"]["memory"] = "much".into()
+        it["defaults"]["memory"] = "much".into();
     });
     let said = apply(&world, "", "--yes").await;
     assert!(
@@ -484,7 +484,7 @@ async fn openshift_assigns_an_omitted_user() {
 async fn a_harmful_setting_of_an_earlier_release_survives_a_round_trip() {
     let world = created("").await;
     edit(&world, INTENT, |it| {
-        it["config"] = json!({"preAllocSize": "67108864"})
+        it["config"] = json!({"preAllocSize": "67108864"});
     });
     assert!(round_trip(&world).await.contains("67108864"));
 }

@@ -30,7 +30,7 @@ fn break_image(world: &World) {
     let outcome = PodOutcome::Waits("ImagePullBackOff", "it is not found");
     world.api.store(|it| {
         it.controllers
-            .set_image_outcome("zookeeper:3.9.55", outcome)
+            .set_image_outcome("zookeeper:3.9.55", outcome);
     });
 }
 
@@ -42,7 +42,7 @@ fn pod_starts(world: &World) -> usize {
             .made
             .iter()
             .filter(|it| it.starts_with("zk-server"))
-            .count()
+            .count();
     });
     pods
 }
@@ -148,7 +148,7 @@ async fn an_unchanged_file_keeps_the_templates_of_another_release() {
     let world = applied("").await;
     world.api.store(|it| {
         it.change("statefulsets", "zk-server-1", |set| {
-            set["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 7.into()
+            set["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 7.into();
         });
     });
     world.zk("diff zk").await.failed();
@@ -248,21 +248,19 @@ async fn continues_after_kills(exists: bool, spec: &str, flags: &str) {
         .collect();
     let kills = std::env::var("APPLY_KILLS").map_or(4, |it| it.parse().unwrap());
     for (count, request) in writes.iter().skip(2).step_by(writes.len().div_ceil(kills)) {
-        println!("killed at request {count}: {request}");
+        let case = format!("killed at request {count}: {request}");
         let world = begin().await;
         kill(&world, Trigger::After(*count), apply(&world, spec, flags)).await;
         expire_lease(&world);
-        apply(&world, spec, flags).await.succeeded();
-        assert_eq!(pod_starts(&world), pod_starts(&whole));
+        let resumed = apply(&world, spec, flags).await;
+        assert_eq!(resumed.exit as u8, 0, "{case}: {resumed}");
+        assert_eq!(pod_starts(&world), pod_starts(&whole), "{case}");
         let objects = |it: &World| {
-            Vec::from_iter(
-                it.api
-                    .names()
-                    .into_iter()
-                    .filter(|it| !it.starts_with("controllerrevisions")),
-            )
+            let mut names = it.api.names();
+            names.retain(|it| !it.starts_with("controllerrevisions"));
+            names
         };
-        assert_eq!(objects(&world), objects(&whole));
+        assert_eq!(objects(&world), objects(&whole), "{case}");
         assert_unchanged(&world, spec).await;
     }
 }
@@ -341,7 +339,7 @@ async fn two_runs_of_one_file_may_overlap() {
 async fn a_superseded_run_stops_before_its_next_step() {
     let world = applied("").await;
     let supersede = ApiFault::Meanwhile(|it| {
-        edit_annotation(it, "applied", |record| record["file"] = "other".into())
+        edit_annotation(it, "applied", |record| record["file"] = "other".into());
     });
     world
         .api

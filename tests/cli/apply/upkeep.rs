@@ -365,7 +365,7 @@ async fn monitoring_objects_are_written_repaired_and_removed() {
     assert!(!text(&world, MONITORS, "zk-metrics").contains("blue"));
     world.api.store(|store| {
         store.change(MONITORS, "zk-metrics", |it| {
-            it["spec"]["podMetricsEndpoints"][0]["scheme"] = json!("http")
+            it["spec"]["podMetricsEndpoints"][0]["scheme"] = json!("http");
         });
     });
     unchanged(&world, "monitoring: true").await;
@@ -455,8 +455,8 @@ async fn a_client_secret_of_an_earlier_release_is_named_until_it_is_declared() {
     world.zk("tls client zk app --secret").await.succeeded();
     world.api.store(|store| {
         store.change("secrets", "zk-tls-app", |it| {
-            it["metadata"]["annotations"]["kubectl-zk/client-without-user"] = json!("false")
-        })
+            it["metadata"]["annotations"]["kubectl-zk/client-without-user"] = json!("false");
+        });
     });
     let advice = "add app to spec.clientCertificates";
     says(&apply(&world, TLS, "").await, advice);

@@ -30,7 +30,7 @@ fn restarts(world: &World) -> usize {
             .made
             .iter()
             .filter(|it| it.starts_with("zk-"))
-            .count()
+            .count();
     });
     pods - 3
 }
@@ -176,7 +176,7 @@ async fn correcting_the_file_withdraws_a_grant_that_failed() {
     let world = applied("").await;
     world.servers.traffic(|it| {
         it.faults
-            .push(("create /typo", 1, SessionFault::DropResponse))
+            .push(("create /typo", 1, SessionFault::DropResponse));
     });
     apply(&world, "users: [{name: app, paths: [/typo/app]}]", "--yes")
         .await
