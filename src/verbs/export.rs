@@ -78,12 +78,13 @@ pub(crate) struct ExportArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble_or_member)]
     pub(crate) name: EnsembleName,
-    /// Output format
+    /// Output format: json or yaml
     #[arg(
         short = 'o',
         long,
         value_enum,
         default_value = "yaml",
+        hide_possible_values = true,
         value_name = "FORMAT"
     )]
     output: FileFormat,
