@@ -198,10 +198,13 @@ async fn of_what_a_server_has_on_its_disk() {
         .zk(&format!("restore other --from {from} --allow-inexact"))
         .await;
     assert!(anyway.succeeded().stderr.contains(lacks));
-    let outcome = world.zk("backup zk --from examples -o -").await;
+    let other = tempfile::tempdir().unwrap();
+    std::fs::write(other.path().join("by-hand.yaml"), "kind: Pod\n").unwrap();
+    let other = other.path().to_str().unwrap();
+    let outcome = world.zk(&format!("backup zk --from {other} -o -")).await;
     assert_eq!(outcome.exit, Exit::Usage);
-    insta::assert_snapshot!(outcome.stderr, @"
-    error: cannot read the data of a server from examples: it has no backup, no snapshot.ZXID and no log.ZXID, but files such as by-hand.yaml
+    insta::assert_snapshot!(outcome.stderr.replace(other, "DIR"), @"
+    error: cannot read the data of a server from DIR: it has no backup, no snapshot.ZXID and no log.ZXID, but files such as by-hand.yaml
     hint: name a file that `kubectl zk backup` wrote, a server's data directory, a tar or zip archive of either, or a snapshot
     ");
 }
