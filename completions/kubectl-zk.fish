@@ -1039,7 +1039,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l insecur
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s y -l yes -d 'Answer yes to all prompts'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s o -l output -d 'Output format' -r -f -a "json\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s o -l output -d 'Output format: json or yaml' -r -f -a "json\t''
 yaml\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l context -d 'The kubeconfig context to use' -r
