@@ -12,9 +12,11 @@
 )]
 
 mod ensembles;
-#[expect(dead_code, reason = "the tests' own")]
-#[path = "../../tests/cli/fake/mod.rs"]
-mod fake;
+#[expect(dead_code, reason = "only the tests use all of the fake cluster")]
+#[path = "../../tests/cli"]
+mod cli_tests {
+    pub(crate) mod fake;
+}
 mod measure;
 mod replay;
 
@@ -22,6 +24,7 @@ use std::io::Write as _;
 use std::path::Path;
 use std::process::Command;
 
+use crate::cli_tests::fake;
 use crate::measure::Measured;
 
 /// The numbers of ensembles to measure.

@@ -55,7 +55,7 @@ fn the_page_has_a_section_for_each_rule() {
     let heads = page.lines().filter_map(|line| line.strip_prefix("### "));
     let sections: Vec<String> = heads.map(|head| format!("{PAGE}#{head}")).collect();
     let anchors: Vec<String> = all().map(Rule::anchor).collect();
-    assert_eq!(sections, anchors, "in the order of {CHECKS}/mod.rs");
+    assert_eq!(sections, anchors, "in the order of {CHECKS}.rs");
     let titles: Vec<&str> = GROUPS.iter().map(|group| group.title).collect();
     let groups: Vec<&str> = page
         .lines()

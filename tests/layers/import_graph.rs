@@ -38,8 +38,8 @@ impl ImportGraph {
         let parts: Vec<&str> = path.split("::").collect();
         let of = |length: usize| {
             let module = parts[..length].join("/");
-            let places = [format!("src/{module}.rs"), format!("src/{module}/mod.rs")];
-            let file = self.0.iter().find(|(path, _)| places.contains(path))?;
+            let place = format!("src/{module}.rs");
+            let file = self.0.iter().find(|(path, _)| *path == place)?;
             Some((length, file))
         };
         let (length, (file, code)) = (1..=parts.len()).rev().find_map(of)?;
