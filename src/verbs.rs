@@ -190,14 +190,9 @@ impl Command {
 
     async fn dispatch(mut self, invocation: &Invocation<'_>) -> Result<Exit, Error> {
         if let Some(name) = self.name_or_member()
-            && let Some((kind, member)) = name.as_str().split_once('/')
+            && name.as_str().contains('/')
         {
-            *name = Box::pin(member_lookup::ensemble_of(
-                &invocation.context().await?,
-                kind,
-                member,
-            ))
-            .await?;
+            member_lookup::resolve(&invocation.context().await?, name).await?;
         }
         let ui = invocation.ui;
         let context = invocation.context();

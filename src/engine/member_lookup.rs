@@ -11,12 +11,16 @@ use crate::ensemble::observed::Pod;
 use crate::error::Error;
 use crate::error::Kind;
 
-/// Returns the ensemble for `pod/NAME` or `statefulset/NAME`.
-pub(crate) async fn ensemble_of(
-    context: &Context<'_>,
-    kind: &str,
-    name: &str,
-) -> Result<EnsembleName, Error> {
+/// Replaces `pod/NAME` or `statefulset/NAME` with the name of its ensemble. Any other name stays
+/// as it is, without a request.
+pub(crate) async fn resolve(context: &Context<'_>, name: &mut EnsembleName) -> Result<(), Error> {
+    if let Some((kind, member)) = name.as_str().split_once('/') {
+        *name = Box::pin(ensemble_of(context, kind, member)).await?;
+    }
+    Ok(())
+}
+
+async fn ensemble_of(context: &Context<'_>, kind: &str, name: &str) -> Result<EnsembleName, Error> {
     let cluster = context.cluster;
     let is_named = |member: &Member| match (kind, &member.pod) {
         ("pod", pod) => pod.as_ref().is_some_and(|it| it.name == name),
