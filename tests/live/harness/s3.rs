@@ -2,6 +2,8 @@
 
 use std::path::PathBuf;
 use std::process::Stdio;
+use std::sync::atomic::AtomicU32;
+use std::sync::atomic::Ordering;
 
 use tempfile::TempDir;
 
@@ -33,8 +35,10 @@ pub(crate) struct S3 {
 
 impl S3 {
     pub(crate) fn new() -> Self {
-        // A server of an earlier, killed run may still hold its port.
-        let port = 20_000 + std::process::id() % 5000 * 2;
+        // Other tests have their own servers, and one of a killed run may still hold its port.
+        static STARTED: AtomicU32 = AtomicU32::new(0);
+        let number = STARTED.fetch_add(1, Ordering::Relaxed);
+        let port = 20_000 + (std::process::id() + number) % 5000 * 2;
         let mut s3 = Self {
             folder: tempfile::tempdir().unwrap(),
             servers: Vec::new(),
