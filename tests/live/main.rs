@@ -56,6 +56,7 @@ mod model;
 mod monitoring;
 mod move_disks;
 mod pauses;
+mod production;
 mod rbac;
 mod recreated_services;
 mod releases;

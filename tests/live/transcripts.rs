@@ -72,6 +72,15 @@ pub(crate) fn lines_below(page: &str, heading: &str) -> Vec<String> {
         .collect()
 }
 
+/// Returns a page's fenced code blocks in this language.
+pub(crate) fn code_blocks(page: &str, language: &str) -> Vec<String> {
+    let text = fs::read_to_string(format!("{ROOT}/{page}")).unwrap();
+    let blocks = text.split("```").skip(1).step_by(2);
+    blocks
+        .filter_map(|it| Some(it.strip_prefix(language)?.to_owned()))
+        .collect()
+}
+
 /// Runs all commands of these pages in one namespace, which the pages call `demo`.
 fn type_again(test: &str, paths: &[&str]) {
     let namespace = Namespace::new(test);

@@ -14,6 +14,7 @@ use crate::harness::subprocess::run;
 use crate::harness::testbed;
 use crate::security::fixture::password;
 use crate::security::fixture::secret;
+use crate::transcripts::code_blocks;
 
 const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
@@ -134,11 +135,8 @@ fn the_cron_job_renews_a_certificate_under_a_connected_client() {
 
 /// Returns the recipe's code blocks in this language.
 fn recipe(language: &str) -> Vec<String> {
-    let page = fs::read_to_string(format!("{ROOT}/docs/git.md")).unwrap();
-    let blocks = page.split("```").skip(1).step_by(2);
-    blocks
-        .filter_map(|it| Some(it.strip_prefix(language)?.replace(" -n demo", "")))
-        .collect()
+    let blocks = code_blocks("docs/git.md", language).into_iter();
+    blocks.map(|it| it.replace(" -n demo", "")).collect()
 }
 
 #[live_test(tier = full, area = apply, minutes = 5)]

@@ -68,13 +68,15 @@ pub(crate) fn user(program: &str, kubeconfig: &str) -> Command {
 
 /// A shell with the administrator's kubeconfig, in which `kubectl zk` is the built plugin.
 pub(crate) fn shell(line: &str) -> Command {
-    let plugin = Path::new(env!("CARGO_BIN_EXE_kubectl-zk")).parent();
     let mut shell = admin("bash");
-    shell.args(["-c", line]).env(
-        "PATH",
-        format!("{}:{}", plugin.unwrap().display(), BED.path),
-    );
+    shell.args(["-c", line]).env("PATH", path_with_plugin());
     shell
+}
+
+/// A `PATH` in which kubectl finds the plugin.
+pub(crate) fn path_with_plugin() -> String {
+    let plugin = Path::new(env!("CARGO_BIN_EXE_kubectl-zk")).parent();
+    format!("{}:{}", plugin.unwrap().display(), BED.path)
 }
 
 /// A `PATH` with the test bed's programs and the host's.
