@@ -2,6 +2,7 @@
 //! output and network access are confined, and every file has a module comment.
 
 mod import_graph;
+mod manual;
 #[cfg(target_os = "linux")]
 mod release;
 mod sources;
@@ -58,22 +59,22 @@ const IMPURE: &[&str] = &[
     "sleep(",
 ];
 
-/// Names that may appear only below the given path.
+/// Names that may appear only in the given module.
 const ONE_PLACE: &[(&str, &str)] = &[
-    ("print!(", "src/ui/"),
-    ("println!(", "src/ui/"),
-    ("eprint!(", "src/ui/"),
-    ("eprintln!(", "src/ui/"),
-    ("stdout()", "src/ui/"),
-    ("stderr()", "src/ui/"),
+    ("print!(", "src/ui"),
+    ("println!(", "src/ui"),
+    ("eprint!(", "src/ui"),
+    ("eprintln!(", "src/ui"),
+    ("stdout()", "src/ui"),
+    ("stderr()", "src/ui"),
     ("comfy_table", "src/ui/format/table.rs"),
     ("ratatui::", "src/ui/live_table.rs"),
-    ("kube::", "src/cluster/"),
-    ("object_store::", "src/cluster/bucket/"),
-    ("kube_client::", "src/cluster/"),
-    ("TcpStream", "src/cluster/"),
-    ("TcpListener", "src/cluster/"),
-    ("tokio::net", "src/cluster/"),
+    ("kube::", "src/cluster"),
+    ("object_store::", "src/cluster/bucket"),
+    ("kube_client::", "src/cluster"),
+    ("TcpStream", "src/cluster"),
+    ("TcpListener", "src/cluster"),
+    ("tokio::net", "src/cluster"),
 ];
 
 #[test]
@@ -107,7 +108,7 @@ fn cluster_modules_only_look_down() {
 fn no_verb_names_another() {
     let verb = |path: &str| {
         let name = path.strip_prefix("src/verbs/")?.split(['/', '.']).next()?;
-        (name != "mod").then(|| name.to_owned())
+        Some(name.to_owned())
     };
     let files = ImportGraph::read();
     let across = files.edges().filter(|(from, to)| {

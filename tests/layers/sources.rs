@@ -31,7 +31,7 @@ pub(crate) fn is_word(c: char) -> bool {
 
 pub(crate) fn sources() -> Vec<Source> {
     let mut paths = Vec::new();
-    walk(Path::new("src"), &mut paths);
+    walk(Path::new("src"), "rs", &mut paths);
     paths.into_iter().map(read).collect()
 }
 
@@ -68,12 +68,12 @@ pub(crate) fn without_tests(text: &str) -> String {
     code
 }
 
-fn walk(dir: &Path, paths: &mut Vec<String>) {
+pub(crate) fn walk(dir: &Path, extension: &str, paths: &mut Vec<String>) {
     for entry in fs::read_dir(dir).expect("a directory can be read") {
         let path = entry.expect("an entry can be read").path();
         if path.is_dir() {
-            walk(&path, paths);
-        } else if path.extension().is_some_and(|it| it == "rs") {
+            walk(&path, extension, paths);
+        } else if path.extension().is_some_and(|it| it == extension) {
             paths.push(path.display().to_string());
         }
     }
