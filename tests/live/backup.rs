@@ -142,11 +142,11 @@ fn without_room(namespace: &Namespace, earlier: &Path) {
     assert_eq!(read(&file).0, read(earlier).0);
 }
 
-/// Runs the commands from docs/backup.md for the case that only the backup file is left.
+/// Runs the commands from docs/recovery.md for the case that only the backup file is left.
 #[track_caller]
 fn the_drill(namespace: &Namespace) {
     let folder = tempfile::tempdir().unwrap();
-    let lines = lines_below("docs/backup.md", "### Everything is lost");
+    let lines = lines_below("docs/recovery.md", "## Everything is lost");
     assert_eq!(lines.len(), 6, "{lines:?}");
     for line in lines {
         let line = line.replace("-n drill", &format!("-n {}", namespace.name));

@@ -41,7 +41,7 @@ fn of_the_chart_of_cloudpirates() {
     });
 }
 
-/// Also migrates its data, as docs/backup.md describes.
+/// Also migrates its data, as docs/migrate.md describes.
 #[live_test(tier = gate, area = third_party, minutes = 4)]
 fn of_the_chart_of_bitnami() {
     let layout = Layout {

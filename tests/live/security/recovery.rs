@@ -25,7 +25,7 @@ fn the_old_client_logs_in_after_the_namespace_is_lost() {
     let client = java_client(zk);
 
     let folder = tempfile::tempdir().unwrap();
-    let lines = lines_below("docs/backup.md", "### The namespace is lost");
+    let lines = lines_below("docs/recovery.md", "## The namespace is lost");
     assert_eq!(lines.len(), 5, "{lines:?}");
     for line in lines {
         let line = match line.strip_suffix(" drill") {
