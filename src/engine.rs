@@ -29,6 +29,7 @@ pub(crate) mod startup_failure;
 pub(crate) mod unmanaged_error;
 
 use crate::cluster::Cluster;
+use crate::error::Error;
 use crate::ui::Ui;
 
 /// The terminal and the cluster connection that are passed to a verb.
@@ -45,6 +46,12 @@ impl Context<'_> {
         for warning in self.cluster.warnings.drain() {
             self.ui.warning(&warning);
         }
+    }
+
+    /// Asks for confirmation, and fails unless the user agrees. `done` completes "nothing was DONE".
+    pub(crate) fn confirm(&self, question: &str, done: &str) -> Result<(), Error> {
+        let agrees = self.ui.confirm(question)?;
+        agrees.then_some(()).ok_or_else(|| Error::declined(done))
     }
 
     /// Appends `-n NAMESPACE` to a command for use in a hint.

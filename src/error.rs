@@ -94,6 +94,11 @@ impl Error {
         }
     }
 
+    /// The user answered a question with no. `done` completes "nothing was DONE".
+    pub(crate) fn declined(done: &str) -> Self {
+        Self::new(Kind::Refused, format!("nothing was {done}"))
+    }
+
     /// Adds a hint.
     #[must_use]
     pub fn hint(mut self, text: impl Into<String>) -> Self {

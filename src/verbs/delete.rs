@@ -330,11 +330,7 @@ fn confirm(
         "Delete ensemble {name}{data} in namespace {}, context {}? {clients} clients are connected.",
         context.cluster.namespace, context.cluster.context
     );
-    if context.ui.confirm(&question)? {
-        Ok(())
-    } else {
-        Err(Error::new(Kind::Refused, "nothing was deleted"))
-    }
+    context.confirm(&question, "deleted")
 }
 
 /// Describes the number of connected clients, allowing for servers that could not be probed.

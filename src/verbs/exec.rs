@@ -143,11 +143,7 @@ fn confirm(context: &Context<'_>, args: &ExecArgs, servers: &[ServerId]) -> Resu
         context.cluster.namespace,
         context.cluster.context
     );
-    if context.ui.confirm(&question)? {
-        Ok(())
-    } else {
-        Err(Error::new(Kind::Refused, "nothing was reset"))
-    }
+    context.confirm(&question, "reset")
 }
 
 /// Sends all queries concurrently. Responses are ordered by word, then by server.

@@ -27,7 +27,6 @@ use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::join;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::error::Kind;
 use crate::flags::value_parsers;
 use crate::plan::rolling::replace;
 use crate::plan::rolling::replace::Goal;
@@ -180,11 +179,7 @@ fn confirm(
         context.cluster.context,
         name.claim(*id),
     );
-    if context.ui.confirm(&question)? {
-        Ok(())
-    } else {
-        Err(Error::new(Kind::Refused, "nothing was changed"))
-    }
+    context.confirm(&question, "changed")
 }
 
 /// Describes the server's state and lists the servers that have all the data.

@@ -247,12 +247,11 @@ pub(crate) async fn run_undo(context: &Context<'_>, options: &AdoptOptions) -> R
         return Err(undo::too_late_error(context, options, &ensemble));
     }
     if !options.is_dry_run() {
-        if !context.ui.confirm(&format!(
+        let question = format!(
             "Delete ensemble {name} with its copy of the data, and leave {} as it was?",
             options.source
-        ))? {
-            return Err(Error::new(Kind::Refused, "nothing was changed"));
-        }
+        );
+        context.confirm(&question, "changed")?;
         let lease = take_over(context, options, name).await?;
         let undone = lease
             .abandon_on_error(Box::pin(undo::undo(context, options, name, &lease)))
@@ -414,11 +413,11 @@ fn confirm(
         }
     };
     let (namespace, cluster) = (&context.cluster.namespace, &context.cluster.context);
-    if context.ui.confirm(&format!("--undo works {point}. Adopt {} as ensemble {} in namespace {namespace}, context {cluster}?", options.source, ensemble.name))? {
-        Ok(())
-    } else {
-        Err(Error::new(Kind::Refused, "nothing was changed"))
-    }
+    let question = format!(
+        "--undo works {point}. Adopt {} as ensemble {} in namespace {namespace}, context {cluster}?",
+        options.source, ensemble.name
+    );
+    context.confirm(&question, "changed")
 }
 
 /// Creates the intent, which takes the name and announces the adoption.

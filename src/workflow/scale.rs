@@ -275,12 +275,7 @@ fn confirm(context: &Context<'_>, options: &ScaleOptions, steps: &[Step]) -> Res
         "Scale down ensemble {} in namespace {}, context {}, as listed above? {disks}.",
         options.name, context.cluster.namespace, context.cluster.context
     );
-    let refused = || Error::new(Kind::Refused, "nothing was changed");
-    context
-        .ui
-        .confirm(&question)?
-        .then_some(())
-        .ok_or_else(refused)
+    context.confirm(&question, "changed")
 }
 
 /// Marks the disks with the current voters, and releases the lease.

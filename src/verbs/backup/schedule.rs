@@ -210,12 +210,7 @@ async fn check_omitted_flags(
     };
     if encrypts(&earlier) && !encrypts(&schedule.flags) {
         context.ui.warning(&format!("new backups would be unencrypted, and lack the CAs and users; to keep encrypting them, add {}", dropped("--encrypt-to")));
-        if !context
-            .ui
-            .confirm("Stop encrypting the scheduled backups?")?
-        {
-            return Err(Error::new(Kind::Refused, "nothing was changed"));
-        }
+        context.confirm("Stop encrypting the scheduled backups?", "changed")?;
     }
     let retention = dropped("--keep");
     if args.keep.flag().is_none() && !retention.is_empty() {

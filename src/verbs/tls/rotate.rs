@@ -85,8 +85,8 @@ pub(super) async fn run(
     let question = format!(
         "Drop the old client CA of ensemble {name}? Clients that still have its files cannot reconnect."
     );
-    if drops_ca && !is_dry_run && !ui.confirm(&question)? {
-        return Err(Error::new(Kind::Refused, "nothing was changed"));
+    if drops_ca && !is_dry_run {
+        context.confirm(&question, "changed")?;
     }
     // Clients leave a CA before it is dropped, and get a new one after the servers trust it.
     let mut steps: Vec<StepView> = Vec::new();

@@ -247,8 +247,8 @@ pub(super) fn confirm(context: &Context<'_>, survey: &Survey, deletes: bool) -> 
         "Change ensemble {} in namespace {}, context {}, as listed above? {effect}.",
         current.name, cluster.namespace, cluster.context
     );
-    if (deletes || shrinks) && !ui.confirm(&question)? {
-        return Err(Error::new(Kind::Refused, "nothing was changed"));
+    if deletes || shrinks {
+        context.confirm(&question, "changed")?;
     }
     Ok(())
 }

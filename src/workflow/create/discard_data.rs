@@ -54,9 +54,7 @@ pub async fn discard(
         context.cluster.namespace,
         context.cluster.context
     );
-    if !context.ui.confirm(&question)? {
-        return Err(Error::new(Kind::Refused, "nothing was changed"));
-    }
+    context.confirm(&question, "changed")?;
     // Another command may have reused the data while the prompt was open.
     unused_objects(context, name).await?;
     for object in &objects {

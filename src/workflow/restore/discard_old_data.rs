@@ -40,9 +40,7 @@ pub(crate) async fn run(
         "Delete the {data} that ensemble {name} in namespace {namespace}, context {}, keeps from before its last restore?",
         cluster.context
     );
-    if !context.ui.confirm(&question)? {
-        return Err(Error::new(Kind::Refused, "nothing was deleted"));
-    }
+    context.confirm(&question, "deleted")?;
     // A restore during the prompt would have set different data aside.
     let now = require_managed(context, name, "discard the old data of").await?;
     if serving_first_pod(context, &now)?.uid != pod.uid || 0 < cluster.delete_old_data(pod).await? {

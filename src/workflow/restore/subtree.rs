@@ -303,11 +303,7 @@ fn confirm_overwrite(
         context.cluster.namespace,
         context.cluster.context
     );
-    if context.ui.confirm(&question)? {
-        Ok(())
-    } else {
-        Err(Error::new(Kind::Refused, "nothing was restored"))
-    }
+    context.confirm(&question, "restored")
 }
 
 /// Drops, with a warning, the sequence counter adjustments that would take too long.

@@ -20,7 +20,6 @@ use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::Storage;
 use crate::error::Error;
-use crate::error::Kind;
 use crate::flags::apply_to_intent::disk_size;
 use crate::manifest;
 use crate::plan::disk_fit;
@@ -410,11 +409,7 @@ impl<'a> DiskMove<'a> {
             cluster.namespace,
             cluster.context,
         );
-        if ui.confirm(&question)? {
-            Ok(())
-        } else {
-            Err(Error::new(Kind::Refused, "nothing was changed"))
-        }
+        self.context.confirm(&question, "changed")
     }
 }
 

@@ -4,7 +4,6 @@ use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::error::Error;
-use crate::error::Kind;
 use crate::plan::guard::Transition;
 use crate::plan::guard::running;
 use crate::plan::tls_migration::next_pass;
@@ -59,7 +58,7 @@ pub(super) async fn check(
         true
     };
     if !is_confirmed {
-        return Err(Error::new(Kind::Refused, "nothing was changed"));
+        return Err(Error::declined("changed"));
     }
     let mut pass = next_pass(seen, desired);
     if leaves_bad_secret {

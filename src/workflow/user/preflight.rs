@@ -214,13 +214,10 @@ pub(super) async fn warn_of_other_passwords(account: &Account<'_>) -> Result<(),
 }
 
 fn confirm(account: &Account<'_>, question: &str) -> Result<(), Error> {
-    let is_confirmed =
-        account.change.dry_run != DryRun::None || account.context.ui.confirm(question)?;
-    is_confirmed.then_some(()).ok_or_else(declined)
-}
-
-fn declined() -> Error {
-    Error::new(Kind::Refused, "nothing was changed")
+    if account.change.dry_run != DryRun::None {
+        return Ok(());
+    }
+    account.context.confirm(question, "changed")
 }
 
 fn warn_of_password(account: &Account<'_>) {
@@ -326,7 +323,9 @@ fn ask_on_terminal(account: &Account<'_>, question: &str) -> Result<(), Error> {
     }
     let answer = account.context.ui.prompt(&format!("{question} (y/N):"))?;
     let agrees = answer.is_none_or(|it| matches!(it.to_lowercase().as_str(), "y" | "yes"));
-    agrees.then_some(()).ok_or_else(declined)
+    agrees
+        .then_some(())
+        .ok_or_else(|| Error::declined("changed"))
 }
 
 /// Servers do not report a session's password, but the ACLs of its new znodes do.
