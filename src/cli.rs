@@ -130,6 +130,7 @@ async fn run_verb(
     command: Command,
     connect: impl AsyncFn(Connection) -> Result<Cluster, Error>,
 ) -> Result<Exit, Error> {
+    ui.set_verbose(0 < globals.verbosity);
     let admin_port = globals.admin_port;
     let probe_timeout = ProbeTimeout::told(globals.probe_timeout);
     let connect = async |connection| {

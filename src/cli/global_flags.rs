@@ -80,7 +80,7 @@ pub(crate) struct Globals {
     /// Accepted for compatibility with kubectl; nothing is cached
     #[arg(long, global = true, value_name = "DIR", hide = true)]
     cache_dir: Option<PathBuf>,
-    /// Log the requests to the API server: 6 for a line per request, 8 and above for details
+    /// Log level: 1 for every change of progress, 6 for a line per API request, 8 for details
     #[arg(
         short = 'v',
         long = "v",

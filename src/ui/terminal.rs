@@ -17,6 +17,8 @@ use std::sync::PoisonError;
 use std::sync::atomic::AtomicBool;
 use std::sync::atomic::Ordering;
 
+use tokio::time::Instant;
+
 use crate::ui::format::table::TableStyle;
 use crate::ui::format::wrap;
 use crate::ui::terminal::color::ColorChoice;
@@ -43,6 +45,10 @@ pub struct Ui {
     pub(crate) options: UiOptions,
     environment: Environment,
     screen: Mutex<Screen>,
+    /// When the last message was printed.
+    last_message: Mutex<Instant>,
+    /// Whether a pipe gets every change of progress.
+    is_verbose: AtomicBool,
     /// The warning and the hint with which the command ends.
     final_warning: Mutex<Option<(String, String)>>,
     /// The warnings so far, if repeated ones are skipped.
@@ -99,6 +105,8 @@ impl Ui {
             options,
             environment,
             screen,
+            last_message: Mutex::new(Instant::now()),
+            is_verbose: AtomicBool::default(),
             final_warning: Mutex::default(),
             warned: Mutex::default(),
             assumes_yes: AtomicBool::default(),
@@ -292,6 +300,21 @@ impl Ui {
         self.environment.dumb
     }
 
+    /// Sets whether a pipe gets every change of progress, instead of only the waits that last.
+    pub(crate) fn set_verbose(&self, is_verbose: bool) {
+        self.is_verbose.store(is_verbose, Ordering::Relaxed);
+    }
+
+    fn is_verbose(&self) -> bool {
+        self.is_verbose.load(Ordering::Relaxed)
+    }
+
+    fn last_message(&self) -> MutexGuard<'_, Instant> {
+        self.last_message
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+    }
+
     /// Replaces the progress block.
     pub(crate) fn redraw(&self, lines: &[String]) {
         self.screen().draw(lines);
@@ -303,6 +326,7 @@ impl Ui {
     }
 
     fn print_message(&self, label: &str, text: &str) {
+        *self.last_message() = Instant::now();
         let plain = messages::label(label, false);
         let line = self.format_message(&plain, text).replacen(
             label,

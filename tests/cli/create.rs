@@ -34,9 +34,6 @@ async fn makes_an_ensemble() {
     clients connect to zk-client.default.svc:2181
     --- stderr
     ensemble/zk: 16 objects created
-    server 1: follower
-    server 2: leader
-    server 3: follower
     ");
     insta::assert_snapshot!(world.api.log(), @"
     get configmaps/zk
@@ -118,7 +115,7 @@ async fn says_how_far_every_server_is() {
     world.servers.set_behaviour(1, Behaviour::Refuses);
     world.servers.set_behaviour(2, Behaviour::Electing(3));
     world.servers.set_behaviour(3, Behaviour::Electing(1));
-    let (outcome, ()) = tokio::join!(world.zk("create zk"), async {
+    let (outcome, ()) = tokio::join!(world.zk("create zk -v 1"), async {
         // Only the leader gets `mntr`, so by now server 1 has refused a probe.
         world.servers.await_queries("zk-server-2-0 mntr", 1).await;
         world.servers.set_behaviour(1, Behaviour::Serves);
@@ -151,9 +148,6 @@ async fn the_same_wish_changes_nothing() {
     clients connect to zk-client.default.svc:2181
     --- stderr
     ensemble/zk unchanged
-    server 1: follower
-    server 2: leader
-    server 3: follower
     ");
     assert!(!world.api.changes().contains("create"));
     let names = world.api.names();
@@ -188,9 +182,6 @@ async fn a_missing_object_is_made_again() {
     let outcome = world.zk("create zk").await;
     insta::assert_snapshot!(outcome.succeeded().stderr, @r"
     ensemble/zk: 2 objects created, 13 unchanged
-    server 1: follower
-    server 2: leader
-    server 3: follower
     ");
     assert!(world.api.object("configmaps", "zk-founded").is_some());
 }
@@ -222,10 +213,6 @@ async fn advice_is_given_and_the_wish_followed() {
     Warning: --ephemeral keeps the data in the pods: if all of them are lost at once, the data is gone, and only a new ensemble can take its place
     Warning: a LoadBalancer Service opens the ensemble to everyone who can reach it, and ZooKeeper does not authenticate clients: restrict it with --load-balancer-source-range or a firewall
     ensemble/zk: 19 objects created
-    server 1: leader
-    server 2: follower
-    server 3: follower
-    server 4: follower
     ");
     assert!(
         !world

@@ -106,12 +106,6 @@ async fn down() {
       set the disruption budget: 2 of 3 servers must be there
     (1 of 6) set the goal: 3 voters
     (2 of 6) reconfigure: servers 4 and 5 leave
-    server 1: leader
-    server 2: follower
-    server 3: follower
-    server 4: follower
-    server 5: follower
-    waiting: giving the servers a few seconds to write the new member list to disk
     (3 of 6) commit a write under the new member list
     (4 of 6) stop servers 4 and 5
     (5 of 6) remove the Services of 4 and 5
@@ -246,10 +240,6 @@ async fn created_with_observers() {
     clients connect to zk-client.default.svc:2181
     --- stderr
     ensemble/zk: 19 objects created
-    server 1: leader
-    server 2: follower
-    server 3: follower
-    server 4: follower
     (1 of 2) reconfigure: server 4 observes
     (2 of 2) commit a write under the new member list
     ");

@@ -68,7 +68,7 @@ fn what_was_begun_waits_for_a_frozen_server() {
 #[track_caller]
 fn waits(zk: &Ensemble<'_>, voters: u8, begun: impl FnMut() -> bool) {
     let goal = format!("--replicas {voters}");
-    let short = format!("{goal} --timeout 25s");
+    let short = format!("{goal} --timeout 25s --v=1");
     let (id, scale) = (zk.follower(), zk.start_scale(&short));
     await_until("it has begun", begun);
     let frozen = Frozen::new(zk, id);

@@ -11,7 +11,6 @@ use crate::plan::run_state::Run;
 use crate::plan::simulate;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
-use crate::ui::Line;
 use crate::ui::Progress;
 
 /// State carried between iterations. Everything else is read from the cluster.
@@ -89,16 +88,6 @@ pub(crate) fn show_wait_reason(
 ) {
     progress
         .borrow_mut()
-        .update(&progress_with_reason(seen, &reason));
+        .wait(quorum_wait::progress_lines(seen), &reason);
     state.borrow_mut().last = reason;
-}
-
-fn progress_with_reason(seen: &Observed, reason: &str) -> Vec<Line> {
-    let waits = Line {
-        label: "waiting".to_owned(),
-        state: reason.to_owned(),
-        ..Line::default()
-    };
-    let servers = quorum_wait::progress_lines(seen);
-    servers.into_iter().chain([waits]).collect()
 }

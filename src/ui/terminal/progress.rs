@@ -1,4 +1,5 @@
-//! Progress display: a block redrawn in place on a terminal, and one line per change in a pipe.
+//! Progress display: a block redrawn in place on a terminal. A pipe gets only failures and the
+//! waits that last, or every change with `-v 1`.
 
 use std::time::Duration;
 use std::time::Instant;
@@ -10,8 +11,10 @@ use crate::ui::terminal::escape;
 /// Operations faster than this show no progress on a terminal (jj's `INITIAL_DELAY`).
 const DELAY: Duration = Duration::from_millis(250);
 
-/// The update intervals of a counter, on a terminal and elsewhere.
+/// The update interval of a counter on a terminal.
 const TERMINAL_INTERVAL: Duration = Duration::from_millis(500);
+
+/// How long a command is silent before a pipe gets its progress.
 const PIPE_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The spinner frames, one per update. ASCII works on every terminal.
@@ -37,7 +40,10 @@ pub(crate) struct Progress<'a> {
     began: Instant,
     delay: Duration,
     frames: usize,
+    /// The line that a pipe got last for each label.
     printed: Vec<Line>,
+    /// When this display began, or anything was last printed.
+    silent_since: tokio::time::Instant,
     counted: Instant,
     is_transient: bool,
 }
@@ -62,6 +68,7 @@ impl<'a> Progress<'a> {
             delay,
             frames: 0,
             printed: Vec::new(),
+            silent_since: tokio::time::Instant::now(),
             counted: Instant::now(),
             is_transient: false,
         }
@@ -78,7 +85,7 @@ impl<'a> Progress<'a> {
             return;
         }
         self.counted = Instant::now();
-        self.update(&[Line {
+        self.show(&[Line {
             label: label.to_owned(),
             state: state(),
             ..Line::default()
@@ -87,25 +94,60 @@ impl<'a> Progress<'a> {
 
     /// Shows the current state. Call it after every observation, even if nothing changed.
     pub(crate) fn update(&mut self, lines: &[Line]) {
+        self.update_with(lines, |line| !line.done);
+    }
+
+    /// Like [`Self::update`], with the reason for a wait below the lines. In a pipe, the reason
+    /// stands for them.
+    pub(crate) fn wait(&mut self, mut lines: Vec<Line>, reason: &str) {
+        let waiting = Line {
+            label: "waiting".to_owned(),
+            state: reason.to_owned(),
+            ..Line::default()
+        };
+        lines.push(waiting.clone());
+        self.update_with(&lines, |line| *line == waiting);
+    }
+
+    fn update_with(&mut self, lines: &[Line], is_awaited: impl Fn(&Line) -> bool) {
+        if self.ui.can_redraw() || self.ui.is_verbose() {
+            self.show(lines);
+            return;
+        }
+        let last_message = *self.ui.last_message();
+        if self.silent_since < last_message {
+            // The wait after another step is a new one, even if it has the same reason.
+            self.silent_since = last_message;
+            self.printed.retain(|line| line.bad);
+        }
+        let lasts = PIPE_INTERVAL <= self.silent_since.elapsed();
+        for line in lines.iter().filter(|it| it.bad || lasts && is_awaited(it)) {
+            self.print_if_changed(line);
+        }
+    }
+
+    fn show(&mut self, lines: &[Line]) {
         if self.ui.options.quiet {
             return;
         }
         if !self.ui.can_redraw() {
-            self.print_changes(lines);
+            for line in lines {
+                self.print_if_changed(line);
+            }
         } else if self.delay <= self.began.elapsed() {
             self.frames += 1;
             self.ui.redraw(&self.block(lines));
         }
     }
 
-    fn print_changes(&mut self, lines: &[Line]) {
-        for line in lines {
-            let same = |said: &Line| said.label == line.label && said.state == line.state;
-            if !self.printed.iter().any(same) {
-                self.ui.status(&format!("{}: {}", line.label, line.state));
-            }
+    fn print_if_changed(&mut self, line: &Line) {
+        let same = |said: &Line| said.label == line.label && said.state == line.state;
+        if !self.printed.iter().any(same) {
+            self.ui.status(&format!("{}: {}", line.label, line.state));
+            self.silent_since = tokio::time::Instant::now();
         }
-        self.printed = lines.to_vec();
+        self.printed.retain(|said| said.label != line.label);
+        self.printed.push(line.clone());
     }
 
     fn block(&self, lines: &[Line]) -> Vec<String> {
@@ -196,9 +238,51 @@ mod tests {
         (ui, capture)
     }
 
-    #[test]
-    fn a_pipe_gets_a_line_for_each_change() {
+    #[tokio::test(start_paused = true)]
+    async fn a_pipe_gets_a_wait_that_lasts_once_for_each_step() {
         let (ui, capture) = Ui::capture();
+        let mut progress = Progress::new(&ui);
+        for (step, seconds) in [("quick", 9), ("quick", 9), ("slow", 60), ("slow", 11)] {
+            ui.status(step);
+            for _ in 0..seconds {
+                progress.wait(vec![line("server 1", "starting")], "no quorum");
+                tokio::time::advance(Duration::from_secs(1)).await;
+            }
+        }
+        insta::assert_snapshot!(capture.stderr(), @"
+        quick
+        quick
+        slow
+        waiting: no quorum
+        slow
+        waiting: no quorum
+        ");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_pipe_gets_a_failure_at_once_and_a_changing_state_at_intervals() {
+        let (ui, capture) = Ui::capture();
+        let mut progress = Progress::new(&ui);
+        for second in 0..25 {
+            let changing = line("server 1", &format!("second {second}"));
+            progress.update(&[
+                changing,
+                line("server 2", "ready"),
+                line("server 3", "failed"),
+            ]);
+            tokio::time::advance(Duration::from_secs(1)).await;
+        }
+        insta::assert_snapshot!(capture.stderr(), @"
+        server 3: failed
+        server 1: second 10
+        server 1: second 20
+        ");
+    }
+
+    #[test]
+    fn a_verbose_pipe_gets_a_line_for_each_change() {
+        let (ui, capture) = Ui::capture();
+        ui.set_verbose(true);
         let mut progress = Progress::new(&ui);
         progress.update(&[line("server 1", "starting"), line("server 2", "starting")]);
         progress.update(&[line("server 1", "starting"), line("server 2", "starting")]);

@@ -43,7 +43,6 @@ use crate::plan::adopt::step::AdoptStep;
 use crate::plan::step::Step;
 use crate::poll::Pace;
 use crate::ui::Progress;
-use crate::ui::terminal::progress::Line;
 use crate::workflow::adopt::long_steps;
 use crate::workflow::adopt::options::AdoptOptions;
 use crate::zookeeper::message::MembershipChange;
@@ -456,11 +455,7 @@ impl AdoptReconciler<'_> {
     }
 
     fn wait(&mut self, reason: String) -> Decision<Self> {
-        self.progress.update(&[Line {
-            label: "waiting".to_owned(),
-            state: reason.clone(),
-            ..Line::default()
-        }]);
+        self.progress.wait(Vec::new(), &reason);
         self.waiting_for.replace(reason);
         Decision::Wait
     }

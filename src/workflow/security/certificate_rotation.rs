@@ -24,7 +24,6 @@ use crate::plan::certificates::CertificateStep;
 use crate::plan::certificates::Rotation;
 use crate::poll::Pace;
 use crate::ui::Progress;
-use crate::ui::terminal::progress::Line;
 use crate::workflow::security::certificate_checks;
 use crate::workflow::security::certificate_issuer::secret_after;
 
@@ -149,11 +148,7 @@ impl CertificateReconciler<'_> {
     }
 
     fn wait(&mut self, reason: String) -> Decision<Self> {
-        self.progress.update(&[Line {
-            label: "waiting".to_owned(),
-            state: reason.clone(),
-            ..Line::default()
-        }]);
+        self.progress.wait(Vec::new(), &reason);
         self.reason.replace(reason);
         Decision::Wait
     }

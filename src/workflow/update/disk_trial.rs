@@ -29,6 +29,7 @@ use crate::error::Kind;
 use crate::flags::apply_to_intent::disk_size;
 use crate::manifest::disk_trial;
 use crate::poll;
+use crate::ui::Progress;
 
 /// How often the lease is considered for renewal while a volume is provisioned.
 const RENEWAL_INTERVAL: Duration = Duration::from_secs(10);
@@ -191,6 +192,7 @@ async fn wait_for_write(
         RefCell::new("its pod has not finished".to_owned()),
         LastTransientFault::default(),
     );
+    let progress = RefCell::new(Progress::transient(context.ui));
     let renewed = Cell::new(Instant::now());
     let written = poll::until(timeout, || async {
         if RENEWAL_INTERVAL < renewed.get().elapsed()
@@ -205,8 +207,8 @@ async fn wait_for_write(
                 let why = format!("the trial of a new disk failed: {}", why.trim());
                 return Err(refusal(name, &why).hint("kubectl get storageclass"));
             }
-            Some(HelperPodState::Waits(why)) if *last.borrow() != why => {
-                context.ui.status(&format!("  waiting: {why}"));
+            Some(HelperPodState::Waits(why)) => {
+                progress.borrow_mut().wait(Vec::new(), &why);
                 last.replace(why);
             }
             _ => {}

@@ -66,9 +66,7 @@ async fn without_the_right_to_delete_pods() {
         .fault(Trigger::Always("delete pods"), ApiFault::Forbidden);
     insta::assert_snapshot!(world.zk("create zk").await.failed().stderr, @r#"
     ensemble/zk unchanged
-    server 1: follower
     server 2: crashed: it refuses to start: cannot write /data/myid: is the disk full or read-only?
-    server 3: follower
     Warning: server 2 is not retried at once, but by Kubernetes within minutes; this right is missing: delete pods
     error: ensemble zk cannot come up; server 2: it refuses to start: cannot write /data/myid: is the disk full or read-only?
     hint: kubectl logs zk-server-2-0 -n default
@@ -106,9 +104,7 @@ async fn a_node_that_is_on_its_way_is_waited_for() {
     --- stdout
     --- stderr
     ensemble/zk: 16 objects created
-    server 1: follower
     server 2: pending: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (a node is being prepared for it)
-    server 3: follower
     error: ensemble zk has no verified quorum yet: no server leads; server 2: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (a node is being prepared for it); timed out after 20s
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting

@@ -44,9 +44,6 @@ async fn disks_are_taken_back_and_sealed_before_any_server_starts() {
     --- stderr
     reusing the data on the disks of servers 1, 2 and 3
     ensemble/zk: 16 objects created
-    server 1: follower
-    server 2: leader
-    server 3: follower
     ");
     assert!(number(&world, "create configmaps/zk-founded") < number(&world, "patch statefulsets"));
     assert_eq!(world.api.object("secrets", "zk-identity"), before);
@@ -59,9 +56,6 @@ async fn a_majority_of_the_disks_carries_the_rest() {
     reusing the data on the disks of servers 1 and 2
     Warning: the disks of server 3 are gone: their new disks are filled from the other servers
     ensemble/zk: 16 objects created
-    server 1: follower
-    server 2: leader
-    server 3: follower
     ");
     assert!(number(&world, "create configmaps/zk-founded") < number(&world, "patch statefulsets"));
 }

@@ -26,9 +26,7 @@ async fn an_image_that_cannot_be_pulled() {
     --- stdout
     --- stderr
     ensemble/zk: 16 objects created
-    server 1: follower
     server 2: preparing: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
-    server 3: follower
     error: ensemble zk cannot come up; server 2: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
     hint: kubectl describe pod zk-server-2-0 -n default
     hint: what was created is kept; once the cause is fixed, run the same command again
@@ -46,9 +44,7 @@ async fn a_pod_that_no_node_takes() {
     --- stdout
     --- stderr
     ensemble/zk: 16 objects created
-    server 1: follower
     server 2: pending: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory
-    server 3: follower
     error: ensemble zk has no verified quorum yet: no server leads; server 2: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (timed out after 90s)
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting
@@ -62,9 +58,7 @@ async fn a_quota_that_is_used_up() {
     ));
     insta::assert_snapshot!(world.zk("create zk").await.failed().stderr, @r#"
     ensemble/zk: 16 objects created
-    server 1: follower
     server 2: its pod cannot be created: pods "zk-server-2-0" is forbidden: exceeded quota: small
-    server 3: follower
     error: ensemble zk cannot come up; server 2: its pod cannot be created: pods "zk-server-2-0" is forbidden: exceeded quota: small
     hint: kubectl describe resourcequota small -n default
     hint: what was created is kept; once the cause is fixed, run the same command again
@@ -81,9 +75,7 @@ async fn a_disk_of_another_ensemble() {
     ));
     insta::assert_snapshot!(world.zk("create zk").await.failed().stderr, @r"
     ensemble/zk: 16 objects created
-    server 1: follower
     server 2: crashed: it refuses to start: this disk belongs to another ensemble
-    server 3: follower
     error: ensemble zk cannot come up; server 2: it refuses to start: this disk belongs to another ensemble
     hint: kubectl logs zk-server-2-0 -n default
     hint: what was created is kept; once the cause is fixed, run the same command again
@@ -100,9 +92,7 @@ async fn a_server_that_crashes_shows_the_end_of_its_log() {
     let outcome = world.zk("create zk").await;
     insta::assert_snapshot!(outcome.failed().stderr, @r"
     ensemble/zk: 16 objects created
-    server 1: follower
     server 2: crashed: it refuses to start: no membership
-    server 3: follower
     the end of the log of server 2:
     starting
     there is no server to join
@@ -135,9 +125,7 @@ async fn a_disk_that_is_not_to_be_had() {
     });
     insta::assert_snapshot!(world.zk("create zk").await.failed().stderr, @r#"
     ensemble/zk unchanged
-    server 1: follower
     server 2: pending: its disk data-zk-server-2-0 is not available: storageclass.storage.k8s.io "fast" not found
-    server 3: follower
     error: ensemble zk cannot come up; server 2: its disk data-zk-server-2-0 is not available: storageclass.storage.k8s.io "fast" not found
     hint: kubectl describe pvc data-zk-server-2-0 -n default
     hint: what was created is kept; once the cause is fixed, run the same command again
@@ -173,9 +161,7 @@ async fn the_deadline() {
     --- stdout
     --- stderr
     ensemble/zk: 16 objects created
-    server 1: follower
     server 2: looking
-    server 3: follower
     error: ensemble zk has no verified quorum yet: no server leads: timed out after 12s
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting
@@ -192,9 +178,6 @@ async fn the_deadline_with_a_server_that_hangs() {
     assert_eq!(outcome.exit as u8, 124);
     insta::assert_snapshot!(outcome.stderr, @"
     ensemble/zk: 16 objects created
-    server 1: follower
-    server 2: unreachable: no answer within 2s
-    server 3: follower
     error: ensemble zk has no verified quorum yet: no server leads; server 2: no answer within 2s (timed out after 9s)
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting

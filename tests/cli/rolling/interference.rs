@@ -108,9 +108,6 @@ async fn others_have_taken_the_names() {
       delete the disk and the pod of server 2
     delete the disk and the pod of server 2
       looking again: Error from server (Conflict): Precondition failed: UID in precondition
-    server 1: leader
-    server 2: unreachable: connection refused
-    server 3: follower
     waiting: server 2 is not in sync with the leader yet: connection refused
     error: could not replace server 2 of ensemble zk in time: server 2 is not in sync with the leader yet: connection refused (timed out after 20s)
     hint: kubectl zk status zk -n default
@@ -212,10 +209,6 @@ async fn the_intent_was_changed_while_it_rolls() {
     (1 of 5) save the settings: memory: 1Gi -> 2Gi
     (2 of 5) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3
     (3 of 5) restart server 2
-    server 1: leader
-    server 2: follower
-    server 3: follower
-    waiting: someone else changed the ensemble's intent while this command was running
     error: cannot update ensemble zk: someone else changed the ensemble's intent while this command was running
     hint: kubectl zk status zk -n default
     ");

@@ -65,18 +65,10 @@ async fn another_server_is_down() {
     let world = ensemble(3, 0).await;
     world.servers.set_behaviour(3, Behaviour::Refuses);
     insta::assert_snapshot!(refused(&world, "restart zk --id 2").await, @"
-    server 1: leader
-    server 2: follower
-    server 3: unreachable: connection refused
-    waiting: server 3 is not in sync, so no other server may be taken down: 2 of 3 voters are in sync, a majority is 2, no more may be lost
     error: cannot restart ensemble zk: server 3 is not in sync, so no other server may be taken down: 2 of 3 voters are in sync, a majority is 2, no more may be lost
     hint: kubectl zk status zk -n default
     ");
     insta::assert_snapshot!(refused(&world, "replace zk --id 2 --yes").await, @"
-    server 1: leader
-    server 2: follower
-    server 3: unreachable: connection refused
-    waiting: without server 2 there is no majority in sync: 1 of 3 voters are in sync, a majority is 2, there is no quorum
     error: cannot replace server 2 of ensemble zk: without server 2 there is no majority in sync: 1 of 3 voters are in sync, a majority is 2, there is no quorum
     hint: kubectl zk status zk -n default
     hint: bring another server back first: emptying this one now could destroy the last copy of some writes
@@ -130,10 +122,6 @@ async fn no_quorum() {
         .servers
         .set_behaviour(2, Behaviour::Electing(usize::MAX));
     insta::assert_snapshot!(refused(&world, "replace zk --id 1 --yes").await, @"
-    server 1: unreachable: connection refused
-    server 2: looking
-    server 3: unreachable: connection refused
-    waiting: the ensemble has no quorum: no server leads
     error: cannot replace server 1 of ensemble zk: the ensemble has no quorum: no server leads
     hint: kubectl zk status zk -n default
     ");
@@ -149,10 +137,6 @@ async fn a_silent_server_that_follows() {
     let world = ensemble(3, 0).await;
     world.servers.set_behaviour(3, Behaviour::KubeletDown);
     insta::assert_snapshot!(refused(&world, "replace zk --id 3 --yes").await, @"
-    server 1: leader
-    server 2: follower
-    server 3: unreachable: no answer within 3s
-    waiting: server 3 cannot be asked, but the leader counts it as in sync: its node's kubelet does not answer, but the server runs
     error: cannot replace server 3 of ensemble zk: server 3 cannot be asked, but the leader counts it as in sync: its node's kubelet does not answer, but the server runs
     hint: kubectl zk status zk -n default
     ");
@@ -168,14 +152,10 @@ async fn data_that_is_only_in_the_pods() {
         .succeeded();
     world.api.reset();
     insta::assert_snapshot!(refused(&world, "restart zk").await, @"
-    server 1: leader
-    waiting: without server 1 there is no majority in sync: 0 of 1 voters are in sync, a majority is 1, there is no quorum
     error: cannot restart ensemble zk: without server 1 there is no majority in sync: 0 of 1 voters are in sync, a majority is 1, there is no quorum
     hint: kubectl zk scale zk --replicas 3 -n default
     ");
     insta::assert_snapshot!(refused(&world, "update zk --memory 2Gi").await, @"
-    server 1: leader
-    waiting: without server 1 there is no majority in sync: 0 of 1 voters are in sync, a majority is 1, there is no quorum
     error: cannot update ensemble zk: without server 1 there is no majority in sync: 0 of 1 voters are in sync, a majority is 1, there is no quorum
     hint: kubectl zk scale zk --replicas 3 -n default
     ");

@@ -185,7 +185,7 @@ async fn a_pod_that_does_not_end() {
             seeing: 0,
         };
     });
-    insta::assert_snapshot!(world.zk("replace zk --id 2 --yes").await.succeeded().stderr, @"
+    insta::assert_snapshot!(world.zk("replace zk --id 2 --yes -v 1").await.succeeded().stderr, @"
     server 2 (node node-2): connection refused; in sync, with all data: 1 and 3
       delete the disk and the pod of server 2
     delete the disk and the pod of server 2
@@ -215,9 +215,6 @@ async fn run_again_it_goes_on() {
     server 2 (node node-2): connection refused; in sync, with all data: 1 and 3
       delete the disk and the pod of server 2
     delete the disk and the pod of server 2
-    server 1: leader
-    server 2: preparing: node node-2 has not created its container yet
-    server 3: follower
     waiting: server 2 is not in sync with the leader yet: node node-2 has not created its container yet
     error: could not replace server 2 of ensemble zk in time: server 2 is not in sync with the leader yet: node node-2 has not created its container yet (timed out after 20s)
     hint: kubectl zk status zk -n default
@@ -256,10 +253,7 @@ async fn it_does_not_come_back() {
     server 2 (node node-2): connection refused; in sync, with all data: 1 and 3
       delete the disk and the pod of server 2
     delete the disk and the pod of server 2
-    server 1: leader
     server 2: preparing: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
-    server 3: follower
-    waiting: server 2: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
     error: cannot replace server 2 of ensemble zk: server 2: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
     hint: kubectl describe pod zk-server-2-0 -n default
     hint: kubectl zk status zk -n default

@@ -165,7 +165,7 @@ async fn one_that_does_not_serve() {
     ");
 }
 
-/// Each wait is shown with its reason.
+/// With `-v 1`, each wait is shown with its reason.
 #[tokio::test(start_paused = true)]
 async fn everything_takes_its_time() {
     let world = ensemble(3, 0).await;
@@ -176,7 +176,7 @@ async fn everything_takes_its_time() {
             seeing: 2,
         };
     });
-    insta::assert_snapshot!(world.zk("restart zk --id 2 --id 1").await.succeeded().stderr, @r"
+    insta::assert_snapshot!(world.zk("restart zk --id 2 --id 1 -v 1").await.succeeded().stderr, @r"
     (1 of 3) mark servers 1 and 2 for a restart
     server 1: leader
     server 2: follower
@@ -212,10 +212,7 @@ async fn the_first_does_not_come_back() {
     --- stderr
     (1 of 4) mark servers 1, 2 and 3 for a restart
     (2 of 4) restart server 2
-    server 1: leader
     server 2: crashed: it refuses to start: this disk belongs to another ensemble
-    server 3: follower
-    waiting: server 2: it refuses to start: this disk belongs to another ensemble
     error: cannot restart ensemble zk: server 2: it refuses to start: this disk belongs to another ensemble
     hint: kubectl logs zk-server-2-0 -n default
     hint: kubectl zk status zk -n default

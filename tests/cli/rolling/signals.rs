@@ -12,7 +12,7 @@ use crate::subprocess::zk;
 
 /// Signals a restart. Returns its exit code, and its output from the first wait on.
 fn ended_by(signal: &str, server: &str) -> (Option<i32>, String) {
-    let mut command = zk(&["restart", "zk", "-s", server]);
+    let mut command = zk(&["restart", "zk", "--v=1", "-s", server]);
     let mut child = command.stderr(Stdio::piped()).spawn().unwrap();
     let stderr = child.stderr.take().unwrap();
     let mut lines = BufReader::new(stderr).lines().map_while(Result::ok);

@@ -17,10 +17,6 @@ async fn down_with_the_disks() {
       set the disruption budget: 0 of 1 servers must be there
     (1 of 6) set the goal: 1 voter
     (2 of 6) reconfigure: servers 2 and 3 leave
-    server 1: leader
-    server 2: follower
-    server 3: follower
-    waiting: giving the servers a few seconds to write the new member list to disk
     (3 of 6) commit a write under the new member list
     (4 of 6) stop servers 2 and 3
     (5 of 6) remove the Services of 2 and 3 and the disks of 2 and 3

@@ -23,12 +23,6 @@ async fn a_server_that_stays_is_away() {
         server.behaviour = Behaviour::Refuses;
     });
     insta::assert_snapshot!(refused(&world, "--replicas 3").await, @"
-    server 1: leader
-    server 2: unreachable: connection refused
-    server 3: follower
-    server 4: follower
-    server 5: follower
-    waiting: server 2 must stay but is not in sync: 4 of 5 voters are in sync, a majority is 3, 1 more may be lost
     error: cannot change the members of ensemble zk: server 2 must stay but is not in sync: 4 of 5 voters are in sync, a majority is 3, 1 more may be lost
     hint: kubectl zk status zk -n default
     ");
@@ -41,10 +35,6 @@ async fn no_quorum() {
         world.servers.set_behaviour(id, Behaviour::Refuses);
     }
     insta::assert_snapshot!(refused(&world, "--replicas 5").await, @"
-    server 1: unreachable: connection refused
-    server 2: unreachable: connection refused
-    server 3: follower
-    waiting: the ensemble has no quorum: no server leads
     error: cannot change the members of ensemble zk: the ensemble has no quorum: no server leads
     hint: kubectl zk status zk -n default
     ");

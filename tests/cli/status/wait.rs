@@ -11,7 +11,7 @@ async fn it_prints_when_it_is_reached() {
     assert!(at_once.succeeded().stdout.starts_with("healthy"));
     assert_eq!(began.elapsed().as_secs(), 0);
     world.servers.set_behaviour(1, Behaviour::Electing(7));
-    let at_last = world.zk("status zk --wait=synced --timeout 60s").await;
+    let at_last = world.zk("status zk --wait=synced --timeout 60s -v 1").await;
     let head = "healthy · leader 2 · 3 of 3 voters in sync";
     assert!(at_last.succeeded().stdout.starts_with(head), "{at_last}");
     assert_eq!(
@@ -32,9 +32,6 @@ async fn it_says_what_was_missing_and_changes_nothing() {
     exit 124
     --- stdout
     --- stderr
-    server 1: follower
-    server 2: leader
-    server 3: unreachable: connection refused
     error: ensemble zk is not healthy: degraded · leader 2 · 2 of 3 voters in sync · survives no further failure: timed out after 9s
     hint: kubectl zk status zk -n default
     ");

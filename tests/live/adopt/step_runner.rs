@@ -44,8 +44,11 @@ impl StepRunner {
     #[track_caller]
     pub(super) fn new(command: &Command, dry_run: &str) -> Self {
         assert!(!dry_run.is_empty(), "the dry run plans nothing");
+        let mut command = without_deadline(command);
+        // Every wait is printed, so that the command can be killed in it.
+        command.arg("--v=1");
         Self {
-            command: without_deadline(command),
+            command,
             dry_run: dry_run.to_owned(),
             announced: Steps::default(),
             awaited: BTreeSet::new(),

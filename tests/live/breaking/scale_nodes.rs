@@ -31,7 +31,7 @@ fn the_joiners_node_cut_off() {
     drop(cordoned);
     let writers = zk.start_writers(1..=3);
     let cordoned = Cordoned::new(&namespace, &["n1", "n2"]);
-    let scale = zk.start_scale("--replicas 5 --timeout 30s");
+    let scale = zk.start_scale("--replicas 5 --timeout 30s --v=1");
     await_until("a new server is on its node", || zk.node_of(4) == "n3");
     let broken = testbed::fault("n3", "partition", "heal");
     let ended = scale.end().exits_with(124);

@@ -127,7 +127,9 @@ impl Commands<'_> {
     #[track_caller]
     fn run_until_killed(&self, line: &str, steps: &mut Steps) -> bool {
         let mut command = without_deadline(&self.command(line));
+        // Every wait is printed, so that the command can be killed in it.
         let mut child = command
+            .arg("--v=1")
             .stdout(Stdio::null())
             .stderr(Stdio::piped())
             .spawn()
