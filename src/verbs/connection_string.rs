@@ -360,24 +360,29 @@ impl ClientFormat {
 
 /// Warns that a client which tracks the member list stops using its configured addresses.
 fn warn_of_trackers(context: &Context<'_>, args: &ConnectionStringArgs, found: &Resolved) {
-    let follows = !matches!(
+    let uses_curator = matches!(
         args.form,
         Some(
-            ClientFormat::Kafka
-                | ClientFormat::Hbase
-                | ClientFormat::Clickhouse
-                | ClientFormat::Pinot
-                | ClientFormat::Pulsar
-                | ClientFormat::Patroni
-                | ClientFormat::Jaas
+            ClientFormat::Curator
+                | ClientFormat::Spring
+                | ClientFormat::Druid
+                | ClientFormat::Solr
+                | ClientFormat::SolrOperator
+        )
+    );
+    let is_unknown = matches!(
+        args.form,
+        None | Some(
+            ClientFormat::Java | ClientFormat::Env | ClientFormat::ConfigMap | ClientFormat::Secret
         )
     );
     let is_tls_only = |service: &ClientService| service.is_tls && service.plaintext.is_none();
-    if follows && found.services.iter().any(is_tls_only) {
+    if uses_curator && found.services.iter().any(is_tls_only) {
         context.ui.warning("Curator follows the servers' own list, which has only loopback addresses under --tls=only: build its client with .ensembleTracker(false), or use --tls=both");
         return;
     }
-    if args.external && follows {
+    // Such a client works at first, and loses its session only when it reconnects.
+    if args.external && (uses_curator || is_unknown) {
         context.ui.warning("Curator follows the servers' own list, whose addresses answer only inside the cluster: outside, build its client with .ensembleTracker(false)");
         return;
     }

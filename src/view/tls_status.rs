@@ -250,7 +250,7 @@ impl View for TlsStatus {
         let mut errors = String::new();
         for item in &self.items {
             match (&item.certificate, &item.error) {
-                (Some(it), _) if item.port == TrustDomain::Client => servers_by_names
+                (Some(it), _) if look.wide && item.port == TrustDomain::Client => servers_by_names
                     .entry(&it.names)
                     .or_default()
                     .push(item.server),

@@ -57,11 +57,9 @@ fn print_file_hints(context: &Context<'_>, args: &ConnectionStringArgs, security
     };
     if let Some(tls) = &security.client.tls {
         let directory = &tls.directory;
-        let issue = format!("kubectl zk tls client {name} {user}");
-        hint("to write the TLS files", &format!("{issue} -o {directory}"));
         hint(
-            &format!("or, for a Secret to mount at {directory}"),
-            &format!("{issue} --secret"),
+            "to write the TLS files (or a Secret, with --secret instead of -o)",
+            &format!("kubectl zk tls client {name} {user} -o {directory}"),
         );
     }
     match security.client.sasl_login() {

@@ -132,8 +132,7 @@ fn notes(software: Software, string: &ConnectString) -> Vec<String> {
         (Software::SolrOperator, None) => Some("for a SolrCloud object".to_owned()),
         (Software::Spring, _) => Some("for application.properties".to_owned()),
         (Software::Env, _) if string.port().is_none() => Some("the addresses have several ports, so there is no ZOOKEEPER_CLIENT_PORT".to_owned()),
-        (Software::Java, _) => Some("for a shell; zkCli.sh reads CLIENT_JVMFLAGS, and any other Java client takes the same flags".to_owned()),
-        (Software::Curator | Software::Env | Software::Jaas, _) => None,
+        (Software::Curator | Software::Java | Software::Env | Software::Jaas, _) => None,
     };
     note.into_iter().collect()
 }
@@ -168,7 +167,11 @@ pub(crate) fn password_note(software: Software, login: &PasswordLogin) -> Option
             "set PATRONI_ZOOKEEPER_AUTH_DATA to {}",
             patroni_and_solr_operator::patroni_auth_data(login, "PASSWORD")
         ),
-        Software::Jaas => format!("replace ${{{PASSWORD_VARIABLE}}} with PASSWORD"),
+        Software::Jaas => {
+            return Some(format!(
+                "replace ${{{PASSWORD_VARIABLE}}} with the password in Secret {secret}"
+            ));
+        }
         Software::Java if login.digest => {
             format!(r#"call addAuthInfo("digest", "{user}:PASSWORD".getBytes())"#)
         }

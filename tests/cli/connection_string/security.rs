@@ -85,7 +85,6 @@ async fn tls_only() {
     $ --servers
     zk-peer-1.default.svc:2182,zk-peer-2.default.svc:2182,zk-peer-3.default.svc:2182
     note: the string alone is not enough: --for prints a client's settings for TLS and logins
-    Warning: Curator follows the servers' own list, which has only loopback addresses under --tls=only: build its client with .ensembleTracker(false), or use --tls=both
     $ --plaintext
     error: ensemble zk serves clients only over TLS
     hint: leave out --plaintext, or open the plaintext port: kubectl zk update zk --tls=both -n default
@@ -98,8 +97,7 @@ async fn tls_only() {
     $ --for curator
     zk-client.default.svc:2182
     note: add to the JVM's flags: -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/etc/zookeeper/tls/ca.crt -Dzookeeper.ssl.trustStore.type=PEM
-    hint: to write the TLS files: kubectl zk tls client zk USER -o /etc/zookeeper/tls -n default
-    hint: or, for a Secret to mount at /etc/zookeeper/tls: kubectl zk tls client zk USER --secret -n default
+    hint: to write the TLS files (or a Secret, with --secret instead of -o): kubectl zk tls client zk USER -o /etc/zookeeper/tls -n default
     Warning: Curator follows the servers' own list, which has only loopback addresses under --tls=only: build its client with .ensembleTracker(false), or use --tls=both
     $ --for kafka --login app --tls-dir /tls/
     zookeeper.connect=zk-client.default.svc:2182
@@ -111,8 +109,7 @@ async fn tls_only() {
     zookeeper.ssl.keystore.type=PEM
     zookeeper.set.acl=true
     note: for server.properties of Kafka 3 and older: Kafka 4 runs without ZooKeeper
-    hint: to write the TLS files: kubectl zk tls client zk app -o /tls/ -n default
-    hint: or, for a Secret to mount at /tls/: kubectl zk tls client zk app --secret -n default
+    hint: to write the TLS files (or a Secret, with --secret instead of -o): kubectl zk tls client zk app -o /tls/ -n default
     ");
 }
 
@@ -192,7 +189,7 @@ async fn settings_of_java_clients() {
         password="${ZOOKEEPER_PASSWORD}";
     };
     note: add to the JVM's flags: [SASL]
-    note: replace ${ZOOKEEPER_PASSWORD} with PASSWORD, where PASSWORD is the password in Secret zk-user-app
+    note: replace ${ZOOKEEPER_PASSWORD} with the password in Secret zk-user-app
     "#);
 }
 
@@ -443,7 +440,6 @@ async fn without_tls_and_sasl() {
     $ --for java --login app
     ZOOKEEPER=zk-client.default.svc:2181
     export CLIENT_JVMFLAGS=''
-    note: for a shell; zkCli.sh reads CLIENT_JVMFLAGS, and any other Java client takes the same flags
     note: call addAuthInfo("digest", "app:PASSWORD".getBytes()), where PASSWORD is the password in Secret zk-user-app
     $ --for kafka --login app
     error: this login needs SASL, which ensemble zk does not have
@@ -532,8 +528,7 @@ async fn a_protected_chroot_exists_but_its_user_must_be_able_to_read_it() {
     pinot.zk.server=zk-client.default.svc:2182/app
     Warning: --create-chroot does not use the login: user app logs in with its certificate, which the plugin does not read
     Warning: the login is not verified: user app logs in with its certificate, which the plugin does not read
-    hint: to write the TLS files: kubectl zk tls client zk app -o /etc/zookeeper/tls -n default
-    hint: or, for a Secret to mount at /etc/zookeeper/tls: kubectl zk tls client zk app --secret -n default
+    hint: to write the TLS files (or a Secret, with --secret instead of -o): kubectl zk tls client zk app -o /etc/zookeeper/tls -n default
     ");
 }
 
