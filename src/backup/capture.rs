@@ -205,8 +205,14 @@ impl BackupCapture<'_> {
                     admin_server::snapshot(context, self.name, server, self.folder).await;
                 let error = match snapshot {
                     Ok(received) => return Ok((leader, received)),
+                    Err(also) if also.is_rate_limited() => {
+                        return Err(admin_server::rate_limit_error(&leader));
+                    }
                     Err(also) => {
-                        admin_server::fallback_error(&leader, server.admin_port(), &why, also)
+                        let intent = Box::pin(cluster.intent(self.name)).await;
+                        let is_managed = matches!(intent, Ok((Intent::Known(_), _)));
+                        let port = server.admin_port();
+                        admin_server::fallback_error(&leader, is_managed, port, &why, also)
                     }
                 };
                 return Err(self.with_disk_hint(&leader, error).await);

@@ -61,6 +61,13 @@ pub(super) enum AdminSnapshotError {
     Io(#[from] io::Error),
 }
 
+impl AdminSnapshotError {
+    /// Whether the server refused because of its limit on the rate of snapshots.
+    pub(super) fn is_rate_limited(&self) -> bool {
+        matches!(self, Self::Admin(AdminError::Status { status: 429, .. }))
+    }
+}
+
 /// Returns the first exact snapshot, or the last one if none is exact.
 pub(super) async fn snapshot(
     context: &Context<'_>,
@@ -73,17 +80,22 @@ pub(super) async fn snapshot(
         .cluster
         .superuser_login(name, LoginPolicy::BestEffort);
     let password = login.await.unwrap_or_default().superuser.into_iter().next();
-    let mut last = fetch_snapshot(server, password.as_ref(), folder).await?;
+    let mut last = fetch_snapshot(server, password.as_ref(), folder).await;
     for _ in 1..TRIES {
-        if last.is_exact == Some(true) {
+        let may_improve = match &last {
+            Ok(received) => received.is_exact != Some(true),
+            Err(why) => why.is_rate_limited(),
+        };
+        if !may_improve {
             break;
         }
         tokio::time::sleep(PAUSE).await;
-        last = fetch_snapshot(server, password.as_ref(), folder)
-            .await
-            .unwrap_or(last);
+        let next = fetch_snapshot(server, password.as_ref(), folder).await;
+        if next.is_ok() || last.is_err() {
+            last = next;
+        }
     }
-    Ok(last)
+    last
 }
 
 /// Makes the server apply all acknowledged writes. A server that refuses the session, as with SASL,
@@ -131,9 +143,19 @@ fn exact_zxid(tree: &mut File) -> Result<Option<i64>, BadSnapshot> {
     Ok(digest.map(|it| it.zxid))
 }
 
-/// Builds the error for when both the observer protocol and the AdminServer failed.
+pub(super) fn rate_limit_error(leader: &Leader) -> Error {
+    let text = format!(
+        "cannot copy the data of server {}: its AdminServer limits the rate of snapshots, and has just taken one, probably for another backup",
+        leader.id
+    );
+    Error::new(Kind::Cluster, text).hint("run the same command again when that has finished; the limit can last five minutes (admin.rateLimiterIntervalInMS)")
+}
+
+/// Builds the error for when both the observer protocol and the AdminServer failed. The servers of
+/// an ensemble that `is_managed` always listen on all addresses.
 pub(super) fn fallback_error(
     leader: &Leader,
+    is_managed: bool,
     port: u16,
     first: &ReceiveError,
     second: AdminSnapshotError,
@@ -164,6 +186,6 @@ pub(super) fn fallback_error(
         }
         _ => error.caused_by(second),
     };
-    let listens = (!leader.is_standalone).then_some(LISTEN_HINT);
+    let listens = (!is_managed && first.is_closed_port()).then_some(LISTEN_HINT);
     listens.into_iter().fold(error, Error::hint)
 }

@@ -56,6 +56,15 @@ pub(super) enum ReceiveError {
 }
 
 impl ReceiveError {
+    /// Whether the port for followers refused the connection, or closed it before the transfer.
+    pub(super) fn is_closed_port(&self) -> bool {
+        matches!(
+            self,
+            Self::Unreachable(Unreachable::Refused | Unreachable::Closed(_))
+                | Self::Refused(LearnerError::ConnectionLost(_) | LearnerError::Malformed(_))
+        )
+    }
+
     /// Whether the transfer could not start, which may be permanent.
     pub(super) fn is_refusal(&self) -> bool {
         !matches!(self, Self::Learner(_) | Self::Disk(..))

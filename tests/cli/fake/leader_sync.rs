@@ -31,6 +31,8 @@ pub(crate) enum SnapshotSupport {
     FuzzySnapshot,
     /// Through its AdminServer, and the connection breaks.
     HalfSnapshot,
+    /// Through its AdminServer, which has just taken a snapshot and refuses another.
+    RateLimited,
     /// Not at all, as ZooKeeper 3.8.
     Nothing,
 }
@@ -54,6 +56,9 @@ pub(crate) fn snapshot(server: &Server) -> Option<Vec<u8>> {
     );
     match server.sends {
         SnapshotSupport::Stream | SnapshotSupport::Nothing => return None,
+        SnapshotSupport::RateLimited => {
+            return Some(b"HTTP/1.1 429 Too Many Requests\r\nContent-Length: 2\r\n\r\n{}".into());
+        }
         SnapshotSupport::Snapshot => {}
         SnapshotSupport::HalfSnapshot => file.truncate(file.len() / 2),
         SnapshotSupport::FuzzySnapshot => {
