@@ -23,7 +23,7 @@ use crate::fake::members::Members;
 use crate::fake::tls::decoded;
 
 /// A cluster on which `create zk FLAGS` was run.
-async fn created(flags: &str) -> World {
+pub(crate) async fn created(flags: &str) -> World {
     let world = World::default();
     let mut members = Members::new(3, 0, 1);
     if flags.contains("--tls=only") {
