@@ -3,6 +3,7 @@
 mod arguments;
 mod complete;
 mod completion_scripts;
+mod conventions;
 mod global_flags;
 mod help;
 mod logging;
@@ -10,7 +11,6 @@ mod usage_error;
 
 use std::ffi::OsString;
 
-use clap::CommandFactory as _;
 use futures::FutureExt as _;
 
 pub use crate::cli::arguments::Cli;
@@ -77,7 +77,7 @@ pub async fn offered(
 
 /// Returns the complete command definition, for documentation and completion.
 pub fn command() -> clap::Command {
-    with_help(Cli::command())
+    with_help(Cli::definition())
 }
 
 impl Stop {
@@ -110,11 +110,12 @@ impl Cli {
         ui: &Ui,
         reach: impl AsyncFn(Connection) -> Result<Cluster, Error>,
     ) -> Exit {
+        ui.set_headers(!self.no_headers);
         let result = match self.command {
             CliCommand::Verb(command) => Box::pin(run_verb(ui, self.globals, command, reach)).await,
             CliCommand::Completion(args) => completion_scripts::run(ui, args),
             CliCommand::Options => ui
-                .data(&options(&Self::command()))
+                .data(&options(&Self::definition()))
                 .map(|()| Exit::Success)
                 .map_err(Error::from),
         };
@@ -172,6 +173,6 @@ mod tests {
 
     #[test]
     fn the_command_line_makes_sense() {
-        with_help(Cli::command()).debug_assert();
+        with_help(Cli::definition()).debug_assert();
     }
 }

@@ -10,6 +10,8 @@ use clap::Subcommand;
 use clap::error::ErrorKind;
 use clap::parser::ValueSource;
 
+use crate::cli::conventions::has_no_headers;
+use crate::cli::conventions::with_conventions;
 use crate::cli::global_flags::Globals;
 use crate::cli::help::with_help;
 use crate::cli::usage_error::usage_error;
@@ -32,6 +34,8 @@ pub struct Cli {
     pub(crate) globals: Globals,
     #[command(subcommand)]
     pub(crate) command: CliCommand,
+    #[arg(skip)]
+    pub(crate) no_headers: bool,
 }
 
 /// A verb, or a command that describes the command line itself.
@@ -54,6 +58,11 @@ pub enum Stop {
 }
 
 impl Cli {
+    /// Returns all commands and flags, including those that no verb declares itself.
+    pub(crate) fn definition() -> clap::Command {
+        with_conventions(Self::command())
+    }
+
     /// Parses a command line, program name first. `help VERB` is the same as `VERB --help`.
     ///
     /// # Errors
@@ -64,7 +73,7 @@ impl Cli {
             words.remove(1);
             words.push("--help".into());
         }
-        let command = with_help(Self::command());
+        let command = with_help(Self::definition());
         let verb = words
             .iter()
             .skip(1)
@@ -99,6 +108,7 @@ impl Cli {
     /// Also tells `znode` how the log level was spelt, which clap does not record.
     fn from_matches(matches: &ArgMatches, words: &[OsString]) -> Result<Self, clap::Error> {
         let mut cli = Self::from_arg_matches(matches)?;
+        cli.no_headers = has_no_headers(matches);
         let is_long =
             |word: &OsString| word == "--v" || word.as_encoded_bytes().starts_with(b"--v=");
         if let CliCommand::Verb(Command::Znode(args)) = &mut cli.command

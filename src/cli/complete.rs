@@ -17,7 +17,6 @@ use clap::Arg;
 use clap::ArgAction;
 use clap::Args as _;
 use clap::Command;
-use clap::CommandFactory as _;
 use clap::FromArgMatches as _;
 
 use crate::cli::arguments::Cli;
@@ -116,7 +115,7 @@ impl CompletionRequest {
         &self,
         reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
     ) -> (Vec<Candidate>, u8) {
-        let mut program = with_help_flags(Cli::command());
+        let mut program = with_help_flags(Cli::definition());
         program.build();
         let typed = cursor::read(&program, &self.words);
         let word = self.words.last().map(String::as_str).unwrap_or_default();

@@ -1,7 +1,6 @@
 //! Generates clap's shell completion scripts, for users who type `kubectl-zk` instead of
 //! `kubectl zk`.
 
-use clap::CommandFactory as _;
 use clap_complete::Shell;
 
 use crate::cli::arguments::Cli;
@@ -29,7 +28,7 @@ pub(crate) fn run(ui: &Ui, args: CompletionArgs) -> Result<Exit, Error> {
 
 fn script(shell: Shell) -> String {
     let mut script = Vec::new();
-    let mut program = with_help_flags(Cli::command());
+    let mut program = with_help_flags(Cli::definition());
     clap_complete::generate(shell, &mut program, "kubectl-zk", &mut script);
     let script = String::from_utf8_lossy(&script);
     // clap_complete 4.6 treats the hyphen in the name as a subcommand separator in only some parts

@@ -13,11 +13,7 @@ use crate::ui::nearest;
 use crate::verbs::ALL;
 
 /// Other tools' names for our verbs. They take precedence over spelling suggestions.
-const VERB_SYNONYMS: [(&str, &str); 3] = [
-    ("remove", "delete"),
-    ("rm", "delete"),
-    ("upgrade", "update"),
-];
+const VERB_SYNONYMS: [(&str, &str); 2] = [("remove", "delete"), ("upgrade", "update")];
 
 /// Flags that users try on the wrong verb, each with a hint.
 const MISPLACED_FLAGS: [(&str, &str); 5] = [
@@ -249,6 +245,14 @@ fn znode_hint(error: &clap::Error, verb: Option<&str>) -> Option<String> {
         {
             context_value(error, ContextKind::InvalidValue)
         }
+        ErrorKind::UnknownArgument | ErrorKind::ValueValidation
+            if verb == Some("delete")
+                && [ContextKind::InvalidArg, ContextKind::InvalidValue]
+                    .into_iter()
+                    .any(|it| context_value(error, it).starts_with('/')) =>
+        {
+            "rm".to_owned()
+        }
         _ => return None,
     };
     let command = match typed.as_str() {
@@ -257,6 +261,7 @@ fn znode_hint(error: &clap::Error, verb: Option<&str>) -> Option<String> {
         }
         "ls" | "tree" | "get" | "set" | "create" | "edit" | "rm" | "cp" | "find" | "du"
         | "watch" => &typed,
+        "list" => "ls",
         "cat" => "get",
         "delete" => "rm",
         "deleteall" | "rmr" => "rm -r",

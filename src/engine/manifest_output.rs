@@ -27,6 +27,7 @@ pub fn text(
         secret.map_or(&[], std::slice::from_ref),
         namespace,
         format,
+        true,
     )
 }
 
@@ -36,6 +37,7 @@ pub(crate) fn with_secrets(
     secrets: &[Secret],
     namespace: Option<&str>,
     format: &Format,
+    headers: bool,
 ) -> Result<String, Error> {
     let mut documents = documents(objects, secrets).map_err(|error| {
         Error::new(Kind::Internal, "cannot write the manifests").caused_by(error)
@@ -43,7 +45,7 @@ pub(crate) fn with_secrets(
     for document in &mut documents {
         normalize(document, namespace);
     }
-    render_documents(&documents, format)
+    render_documents(&documents, format, headers)
 }
 
 /// Sets the namespace and removes the claim templates' status, which only the API server writes.
@@ -63,7 +65,11 @@ fn normalize(document: &mut Value, namespace: Option<&str>) {
 }
 
 /// Renders the documents in the given order.
-pub(crate) fn render_documents(documents: &[Value], format: &Format) -> Result<String, Error> {
+pub(crate) fn render_documents(
+    documents: &[Value],
+    format: &Format,
+    headers: bool,
+) -> Result<String, Error> {
     match format {
         Format::Table | Format::Yaml => {
             let texts = documents
@@ -78,7 +84,7 @@ pub(crate) fn render_documents(documents: &[Value], format: &Format) -> Result<S
             .map(|document| name(document) + "\n")
             .collect()),
         Format::JsonPath(template) => Ok(template.fill(&list(documents))),
-        Format::CustomColumns(columns) => Ok(columns.render(&list(documents), true)),
+        Format::CustomColumns(columns) => Ok(columns.render(&list(documents), headers)),
         Format::Wide => Err(unsupported_format(format)),
     }
 }

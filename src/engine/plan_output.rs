@@ -76,6 +76,6 @@ pub(crate) fn print_view(
     output: &Format,
     view: &impl View,
 ) -> Result<(), Error> {
-    let text = render(view, output, true, context.ui.table_style())?;
+    let text = render(view, output, context.ui.headers(), context.ui.table_style())?;
     Ok(context.ui.data(&text)?)
 }

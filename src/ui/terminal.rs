@@ -43,6 +43,7 @@ pub struct UiOptions {
 #[derive(Debug)]
 pub struct Ui {
     pub(crate) options: UiOptions,
+    headers: AtomicBool,
     environment: Environment,
     screen: Mutex<Screen>,
     /// When the last message was printed.
@@ -103,6 +104,7 @@ impl Ui {
         let screen = Mutex::new(Screen::new(console));
         Self {
             options,
+            headers: AtomicBool::new(true),
             environment,
             screen,
             last_message: Mutex::new(Instant::now()),
@@ -274,6 +276,15 @@ impl Ui {
     /// The terminal width in columns, or 80 without a terminal.
     pub fn width(&self) -> usize {
         self.screen().console.width()
+    }
+
+    /// Whether tables have headers, which `--no-headers` turns off.
+    pub(crate) fn headers(&self) -> bool {
+        self.headers.load(Ordering::Relaxed)
+    }
+
+    pub(crate) fn set_headers(&self, headers: bool) {
+        self.headers.store(headers, Ordering::Relaxed);
     }
 
     /// Returns the table style for stdout.

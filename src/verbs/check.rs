@@ -150,7 +150,7 @@ fn show(
     fails: bool,
 ) -> Result<Exit, Error> {
     context.print_api_warnings();
-    let text = render(view, output, true, context.ui.table_style())?;
+    let text = render(view, output, context.ui.headers(), context.ui.table_style())?;
     context.ui.data(&text)?;
     Ok(if fails {
         Exit::Unhealthy

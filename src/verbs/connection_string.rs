@@ -308,7 +308,12 @@ fn text(
         }
     };
     let text = match args.form.map(ClientFormat::software) {
-        None => render(&view, &args.output, true, context.ui.table_style())?,
+        None => render(
+            &view,
+            &args.output,
+            context.ui.headers(),
+            context.ui.table_style(),
+        )?,
         Some(Ok(software)) => {
             let rendered = client_formats::render(software, string, security)
                 .map_err(|misfit| Error::new(Kind::Refused, misfit.to_string()))?;

@@ -238,7 +238,7 @@ pub async fn print(
         secrets.push(new_identity(&ensemble, None)?);
         secrets.extend(required_secrets::generate(&ensemble, namespace)?);
     }
-    let text = manifest_output::with_secrets(&objects, &secrets, namespace, &output)?;
+    let text = manifest_output::with_secrets(&objects, &secrets, namespace, &output, ui.headers())?;
     ui.data(&text)?;
     if options.omitted.policy == PolicyDetection::Optional && !ensemble.network_policy {
         ui.hint(&format!(

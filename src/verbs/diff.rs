@@ -228,7 +228,7 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
     context.ui.data(&render(
         &view,
         &args.output,
-        true,
+        context.ui.headers(),
         context.ui.table_style(),
     )?)?;
     if differs {

@@ -122,6 +122,7 @@ pub(crate) async fn run(context: &Context<'_>, args: MonitoringArgs) -> Result<E
             ui.data(&manifest_output::render_documents(
                 &objects::documents(name, &target, &labels),
                 &args.output,
+                ui.headers(),
             )?)?;
             return Ok(Exit::Success);
         }

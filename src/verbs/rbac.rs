@@ -115,6 +115,7 @@ pub fn run(
     ui.data(&manifest_output::render_documents(
         &documents(&grant)?,
         &args.output,
+        ui.headers(),
     )?)?;
     if !grant.all
         && grant.ensemble.is_some()

@@ -140,7 +140,12 @@ async fn finish(
         .is_some_and(Format::is_human_readable)
     {
         let view = EnsembleStatus::new(&seen, &health::assess(&seen));
-        let text = render(&view, &Format::Table, true, context.ui.table_style())?;
+        let text = render(
+            &view,
+            &Format::Table,
+            context.ui.headers(),
+            context.ui.table_style(),
+        )?;
         let address = client_address(
             context,
             &ensemble.name,

@@ -95,7 +95,11 @@ pub(super) fn print(ui: &Ui, args: &LegacyScheduleArgs, namespace: &str) -> Resu
         &Ensemble::new(args.name.clone()),
         &BTreeSet::new(),
     )?;
-    Ok(ui.data(&manifest_output::render_documents(&documents, format)?)?)
+    Ok(ui.data(&manifest_output::render_documents(
+        &documents,
+        format,
+        ui.headers(),
+    )?)?)
 }
 
 /// Returns the image of the existing schedule. A client-side dry run also works without a cluster.
@@ -132,6 +136,7 @@ async fn apply_schedule(
         Ok(context.ui.data(&manifest_output::render_documents(
             &documents,
             &Format::Yaml,
+            context.ui.headers(),
         )?)?)
     };
     if dry_run == DryRun::Client {

@@ -64,7 +64,7 @@ fn print(ui: &Ui, mut view: ContentsView, format: &Format) -> Result<(), Error> 
             if matches!(format, Format::Wide) {
                 ui.data(&view.heading(ui.table_style().width))?;
             }
-            ui.lines(view.usage.table_lines())?;
+            ui.lines(view.usage.table_lines().skip(usize::from(!ui.headers())))?;
         }
         Format::Name => ui.lines(
             view.usage
@@ -82,7 +82,7 @@ fn print(ui: &Ui, mut view: ContentsView, format: &Format) -> Result<(), Error> 
             }
             ui.data(after)?;
         }
-        _ => ui.data(&render(&view, format, true, ui.table_style())?)?,
+        _ => ui.data(&render(&view, format, ui.headers(), ui.table_style())?)?,
     }
     Ok(())
 }

@@ -79,7 +79,13 @@ pub(super) async fn apply_objects(
     print_apply_summary(context, name, &made, options.dry_run);
     if let Some(output) = options.output.as_ref().filter(|it| !it.is_human_readable()) {
         let namespace = Some(context.cluster.namespace.as_str());
-        let text = manifest_output::text(&found.objects, None, namespace, output)?;
+        let text = manifest_output::with_secrets(
+            &found.objects,
+            &[],
+            namespace,
+            output,
+            context.ui.headers(),
+        )?;
         context.ui.data(&text)?;
     }
     Ok(Some(since))
