@@ -10,6 +10,8 @@ use jiff::SpanRelativeTo;
 use crate::cluster::fault::config_error::NOT_A_NAMESPACE;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Version;
+use crate::ensemble::chroot::Chroot;
+use crate::ensemble::chroot::InvalidChroot;
 use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::ensemble::intent::image;
 use crate::ensemble::intent::labels;
@@ -55,6 +57,12 @@ pub(crate) fn ensemble_or_member(text: &str) -> Result<EnsembleName, InvalidName
         )) => Ok(EnsembleName::third_party(&format!("statefulset/{name}"))),
         _ => any_ensemble(text),
     }
+}
+
+/// Parses the path of a subtree, which may end in a slash.
+pub(crate) fn subtree(text: &str) -> Result<Chroot, InvalidChroot> {
+    let trimmed = text.strip_suffix('/').filter(|it| 1 < it.len());
+    trimmed.unwrap_or(text).parse()
 }
 
 /// Parses a namespace. As in kubectl, an empty value means unspecified.
@@ -215,7 +223,8 @@ pub(crate) fn user(text: &str) -> Result<User, String> {
     }
 }
 
-/// Parses `90s`, `5m` or `1h30m`. As in kubectl, every number but 0 needs a unit.
+/// Parses `90s`, `1h30m` or `7d`, where a day has 24 hours. As in kubectl, every number but 0 needs
+/// a unit.
 ///
 /// # Errors
 /// Fails if the duration is malformed or negative.
@@ -223,7 +232,14 @@ pub fn duration(text: &str) -> Result<Duration, String> {
     if text == "0" {
         return Ok(Duration::ZERO);
     }
-    let parsed: SignedDuration = text.parse().map_err(|_| not_a_duration(text))?;
+    let with_days = |_| {
+        text.parse::<Span>()?
+            .to_duration(SpanRelativeTo::days_are_24_hours())
+    };
+    let parsed = text
+        .parse::<SignedDuration>()
+        .or_else(with_days)
+        .map_err(|_| not_a_duration(text))?;
     let duration = Duration::try_from(parsed).map_err(|_| "a duration must not be negative")?;
     Ok(duration.min(MAX_DURATION))
 }
@@ -232,13 +248,8 @@ pub fn duration(text: &str) -> Result<Duration, String> {
 const MAX_DURATION: Duration = Duration::from_secs(100 * 365 * 24 * 60 * 60);
 
 fn not_a_duration(text: &str) -> String {
-    let in_hours = |span: Span| span.to_duration(SpanRelativeTo::days_are_24_hours());
-    if let Ok(meant) = text.parse().and_then(in_hours) {
-        let meant = format!("{:#}", meant.abs()).replace(' ', "");
-        return format!("the largest unit of a duration is h; did you mean {meant}?");
-    }
     if text.starts_with(|c: char| c.is_ascii_digit()) && text.ends_with(char::is_alphabetic) {
-        return "the units of a duration are h, m, s and ms, in this order: 90s, 5m, 1h30m"
+        return "the units of a duration are d, h, m, s and ms, in this order: 90s, 1h30m, 7d"
             .to_owned();
     }
     "a duration needs a unit: 90s, 5m, 1h30m".to_owned()

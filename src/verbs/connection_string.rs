@@ -106,7 +106,7 @@ pub struct ConnectionStringArgs {
     #[arg(long, conflicts_with = "cluster_domain")]
     external: bool,
     /// The znode that clients use as their root
-    #[arg(long, value_name = "PATH")]
+    #[arg(long, value_name = "PATH", value_parser = value_parsers::subtree)]
     chroot: Option<Chroot>,
     /// Create the missing znodes of the chroot, with an ACL that lets everyone change them
     #[arg(long, requires = "chroot")]

@@ -102,10 +102,10 @@ pub(crate) struct RestoreArgs {
     #[arg(long, conflicts_with_all = ["from", "undo", "path", "default_settings", "replicas", "image", "storage", "storage_class"])]
     discard: bool,
     /// Restore only this znode and its descendants, to an existing ensemble; / for all znodes
-    #[arg(long, conflicts_with_all = ["confirm", "default_settings", "replicas", "image", "storage", "storage_class"])]
+    #[arg(long, conflicts_with_all = ["confirm", "default_settings", "replicas", "image", "storage", "storage_class"], value_parser = value_parsers::subtree)]
     path: Option<Chroot>,
     /// Restore the znode of --path to this path instead
-    #[arg(long, value_name = "PATH", requires = "path")]
+    #[arg(long, value_name = "PATH", requires = "path", value_parser = value_parsers::subtree)]
     to: Option<Chroot>,
     /// Also overwrite the data of existing znodes
     #[arg(long, visible_alias = "replace", requires = "path")]

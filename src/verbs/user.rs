@@ -153,7 +153,7 @@ enum UserCommand {
         #[arg(value_name = "USER", value_parser = user_name)]
         login: String,
         /// Znode to create for this user alone; if it is the user's already, update the ACLs of its subtree
-        #[arg(long, value_name = "PATH")]
+        #[arg(long, value_name = "PATH", value_parser = value_parsers::subtree)]
         path: Option<Chroot>,
     },
     /// List the users

@@ -125,7 +125,7 @@ fn nonsense_is_refused_with_the_likely_meaning() {
         ("--memory=2048", "did you mean 2048Mi?"),
         ("--cpu=1Gi", "did you mean 1?"),
         ("--cpu-limit=500M", "did you mean 500m?"),
-        ("--timeout=1d", "did you mean 24h?"),
+        ("--timeout=1y", "the units of a duration are d, h"),
         ("--timeout=5x", "the units of a duration are"),
         (
             "--config=jute.maxbuffer=4194304",
@@ -147,6 +147,7 @@ fn nonsense_is_refused_with_the_likely_meaning() {
     }
     for flag in [
         "--timeout=0",
+        "--timeout=1d",
         "--storage=1e10",
         "--memory=1288490188800m",
         "--cpu=0.5",

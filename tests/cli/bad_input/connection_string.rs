@@ -13,7 +13,7 @@ async fn chroots() {
         ("kafka", "a path must begin with /"),
         ("", "a path must begin with /"),
         ("./a", "a path must begin with /"),
-        ("/kafka/", "a path must not end with /"),
+        ("/kafka//", "a path must not end with /"),
         ("//", "a path must not end with /"),
         (
             "//kafka",
