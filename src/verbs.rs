@@ -172,10 +172,13 @@ impl Command {
     }
 
     /// Returns the name argument of the verbs that accept `pod/NAME` and `statefulset/NAME`.
+    /// Subcommands resolve their own.
     fn name_or_member(&mut self) -> Option<&mut EnsembleName> {
         match self {
             Self::Status(args) => args.name.as_mut(),
             Self::Check(args) => args.name.as_mut(),
+            Self::Backup(args) => args.name.as_mut(),
+            Self::Clone(args) => Some(&mut args.name),
             Self::Exec(args) => Some(&mut args.name),
             Self::Logs(args) => Some(&mut args.name),
             Self::Top(args) => Some(&mut args.name),

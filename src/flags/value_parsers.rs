@@ -41,8 +41,8 @@ pub(crate) fn any_ensemble(text: &str) -> Result<EnsembleName, InvalidName> {
     }
 }
 
-/// Like `any_ensemble`, and also accepts `pod/NAME` and `statefulset/NAME`. The dispatcher replaces those with the name of
-/// their ensemble.
+/// Like `any_ensemble`, and also accepts `pod/NAME` and `statefulset/NAME`.
+/// `member_lookup::resolve` replaces those with the name of their ensemble.
 pub(crate) fn ensemble_or_member(text: &str) -> Result<EnsembleName, InvalidName> {
     match text
         .split_once('/')

@@ -19,6 +19,7 @@ use crate::backup::destination::BackupDestination;
 use crate::backup::input_source::BackupSource;
 use crate::engine::Context;
 use crate::engine::invocation::Invocation;
+use crate::engine::member_lookup;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::backup_schedule::LastBackup;
 use crate::error::Error;
@@ -93,9 +94,10 @@ pub(crate) fn spec(args: &BackupArgs) -> &'static VerbSpec {
 /// The ensemble does not exist or has no leader, the leader does not send its data, or the file
 /// cannot be written.
 pub async fn run(context: &Context<'_>, args: BackupArgs) -> Result<Exit, Error> {
-    if let Some((before, name, timeout)) =
+    if let Some((before, mut name, timeout)) =
         args.offline.as_ref().and_then(|it| it.against_ensemble())
     {
+        member_lookup::resolve(context, &mut name).await?;
         return diff::with_ensemble(context, before, &name, timeout).await;
     }
     match (&args.name, &args.schedule.at) {

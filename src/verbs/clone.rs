@@ -105,7 +105,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub(crate) struct CloneArgs {
     /// Name of the source ensemble
-    #[arg(value_parser = value_parsers::any_ensemble)]
+    #[arg(value_parser = value_parsers::ensemble_or_member)]
     pub name: EnsembleName,
     /// Name of the new ensemble
     #[arg(value_name = "NEW")]

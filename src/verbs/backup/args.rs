@@ -52,7 +52,7 @@ pub struct BackupArgs {
     #[command(subcommand)]
     pub(crate) offline: Option<BackupCommand>,
     /// Name of the ensemble
-    #[arg(value_parser = value_parsers::any_ensemble, required = true)]
+    #[arg(value_parser = value_parsers::ensemble_or_member, required = true)]
     pub name: Option<EnsembleName>,
     /// Same as -o; a name without a dot must be an existing directory
     #[arg(value_name = "FOLDER", value_hint = ValueHint::DirPath)]
@@ -264,7 +264,13 @@ impl BackupCommand {
             return None;
         };
         let name = after.to_str().filter(|_| !after.exists())?;
-        Some((before, value_parsers::ensemble(name).ok()?, *timeout))
+        // A missing file such as `zk.tgz` would pass for the name of a third-party ensemble.
+        let name = if name.contains('/') {
+            value_parsers::ensemble_or_member(name)
+        } else {
+            value_parsers::ensemble(name)
+        };
+        Some((before, name.ok()?, *timeout))
     }
 }
 
