@@ -73,35 +73,15 @@ impl Cli {
             words.remove(1);
             words.push("--help".into());
         }
-        let command = with_help(Self::definition());
-        let verb = words
-            .iter()
-            .skip(1)
-            .filter_map(|word| command.find_subcommand(word))
-            .map(
-                |verb| match words.iter().find_map(|word| verb.find_subcommand(word)) {
-                    Some(sub) => format!("{} {}", verb.get_name(), sub.get_name()),
-                    None => verb.get_name().to_owned(),
-                },
-            )
-            .next();
+        let mut command = with_help(Self::definition());
         let read = command
-            .try_get_matches_from(&words)
+            .try_get_matches_from_mut(&words)
             .and_then(|matches| Self::from_matches(&matches, &words));
         read.map_err(|error| match error.kind() {
             ErrorKind::DisplayHelp
             | ErrorKind::DisplayVersion
             | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => Stop::Told(error.to_string()),
-            ErrorKind::ValueValidation
-                if matches!(
-                    verb.as_deref(),
-                    Some("znode set" | "znode rm" | "znode acl")
-                ) && error.to_string().contains("--v <LEVEL>") =>
-            {
-                let hint = "-v is the log level; the expected version of a znode is --version N";
-                Stop::Mistake(usage_error(&error, verb.as_deref()).hint(hint))
-            }
-            _ => Stop::Mistake(usage_error(&error, verb.as_deref())),
+            _ => Stop::Mistake(usage_error(&error, &command, &words)),
         })
     }
 

@@ -1,7 +1,9 @@
 //! Translates clap's errors into the wording of kubectl (cobra and pflag).
 
 use std::error::Error as _;
+use std::ffi::OsString;
 
+use clap::Command;
 use clap::error::ContextKind;
 use clap::error::ContextValue;
 use clap::error::ErrorKind;
@@ -10,9 +12,10 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::FormatError;
 use crate::ui::nearest;
-use crate::verbs::ALL;
 
-/// Other tools' names for our verbs. They take precedence over spelling suggestions.
+const PROGRAM: &str = "kubectl zk";
+
+/// Other tools' names for our commands. They take precedence over spelling suggestions.
 const VERB_SYNONYMS: [(&str, &str); 2] = [("remove", "delete"), ("upgrade", "update")];
 
 /// Flags that users try on the wrong verb, each with a hint.
@@ -36,23 +39,31 @@ const MISPLACED_FLAGS: [(&str, &str); 5] = [
 const IMMUTABLE_HINT: &str =
     "it is fixed at creation: create another ensemble under a different name";
 
-/// Converts a clap error to a usage error with a hint. `verb` is the verb that was typed, if any.
-pub(crate) fn usage_error(error: &clap::Error, verb: Option<&str>) -> Error {
-    if let (
-        ErrorKind::InvalidSubcommand,
-        Some(verb @ ("tls" | "user" | "znode" | "znode acl" | "znode quota")),
-    ) = (error.kind(), verb)
-    {
-        let typed = context_value(error, ContextKind::InvalidSubcommand);
-        return Error::new(
-            Kind::Usage,
-            format!("unknown command {typed:?} for \"kubectl zk {verb}\""),
-        )
-        .hint(format!("see {}", help_command(Some(verb))));
+/// Converts the error with which `program` rejected `words` to a usage error with a hint.
+pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsString]) -> Error {
+    let unknown = context_value(error, ContextKind::InvalidSubcommand);
+    let is_unknown = error.kind() == ErrorKind::InvalidSubcommand;
+    let known = words
+        .iter()
+        .skip(1)
+        .take_while(|word| !is_unknown || *word != unknown.as_str());
+    let (mut command, mut path) = (program, PROGRAM.to_owned());
+    for word in known {
+        if let Some(inner) = command.find_subcommand(word) {
+            command = inner;
+            path.extend([" ", inner.get_name()]);
+        }
     }
-    let told = Error::new(Kind::Usage, message(error));
+    let verb = path[PROGRAM.len()..].trim_start();
+    let told = Error::new(Kind::Usage, message(error, &path));
     if let Some(hint) = znode_hint(error, verb) {
         return told.hint(hint);
+    }
+    if is_unknown && let Some(meant) = similar_command(command, &unknown) {
+        return Error::new(
+            Kind::Usage,
+            format!("{}\n\nDid you mean this?\n\t{meant}", message(error, &path)),
+        );
     }
     if let Some(other) = misplaced_flag_hint(error) {
         return told.hint(other);
@@ -64,31 +75,28 @@ pub(crate) fn usage_error(error: &clap::Error, verb: Option<&str>) -> Error {
         ErrorKind::MissingRequiredArgument if context_values(error, ContextKind::InvalidArg) == ["--replace-disks"] => {
             told.hint("a disk cannot change its class: add --replace-disks to move the servers to new disks, one at a time")
         }
-        ErrorKind::InvalidSubcommand
-            if !context_values(error, ContextKind::SuggestedSubcommand).is_empty() =>
+        ErrorKind::ValueValidation
+            if matches!(verb, "znode set" | "znode rm" | "znode acl set")
+                && argument_name(&context_value(error, ContextKind::InvalidArg)) == "--v" =>
         {
-            told
+            told.hint("-v is the log level; the expected version of a znode is --version N")
         }
         ErrorKind::ValueValidation | ErrorKind::InvalidUtf8 => told,
         ErrorKind::InvalidValue if !context_values(error, ContextKind::ValidValue).is_empty() => {
             told
         }
-        _ => told.hint(format!("see {}", help_command(verb))),
+        _ => told.hint(format!("see {path} --help")),
     }
 }
 
-fn help_command(verb: Option<&str>) -> String {
-    match verb {
-        Some(verb) => format!("kubectl zk {verb} --help"),
-        None => "kubectl zk --help".to_owned(),
-    }
-}
-
-fn message(error: &clap::Error) -> String {
+fn message(error: &clap::Error, path: &str) -> String {
     let argument = context_value(error, ContextKind::InvalidArg);
     let flag = argument_name(&argument);
     match error.kind() {
-        ErrorKind::InvalidSubcommand => unknown_command(error),
+        ErrorKind::InvalidSubcommand => format!(
+            "unknown command {:?} for {path:?}",
+            context_value(error, ContextKind::InvalidSubcommand)
+        ),
         ErrorKind::UnknownArgument => unknown(&argument),
         ErrorKind::InvalidValue if context_value(error, ContextKind::InvalidValue).is_empty() => {
             format!("flag needs an argument: {flag}")
@@ -114,20 +122,27 @@ fn message(error: &clap::Error) -> String {
     }
 }
 
-fn unknown_command(error: &clap::Error) -> String {
-    let verb = context_value(error, ContextKind::InvalidSubcommand);
-    let told = format!("unknown command {verb:?} for \"kubectl zk\"");
-    let same = VERB_SYNONYMS.iter().find(|(word, _)| *word == verb);
-    let near = same.map(|(_, same)| *same);
-    let near = match near.or_else(|| nearest(&verb, ALL.iter().map(|verb| verb.name))) {
-        Some(near) => vec![near.to_owned()],
-        None => context_values(error, ContextKind::SuggestedSubcommand),
+/// Returns the command below `parent` that the user probably meant.
+fn similar_command<'a>(parent: &'a Command, typed: &str) -> Option<&'a str> {
+    let synonym = VERB_SYNONYMS.iter().find(|(word, _)| *word == typed);
+    let visible = || {
+        parent
+            .get_subcommands()
+            .filter(|it| !it.is_hide_set())
+            .map(Command::get_name)
     };
-    if near.is_empty() {
-        told
-    } else {
-        format!("{told}\n\nDid you mean this?\n\t{}", near.join("\n\t"))
-    }
+    synonym
+        .and_then(|(_, name)| parent.find_subcommand(name))
+        .map(Command::get_name)
+        .or_else(|| nearest(typed, visible()))
+        .or_else(|| visible().find(|name| is_close(typed, name)))
+}
+
+/// Returns whether `typed` is a misspelling or an abbreviation of `known`. The measure that clap
+/// uses also accepts unrelated words that share some letters.
+fn is_close(typed: &str, known: &str) -> bool {
+    let [typed, known] = [typed, known].map(|it| it.trim_start_matches('-').to_lowercase());
+    nearest(&typed, [known.as_str()]).is_some() || 3 <= typed.len() && known.starts_with(&typed)
 }
 
 fn unknown(argument: &str) -> String {
@@ -202,8 +217,12 @@ fn suggestion(error: &clap::Error) -> Option<String> {
         ErrorKind::UnknownArgument if ["both", "only", "off"].contains(&argument.as_str()) => {
             Some(format!("--tls={argument}"))
         }
-        ErrorKind::UnknownArgument => context_values(error, ContextKind::SuggestedArg).pop(),
-        ErrorKind::InvalidValue => context_values(error, ContextKind::SuggestedValue).pop(),
+        ErrorKind::UnknownArgument => context_values(error, ContextKind::SuggestedArg)
+            .pop()
+            .filter(|flag| is_close(argument_name(&argument), flag)),
+        ErrorKind::InvalidValue => context_values(error, ContextKind::SuggestedValue)
+            .pop()
+            .filter(|value| is_close(&context_value(error, ContextKind::InvalidValue), value)),
         _ => None,
     }
 }
@@ -236,17 +255,19 @@ fn context_values(error: &clap::Error, kind: ContextKind) -> Vec<String> {
 }
 
 /// Points to `znode` if one of zkCli's commands was typed as a verb or as a four-letter word.
-fn znode_hint(error: &clap::Error, verb: Option<&str>) -> Option<String> {
+fn znode_hint(error: &clap::Error, verb: &str) -> Option<String> {
     let typed = match error.kind() {
-        ErrorKind::InvalidSubcommand => context_value(error, ContextKind::InvalidSubcommand),
+        ErrorKind::InvalidSubcommand if verb.is_empty() => {
+            context_value(error, ContextKind::InvalidSubcommand)
+        }
         ErrorKind::ValueValidation
-            if verb == Some("exec")
+            if verb == "exec"
                 && argument_name(&context_value(error, ContextKind::InvalidArg)) == "WORD" =>
         {
             context_value(error, ContextKind::InvalidValue)
         }
         ErrorKind::UnknownArgument | ErrorKind::ValueValidation
-            if verb == Some("delete")
+            if verb == "delete"
                 && [ContextKind::InvalidArg, ContextKind::InvalidValue]
                     .into_iter()
                     .any(|it| context_value(error, it).starts_with('/')) =>

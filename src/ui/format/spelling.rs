@@ -2,12 +2,13 @@
 
 use strsim::osa_distance;
 
-/// Returns the closest candidate, if its edit distance is at most a third of the word's length.
+/// Returns the closest candidate, if its edit distance is at most a third of the word's length,
+/// rounded to the nearest number. One edit is always close enough.
 pub(crate) fn nearest<'a>(
     word: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
-    let most = word.chars().count().div_ceil(3);
+    let most = ((word.chars().count() + 1) / 3).max(1);
     candidates
         .into_iter()
         .map(|candidate| (osa_distance(word, candidate), candidate))

@@ -142,28 +142,12 @@ impl fmt::Display for Word {
     }
 }
 
-/// Returns the word most similar to `text`, if at least two letters match.
+/// Returns the word most similar to `text`, if at most about a third of the letters differ.
 fn nearest(text: &str) -> Option<Word> {
     let text = text.to_ascii_lowercase();
-    let alike = |word: Word| {
-        let in_place = word
-            .as_str()
-            .bytes()
-            .zip(text.bytes())
-            .filter(|(a, b)| a == b)
-            .count();
-        let present = word
-            .as_str()
-            .chars()
-            .filter(|&letter| text.contains(letter))
-            .count();
-        in_place.max(present.saturating_sub(1))
-    };
-    let best = Word::ALL
-        .into_iter()
-        .rev()
-        .max_by_key(|&word| alike(word))?;
-    (2 <= alike(best)).then_some(best)
+    let distance = |word: &Word| strsim::osa_distance(word.as_str(), &text);
+    let best = Word::ALL.into_iter().min_by_key(distance)?;
+    (distance(&best) <= (text.chars().count() + 1) / 3).then_some(best)
 }
 
 fn suggestion(nearest: Option<Word>) -> String {

@@ -7,7 +7,7 @@ async fn words() {
     refused(&[
         ("exec zk rouk", r#"error: unknown four-letter word "rouk" (did you mean ruok?); the words are ruok, srvr, stat, mntr, conf, cons, envi, isro, dirs, dump, hash, wchs, wchc, wchp, srst, crst"#),
         ("exec zk RUOK", r#"error: unknown four-letter word "RUOK" (did you mean ruok?); the words are ruok, srvr, stat, mntr, conf, cons, envi, isro, dirs, dump, hash, wchs, wchc, wchp, srst, crst"#),
-        ("exec zk stmk", r#"error: unknown four-letter word "stmk" (did you mean stat?); the words are ruok, srvr, stat, mntr, conf, cons, envi, isro, dirs, dump, hash, wchs, wchc, wchp, srst, crst"#),
+        ("exec zk stmk", r#"error: unknown four-letter word "stmk"; the words are ruok, srvr, stat, mntr, conf, cons, envi, isro, dirs, dump, hash, wchs, wchc, wchp, srst, crst"#),
         ("exec zk ''", r#"error: unknown four-letter word ""; the words are ruok, srvr, stat, mntr, conf, cons, envi, isro, dirs, dump, hash, wchs, wchc, wchp, srst, crst"#),
         ("exec zk srvr rm", r#"error: unknown four-letter word "rm"; the words are ruok, srvr, stat, mntr, conf, cons, envi, isro, dirs, dump, hash, wchs, wchc, wchp, srst, crst
 hint: for znodes: kubectl zk znode rm NAME PATH"#),
