@@ -22,15 +22,15 @@ const VERB_SYNONYMS: [(&str, &str); 2] = [("remove", "delete"), ("upgrade", "upd
 const MISPLACED_FLAGS: [(&str, &str); 5] = [
     (
         "--replicas",
-        "kubectl zk scale changes the number of voters",
+        "to change the number of voters: kubectl zk scale NAME --replicas N",
     ),
     (
         "--observers",
-        "kubectl zk scale changes the number of observers",
+        "to change the number of observers: kubectl zk scale NAME --observers N",
     ),
     (
         "--storage-class",
-        "kubectl zk update changes it, with --replace-disks",
+        "to change it: kubectl zk update NAME --storage-class CLASS --replace-disks",
     ),
     ("--ephemeral", IMMUTABLE_HINT),
     ("--run-as-user", IMMUTABLE_HINT),

@@ -164,7 +164,7 @@ async fn not_found_with(
     match nearest(name.as_str(), names.iter().copied()) {
         Some(near) => error.hint(format!("did you mean {near}?")),
         None if names.is_empty() => {
-            error.hint("kubectl zk status -A shows the ensembles of all namespaces")
+            error.hint("to list the ensembles of all namespaces: kubectl zk status -A")
         }
         None => error.hint(format!("existing ensembles: {}", names.join(", "))),
     }

@@ -93,9 +93,14 @@ pub(super) fn parse(mut document: Value) -> Result<PodTemplate, Error> {
 
 fn single_document(mut documents: Vec<Value>) -> Result<Value, String> {
     match documents.len() {
-        0 => Err("it is empty; to remove a pod template, use kubectl zk update with --unset pod-template".to_owned()),
+        0 => Err(
+            "it is empty; to remove a pod template: kubectl zk update NAME --unset pod-template"
+                .to_owned(),
+        ),
         1 => Ok(documents.remove(0)),
-        count => Err(format!("it has {count} objects; keep only the one with the pod template, and create any others with kubectl apply")),
+        count => Err(format!(
+            "it has {count} objects; keep only the one with the pod template, and create any others with kubectl apply"
+        )),
     }
 }
 

@@ -235,7 +235,7 @@ async fn a_service_of_something_else() {
     });
     insta::assert_snapshot!(world.zk("connection-string shop").await.failed().stderr, @r#"
     error: ensemble "shop" not found in namespace "default"
-    hint: kubectl zk status -A shows the ensembles of all namespaces
+    hint: to list the ensembles of all namespaces: kubectl zk status -A
     "#);
 }
 

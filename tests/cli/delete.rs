@@ -170,7 +170,7 @@ async fn what_is_not_there() {
     "#);
     insta::assert_snapshot!(World::default().zk("delete zk --yes").await.failed().stderr, @r#"
     error: ensemble "zk" not found in namespace "default"
-    hint: kubectl zk status -A shows the ensembles of all namespaces
+    hint: to list the ensembles of all namespaces: kubectl zk status -A
     "#);
     world.zk("delete zk --yes").await.succeeded();
     insta::assert_snapshot!(world.zk("delete zk --yes").await.failed().stderr, @"

@@ -223,11 +223,11 @@ async fn what_is_not_there() {
     "#);
     insta::assert_snapshot!(World::default().zk("status zk").await.failed().stderr, @r#"
     error: ensemble "zk" not found in namespace "default"
-    hint: kubectl zk status -A shows the ensembles of all namespaces
+    hint: to list the ensembles of all namespaces: kubectl zk status -A
     "#);
     insta::assert_snapshot!(world.zk("status zk -n other").await.failed().stderr, @r#"
     error: ensemble "zk" not found in namespace "other"
-    hint: kubectl zk status -A shows the ensembles of all namespaces
+    hint: to list the ensembles of all namespaces: kubectl zk status -A
     "#);
 }
 

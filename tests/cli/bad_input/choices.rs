@@ -37,7 +37,7 @@ async fn together() {
         ("status zk --chunk-size 5", "error: NAME cannot be used with --chunk-size\nhint: see kubectl zk status --help"),
         ("exec zk ruok --id 1 --all", "error: --id cannot be used with --all\nhint: see kubectl zk exec --help"),
         ("replace zk", "error: required flag --id not set\nhint: see kubectl zk replace --help"),
-        ("update zk --replicas 5", "error: unknown flag: --replicas\nhint: kubectl zk scale changes the number of voters"),
+        ("update zk --replicas 5", "error: unknown flag: --replicas\nhint: to change the number of voters: kubectl zk scale NAME --replicas N"),
         ("update zk --storage-class fast", "error: required flag --replace-disks not set\nhint: a disk cannot change its class: add --replace-disks to move the servers to new disks, one at a time"),
         ("update zk --ephemeral", "error: unknown flag: --ephemeral\nhint: it is fixed at creation: create another ensemble under a different name"),
         ("update zk --run-as-user 5", "error: unknown flag: --run-as-user\nhint: it is fixed at creation: create another ensemble under a different name"),

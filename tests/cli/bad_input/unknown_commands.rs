@@ -38,7 +38,7 @@ async fn verbs_and_flags() {
         ),
         (
             "status --replicas 3",
-            "error: unknown flag: --replicas\nhint: kubectl zk scale changes the number of voters",
+            "error: unknown flag: --replicas\nhint: to change the number of voters: kubectl zk scale NAME --replicas N",
         ),
         (
             "status -x",

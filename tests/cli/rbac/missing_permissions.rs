@@ -50,10 +50,10 @@ async fn what_may_not_be_seen_is_not_said_to_be_absent() {
     insta::assert_snapshot!(said, @r#"
     error: ensemble "zk" not found in namespace "default"
     hint: not everything could be seen; these rights are missing: list services
-    hint: kubectl zk status -A shows the ensembles of all namespaces
+    hint: to list the ensembles of all namespaces: kubectl zk status -A
     error: ensemble "zk" not found in namespace "default"
     hint: not everything could be seen; these rights are missing: list services
-    hint: kubectl zk status -A shows the ensembles of all namespaces
+    hint: to list the ensembles of all namespaces: kubectl zk status -A
     Warning: not everything could be seen; these rights are missing: list services
     No resources found in default namespace.
     "#);
