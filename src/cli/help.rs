@@ -3,6 +3,7 @@
 use clap::Arg;
 use clap::ArgAction;
 use clap::Command;
+use clap::Id;
 
 use crate::rights::verb_spec::Group;
 use crate::verbs;
@@ -28,11 +29,16 @@ Examples:
 const OPTIONS: &str = "Use \"kubectl zk options\" for flags that every verb accepts.";
 
 /// Verbs that share flags with `create`, but keep the existing value when a flag is omitted.
-const VERBS_WITHOUT_DEFAULTS: [&str; 3] = ["update", "diff", "clone"];
+const VERBS_WITHOUT_DEFAULTS: [&str; 4] = ["update", "diff", "clone", "adopt"];
 
 /// Adds the help texts. `-h` and `--help` are identical, and only `options` lists the global flags.
 pub(crate) fn with_help(command: Command) -> Command {
     let verbs = verb_list(&command);
+    let create = command.find_subcommand("create").into_iter();
+    let of_create: Vec<Id> = create
+        .flat_map(Command::get_arguments)
+        .map(|flag| flag.get_id().clone())
+        .collect();
     command
         .mut_args(|flag| {
             let hidden = flag.is_hide_set() || flag.is_global_set();
@@ -47,7 +53,11 @@ pub(crate) fn with_help(command: Command) -> Command {
                     let hyphens = flag.is_allow_hyphen_values_set() || takes_a_number(&flag);
                     flag.allow_hyphen_values(hyphens)
                 });
-            let verb = if VERBS_WITHOUT_DEFAULTS.contains(&verb.get_name()) { verb.mut_args(without_default) } else { verb };
+            let verb = if VERBS_WITHOUT_DEFAULTS.contains(&verb.get_name()) {
+                verb.mut_args(|flag| without_default(flag, &of_create))
+            } else {
+                verb
+            };
             let examples = paragraph(verb.get_name());
             with_help_flag(verb).after_help(format!("{examples}{OPTIONS}"))
         })
@@ -72,12 +82,12 @@ fn with_help_flag(part: Command) -> Command {
         .after_help(OPTIONS)
 }
 
-/// Strips a trailing default, such as `[default: 8Gi]`, from a flag's help.
-fn without_default(flag: Arg) -> Arg {
+/// Strips a trailing default, such as `[default: 8Gi]`, from the help of a flag of `create`.
+fn without_default(flag: Arg, of_create: &[Id]) -> Arg {
     let help = flag.get_help().map(ToString::to_string);
     match help.as_deref().and_then(|it| it.rsplit_once(" [default: ")) {
-        Some((kept, _)) => flag.help(kept.to_owned()),
-        None => flag,
+        Some((kept, _)) if of_create.contains(flag.get_id()) => flag.help(kept.to_owned()),
+        _ => flag,
     }
 }
 

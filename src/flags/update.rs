@@ -97,7 +97,7 @@ pub struct UpdateFlags {
     /// Label that a node must have, KEY=VALUE (can be repeated)
     #[arg(long = "node-selector", value_name = "KEY=VALUE", value_parser = label, help_heading = "Scheduling options")]
     pub node_selector: Vec<Edit>,
-    /// Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)
+    /// Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)
     #[arg(long = "toleration", value_name = "TAINT", value_parser = toleration, help_heading = "Scheduling options")]
     pub tolerations: Vec<Toleration>,
     /// PriorityClass of the pods

@@ -110,10 +110,10 @@ pub(crate) struct CloneArgs {
     /// Name of the new ensemble
     #[arg(value_name = "NEW")]
     new: EnsembleName,
-    /// Namespace of the new ensemble; defaults to from -n, or from its context
+    /// Namespace of the new ensemble [default: that of -n, or of its context]
     #[arg(long, value_name = "NAME", value_parser = value_parsers::namespace)]
     to_namespace: Option<String>,
-    /// Kubeconfig context of the new ensemble; defaults to the source's context
+    /// Kubeconfig context of the new ensemble [default: the source's]
     #[arg(long, value_name = "NAME")]
     to_context: Option<String>,
     #[command(flatten)]
