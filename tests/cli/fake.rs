@@ -5,6 +5,7 @@ pub(crate) mod adoption;
 pub(crate) mod api_request;
 pub(crate) mod api_server;
 pub(crate) mod closed_port;
+pub(crate) mod command_lines;
 pub(crate) mod controllers;
 pub(crate) mod deletion;
 pub(crate) mod ensemble;
@@ -121,6 +122,7 @@ impl World {
     ) -> Outcome {
         trace::on();
         let words = words.iter().map(AsRef::as_ref);
+        let command = command_lines::command_of(words.clone());
         let cli = match Cli::read(std::iter::once("kubectl-zk").chain(words)) {
             Ok(cli) => cli,
             Err(stop) => {
@@ -133,7 +135,18 @@ impl World {
         let exit = cli
             .run(&ui, async |connection| Ok(self.cluster(&connection)))
             .await;
-        Outcome::new(exit, &capture)
+        let outcome = Outcome::new(exit, &capture);
+        let problems = command_lines::invalid_advice(command, &outcome.stdout, &outcome.stderr);
+        if !problems.is_empty() {
+            let log = std::env::temp_dir().join("kubectl-zk-hints.log");
+            let mut log = std::fs::File::options()
+                .create(true)
+                .append(true)
+                .open(log)
+                .unwrap();
+            std::io::Write::write_all(&mut log, format!("{problems:?}\n").as_bytes()).unwrap();
+        }
+        outcome
     }
 
     pub(crate) fn cluster(&self, connection: &Connection) -> Cluster {

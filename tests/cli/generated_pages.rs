@@ -11,6 +11,11 @@ use clap::Command;
 use kubectl_zk::cli::command;
 
 use crate::fake::World;
+use crate::fake::command_lines::runnable_commands;
+
+/// Ends every help text. A page needs it only once.
+const POINTER_TO_OPTIONS: &str =
+    "\n\nUse \"kubectl zk options\" for flags that every verb accepts.";
 
 /// Marks the end of a page's generated part.
 const END: &str = "<!-- Up to here written from the command line by `make docs`; what follows is written by hand. -->\n";
@@ -93,19 +98,30 @@ async fn a_page_for_each_verb() {
     for verb in command().get_subcommands() {
         let name = verb.get_name();
         let path = format!("docs/commands/{name}.md");
-        files.insert(format!("{name}.md"), head(name).await + &by_hand(&path));
+        files.insert(format!("{name}.md"), head(verb).await + &by_hand(&path));
     }
     assert_generated_dir("docs/commands", &files);
 }
 
-/// The generated part of a verb's page.
-async fn head(verb: &str) -> String {
+/// The generated part of a verb's page: its help, and that of each subcommand.
+async fn head(verb: &Command) -> String {
+    let mut text = section("#", verb.get_name()).await;
+    for (path, subcommand) in runnable_commands(verb) {
+        if !subcommand.is_hide_set() {
+            let help = section("##", &format!("{} {path}", verb.get_name())).await;
+            text += &help.replace(POINTER_TO_OPTIONS, "");
+        }
+    }
+    text + END
+}
+
+async fn section(level: &str, verb: &str) -> String {
     let help = World::default().zk(&format!("{verb} --help")).await;
     let help = &help.succeeded().stdout;
     let (about, usage) = help.split_once("\nUsage: ").unwrap();
     let about = about.trim().replace('<', "\\<");
     let usage = format!("Usage: {}", usage.trim_end());
-    format!("# kubectl zk {verb}\n\n{about}\n\n```text\n{usage}\n```\n\n{END}")
+    format!("{level} kubectl zk {verb}\n\n{about}\n\n```text\n{usage}\n```\n\n")
 }
 
 /// The part of a page after the generated one.

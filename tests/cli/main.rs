@@ -17,6 +17,7 @@ mod complete;
 mod completion_install;
 mod connection_string;
 mod control_characters;
+mod conventions;
 mod create;
 mod delete;
 mod exec;
