@@ -49,7 +49,7 @@ fn with_no_headers(command: Command) -> Command {
         Arg::new(NO_HEADERS)
             .long("no-headers")
             .action(ArgAction::SetTrue)
-            .help("Do not print table headers")
+            .help("Do not print the table's headers")
             .help_heading(None)
             .display_order(place),
     )

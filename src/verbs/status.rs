@@ -105,7 +105,7 @@ pub struct StatusArgs {
         value_name = "FORMAT"
     )]
     pub output: Format,
-    /// Do not print the header line
+    /// Do not print the table's headers
     #[arg(long)]
     pub no_headers: bool,
     /// Do not print the last log lines of servers that are not serving

@@ -17,7 +17,9 @@ use crate::conventions::assert_none;
 use crate::fake::Outcome;
 use crate::fake::World;
 use crate::fake::command_lines::command_of;
+use crate::fake::members::Members;
 use crate::fake::tree::Znode;
+use crate::preflight;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Effect {
@@ -88,10 +90,11 @@ impl Fixture {
                 .start_paused(true)
                 .build()
                 .unwrap(),
-            world: World::default(),
+            world: preflight::world(3),
             directory: tempfile::tempdir().unwrap(),
         };
         let run = |line| zk.ok(line).unwrap();
+        zk.world.servers.set_members(Members::new(3, 0, 1));
         zk.world
             .servers
             .tree(|tree| tree.add(["/zookeeper/quota", "/app/child"]));
@@ -102,10 +105,8 @@ impl Fixture {
                 run("backup zk -o DIR/zk.tgz");
                 let changed = run("export zk").replace("replicas: 3", "replicas: 5");
                 fs::write(zk.directory.path().join("zk.yaml"), changed).unwrap();
-                let class = json!({"metadata": {"name": "standard", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}, "provisioner": "example.com/disk"});
                 zk.world.api.store(|store| {
                     store.log = "started\n";
-                    store.put("storageclasses", "", class);
                     store.put(
                         "persistentvolumeclaims",
                         "default",
