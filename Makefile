@@ -66,7 +66,7 @@ screens: ## take the README's pictures on the test bed
 	hack/screens
 
 bench: build ## measure the plugin beside its baselines on the test bed
-	hack/bench
+	hack/bench/run
 
 # All targets are compiled in one run, and the suites that mostly wait run beside those that compute.
 test-suites:
@@ -98,4 +98,4 @@ soak-platforms:
 	hack/platforms
 
 soak-release: krew build
-	hack/bench million
+	hack/bench/run million

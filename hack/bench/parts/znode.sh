@@ -50,7 +50,7 @@ bench_znode_rm() {
     row "its peak memory" "$memory MB" "" "" "≤ 50 MB" "$memory" "<=" 50
 }
 
-# Both sides reach the API server through bench-delay.py. Listing one znode at a time would take over eight minutes, so that
+# Both sides reach the API server through bench/delay.py. Listing one znode at a time would take over eight minutes, so that
 # side is extrapolated from a sample.
 bench_znode_ls() {
     local i server output proxy forward port slow ours=() count serial ratio sample=200
@@ -58,7 +58,7 @@ bench_znode_ls() {
     inside fill /listed 10000 50
     server=$(kubectl config view --minify --output 'jsonpath={.clusters[0].cluster.server}')
     [[ $server == https://127.0.0.1:* ]] || die "$server is not the test bed's API server"
-    exec {output}< <(exec timeout 300 hack/bench-delay.py "${server##*:}" 50)
+    exec {output}< <(exec timeout 300 hack/bench/delay.py "${server##*:}" 50)
     proxy=$!
     read -r -u "$output" port
     slow=--server=https://127.0.0.1:$port
@@ -70,7 +70,7 @@ bench_znode_ls() {
     exec {output}< <(exec timeout 120 kubectl "$slow" port-forward bench-server-1-0 --namespace "$space" --address 127.0.0.1 :2181 2>/dev/null)
     forward=$!
     IFS=': ' read -r -u "$output" _ _ _ port _
-    serial=$(hack/bench-data.py serial 127.0.0.1 "$port" /listed/0 "$sample")
+    serial=$(hack/bench/data.py serial 127.0.0.1 "$port" /listed/0 "$sample")
     kill "$forward" "$proxy"
     ours=("$(median "${ours[@]}")") serial=$((serial * count))
     ratio=$(scaled "$serial" "${ours[0]}" 1)

@@ -13,7 +13,7 @@
 
 mod ensembles;
 #[expect(dead_code, reason = "only the tests use all of the fake cluster")]
-#[path = "../../tests/cli"]
+#[path = "../../../tests/cli"]
 mod cli_tests {
     pub(crate) mod fake;
 }

@@ -17,7 +17,7 @@ bench_logs() {
     took scale 5 >/dev/null
     work=$(mktemp -d)
     /usr/bin/time --quiet --format %M --output "$work/memory" timeout 30 \
-        "$plugin" logs bench --namespace "$space" --follow --grep chatter --output json | hack/bench-data.py logs >"$work/seen" &
+        "$plugin" logs bench --namespace "$space" --follow --grep chatter --output json | hack/bench/data.py logs >"$work/seen" &
     for id in 1 2 3 4 5; do chatter "$id" & done
     wait
     read -r count disorder delay <"$work/seen"
@@ -29,11 +29,11 @@ bench_logs() {
     took remove >/dev/null
 }
 
-# inside WHAT ARGUMENT...: bench-data.py at server 1, from the cluster's network.
+# inside WHAT ARGUMENT...: bench/data.py at server 1, from the cluster's network.
 inside() {
     local address
     address=$(kubectl get pod bench-server-1-0 --namespace "$space" --output "jsonpath={.status.podIP}")
-    testbed/testbed in hack/bench-data.py "$1" "$address" 2181 "${@:2}"
+    testbed/testbed in hack/bench/data.py "$1" "$address" 2181 "${@:2}"
 }
 backup() { "$plugin" backup bench --namespace "$space" --file "$1" --quiet; }
 upload() { kubectl exec --stdin bench-server-1-0 --namespace "$space" -- sh -c 'cat >/data/upload && sync /data/upload' <"$1"; }
@@ -45,10 +45,10 @@ bench_copy() {
     exec {said}< <(exec timeout 900 kubectl port-forward "bench-server-$(leader_of)-0" --namespace "$space" --address 127.0.0.1 :2181 :2888 2>/dev/null)
     forward=$!
     while ((${#ports[@]} < 2)) && IFS=': ' read -r -u "$said" _ _ _ i _; do ports+=("$i"); done
-    walk=$(took hack/bench-data.py walk 127.0.0.1 "${ports[0]}")
+    walk=$(took hack/bench/data.py walk 127.0.0.1 "${ports[0]}")
     for ((i = 0; i < 5; i++)); do
         ours+=("$(took backup "$1")")
-        raws+=("$(took hack/bench-data.py raw 127.0.0.1 "${ports[1]}")")
+        raws+=("$(took hack/bench/data.py raw 127.0.0.1 "${ports[1]}")")
     done
     ours=("$(median "${ours[@]}")") raws=("$(median "${raws[@]}")")
     ratio=$(scaled "${ours[0]}" "${raws[0]}" 2)
@@ -60,7 +60,7 @@ bench_copy() {
     for ((i = 0; i < rounds; i++)); do
         calms+=("$(inside write 10)")
         ours+=("$(inside write 10 & sleep 3 && backup "$1" && wait)")
-        raws+=("$(inside write 10 & sleep 3 && hack/bench-data.py raw 127.0.0.1 "${ports[1]}" && wait)")
+        raws+=("$(inside write 10 & sleep 3 && hack/bench/data.py raw 127.0.0.1 "${ports[1]}" && wait)")
     done
     kill "$forward"
     say "99th percentiles without a backup: ${calms[*]}; with one: ${ours[*]}; with a raw read: ${raws[*]}"
@@ -120,7 +120,7 @@ peak() {
 bench_reader() {
     local work cost format
     work=$(mktemp -d)
-    hack/bench-data.py txnlog "$work/log.1" 1000000
+    hack/bench/data.py txnlog "$work/log.1" 1000000
     cost=$(peak backup verify "$work")
     row "\`backup verify\` of a log of $(scaled "$(stat --format %s "$work/log.1")" 1000000 0) MB" "${cost% *} s, ${cost#* } MB" "" "" "≤ 400 MB" "${cost#* }" "<=" 400
     peak backup bench --from "$work" --file "$work/zk.tgz" >/dev/null

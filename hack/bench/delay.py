@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""bench-delay.py PORT MILLISECONDS: a slow link to the test bed's API server, which listens on 127.0.0.1 at PORT.
+"""bench/delay.py PORT MILLISECONDS: a slow link to the test bed's API server, which listens on 127.0.0.1 at PORT.
 
 Listens on a free port of 127.0.0.1 and prints it. Adds MILLISECONDS to every round trip, half in each direction, and does
 not limit the bandwidth.
