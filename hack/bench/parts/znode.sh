@@ -1,106 +1,74 @@
-# shellcheck shell=bash disable=SC2154
-# Sourced by bench: `znode` beside zkCli in a server's pod, and beside `backup`. It leaves no ensemble behind.
+# shellcheck shell=bash disable=SC2016,SC2154
+# Compares `znode` with zkCli.sh in a server's pod, and with `backup`.
 
-# znode VERB ARGUMENT...
-znode() { "$plugin" znode "$1" bench "${@:2}" --namespace "$space"; }
-zkcli() { kubectl exec bench-server-1-0 --namespace "$space" -- zkCli.sh "$@"; }
+zkcli() { kube exec bench-server-1-0 -- zkCli.sh "$@"; }
+znode_get() { zk znode get bench /value; }
+zkcli_get() { zkcli get /value; }
+
+part_znode() {
+    need_ensemble
+    quietly zk znode create bench /value text
+    alternate znode_get zkcli_get
+    row ms znode_get '`znode get`' zkcli_get '`zkCli.sh get` in a pod'
+}
 
 # assert_deleted NAME: a deletion that gave up early must not count as a fast one.
 assert_deleted() {
     local names
-    names=$(znode ls /)
+    names=$(zk znode ls bench /)
     ! grep --quiet --line-regexp "$1" <<<"$names" || die "/$1 was not deleted"
 }
 
-bench_znode_get() {
-    local i ours=() theirs=() ratio
-    say "znode get, $rounds times"
-    took znode create /value text >/dev/null
-    took znode get /value >/dev/null
-    took zkcli get /value >/dev/null
-    for ((i = 0; i < rounds; i++)); do
-        ours+=("$(took znode get /value)")
-        theirs+=("$(took zkcli get /value)")
+part_znode_rm() {
+    local round
+    need_ensemble
+    for ((round = 0; round < rounds; round++)); do
+        client fill /old 100000 50
+        profile rm znode rm bench /old -r --yes
+        assert_deleted old
+        client fill /old 100000 50
+        timed deleteall zkcli deleteall /old
+        assert_deleted old
     done
-    ours=("$(median "${ours[@]}")") theirs=("$(median "${theirs[@]}")")
-    ratio=$(scaled "${theirs[0]}" "${ours[0]}" 1)
-    row "\`znode get\`" "$(scaled "${ours[0]}" 1000 0) ms" "\`kubectl exec POD -- zkCli.sh get\`: $(scaled "${theirs[0]}" 1000 0) ms" \
-        "$ratio times faster" "≥ 20" "$ratio" ">=" 20
+    row s rm '`znode rm -r` of 100,000 znodes' deleteall '`zkCli.sh deleteall` in a pod'
+    row MB rm-memory 'Peak memory of `znode rm -r`'
+    delete
 }
 
-bench_znode_rm() {
-    local i cost ours=() theirs=() memory=0 ratio
-    say "znode rm -r, 3 times"
-    for ((i = 0; i < 3; i++)); do
-        inside fill /old 100000 50
-        cost=$(peak znode rm bench /old -r --yes)
-        assert_deleted old
-        ours+=("${cost% *}")
-        memory=$((${cost#* } > memory ? ${cost#* } : memory))
-        inside fill /old 100000 50
-        cost=$(took zkcli deleteall /old)
-        assert_deleted old
-        theirs+=("$(scaled "$cost" 1000000 2)")
-    done
-    say "seconds of rm -r: ${ours[*]}; of deleteall: ${theirs[*]}"
-    ours=("$(median "${ours[@]}")") theirs=("$(median "${theirs[@]}")")
-    ratio=$(scaled "${ours[0]}" "${theirs[0]}" 2)
-    row "\`znode rm -r\` of 100,000 znodes" "${ours[0]} s" "\`kubectl exec POD -- zkCli.sh deleteall\`: ${theirs[0]} s" \
-        "$ratio times it" "≤ 1" "$ratio" "<=" 1
-    row "its peak memory" "$memory MB" "" "" "≤ 50 MB" "$memory" "<=" 50
-}
-
-# Both sides reach the API server through bench/delay.py. Listing one znode at a time would take over eight minutes, so that
-# side is extrapolated from a sample.
-bench_znode_ls() {
-    local i server output proxy forward port slow ours=() count serial ratio sample=200
-    say "znode ls -R over a slow link"
-    inside fill /listed 10000 50
+# Both sides reach the API server through delay.py. Listing one znode at a time would take over eight minutes, so the
+# baseline is extrapolated from a sample.
+part_znode_ls() {
+    local round server output port slow count microseconds sample=200
+    need_ensemble
+    client fill /listed 10000 50
     server=$(kubectl config view --minify --output 'jsonpath={.clusters[0].cluster.server}')
     [[ $server == https://127.0.0.1:* ]] || die "$server is not the test bed's API server"
     exec {output}< <(exec timeout 300 hack/bench/delay.py "${server##*:}" 50)
-    proxy=$!
+    pids=($!)
+    trap 'kill "${pids[@]}" 2>/dev/null || :' EXIT
     read -r -u "$output" port
     slow=--server=https://127.0.0.1:$port
-    count=$(znode ls /listed -R "$slow" | wc --lines)
+    count=$(zk znode ls bench /listed -R "$slow" | wc --lines)
     ((count >= 10000)) || die "ls -R printed only $count znodes"
-    for ((i = 0; i < 3; i++)); do
-        ours+=("$(took znode ls /listed -R "$slow")")
-    done
-    exec {output}< <(exec timeout 120 kubectl "$slow" port-forward bench-server-1-0 --namespace "$space" --address 127.0.0.1 :2181 2>/dev/null)
-    forward=$!
+    for ((round = 0; round < rounds; round++)); do timed ls zk znode ls bench /listed -R "$slow"; done
+    exec {output}< <(exec timeout 120 kubectl "$slow" port-forward bench-server-1-0 --namespace "$namespace" --address 127.0.0.1 :2181 2>/dev/null)
+    pids+=($!)
     IFS=': ' read -r -u "$output" _ _ _ port _
-    serial=$(hack/bench/data.py serial 127.0.0.1 "$port" /listed/0 "$sample")
-    kill "$forward" "$proxy"
-    ours=("$(median "${ours[@]}")") serial=$((serial * count))
-    ratio=$(scaled "$serial" "${ours[0]}" 1)
-    row "\`znode ls -R\` of 10,000 znodes, with 50 ms added to each round trip" "$(seconds "${ours[0]}")" \
-        "one request at a time, extrapolated from $sample requests: $(scaled "$serial" 1000000 0) s" "$ratio times faster" "≥ 50" "$ratio" ">=" 50
+    microseconds=$(hack/bench/data.py serial 127.0.0.1 "$port" /listed/0 "$sample")
+    record serial echo "$((microseconds * count))e-6"
+    row s ls '`znode ls -R` of 10,000 znodes, with 50 ms added to each round trip' serial "One request at a time, extrapolated from $sample"
+    delete
 }
 
-bench_znode_du() {
-    local i work ours=() backups=() ratio
-    say "znode du of a million znodes"
-    work=$(mktemp -d)
-    took remove >/dev/null
-    took "$plugin" create bench --namespace "$space" --replicas 1 --storage 8Gi --memory 4Gi --jvm-flags "$classes" >/dev/null
-    inside fill /small 1000000 50
-    took backup "$work/zk.tgz" >/dev/null
-    for ((i = 0; i < 3; i++)); do
-        ours+=("$(took znode du /)")
-        backups+=("$(took backup "$work/zk.tgz")")
+part_znode_du() {
+    local round
+    recreate --replicas 1 --memory 4Gi
+    client fill /small 1000000 50
+    quietly backup
+    for ((round = 0; round < rounds; round++)); do
+        timed du zk znode du bench /
+        timed backup backup
     done
-    ours=("$(median "${ours[@]}")") backups=("$(median "${backups[@]}")")
-    ratio=$(scaled "${ours[0]}" "${backups[0]}" 2)
-    row "\`znode du\` of a million znodes" "$(seconds "${ours[0]}")" "\`backup\`: $(seconds "${backups[0]}")" "$ratio times it" "≤ 1.5" "$ratio" "<=" 1.5
-    rm -r "$work"
-}
-
-bench_znode() {
-    took remove_plain >/dev/null
-    bench_znode_get
-    bench_znode_rm
-    bench_znode_ls
-    bench_znode_du
-    took remove >/dev/null
+    row s du '`znode du` of a million znodes' backup '`backup`'
+    delete
 }
