@@ -62,13 +62,13 @@ chaos: ## change an ensemble at random under writers and injected faults [MINUTE
 docs: ## generate the permissions, JSON schemas, command pages, man pages and completion scripts
 	UPDATE=1 cargo test --quiet --locked --test cli page
 
-screens: ## take the README's pictures on the test bed
+screens: ## take the README's screenshots on the test bed
 	hack/screens
 
-bench: build ## measure the plugin beside its baselines on the test bed
-	hack/bench/run
+bench: build ## compare the plugin with its baselines on the test bed [PARTS="status create"] [ROUNDS=3]
+	hack/bench/run $(PARTS)
 
-# All targets are compiled in one run, and the suites that mostly wait run beside those that compute.
+# All targets are compiled in one run, and the I/O-bound and CPU-bound suites run in parallel.
 test-suites:
 	hack/packages
 	cargo test --locked --no-run --all-targets

@@ -8,7 +8,7 @@
 #![expect(
     clippy::unwrap_used,
     clippy::print_stdout,
-    reason = "a measurement fails by it"
+    reason = "a benchmark prints its result and panics on errors"
 )]
 
 mod status_requests;
@@ -31,14 +31,14 @@ use tower::ServiceBuilder;
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() {
-    let words: Vec<String> = std::env::args().skip(1).collect();
+    let args: Vec<String> = std::env::args().skip(1).collect();
     let client = client().await;
-    let pods: Api<Pod> = Api::namespaced(client.clone(), &words[0]);
-    let names = names(&pods, &words[1]);
-    if let Some(leader) = words.get(2) {
+    let pods: Api<Pod> = Api::namespaced(client.clone(), &args[0]);
+    let names = names(&pods, &args[1]);
+    if let Some(leader) = args.get(2) {
         let servers =
-            async { status_requests::servers(&client, &words[0], &names.await, leader).await };
-        futures::join!(servers, status_requests::objects(&client, &words[0]));
+            async { status_requests::servers(&client, &args[0], &names.await, leader).await };
+        futures::join!(servers, status_requests::objects(&client, &args[0]));
         return;
     }
     let modes = join_all(names.await.into_iter().map(|pod| mode(&pods, pod))).await;
@@ -74,16 +74,16 @@ async fn mode(pods: &Api<Pod>, pod: String) -> String {
     let mut forward = pods.portforward(&pod, &[2181]).await.unwrap();
     let mut stream = forward.take_stream(2181).unwrap();
     stream.write_all(b"srvr").await.unwrap();
-    let mut said = Vec::new();
+    let mut response = Vec::new();
     loop {
-        let text = String::from_utf8_lossy(&said);
+        let text = String::from_utf8_lossy(&response);
         // EOF arrives late over a port-forward, so stop at the response's last line.
         if text.contains("Node count: ") && text.ends_with('\n') {
             let line = text.lines().find(|line| line.starts_with("Mode: "));
             return format!("{pod} {}", line.unwrap());
         }
         assert_ne!(
-            stream.read_buf(&mut said).await.unwrap(),
+            stream.read_buf(&mut response).await.unwrap(),
             0,
             "closed too early"
         );

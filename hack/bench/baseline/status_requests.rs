@@ -54,14 +54,14 @@ async fn ask(client: &Client, namespace: &str, pod: &str, words: &[(&str, &str)]
         socket.feed(message).await.unwrap();
     }
     socket.flush().await.unwrap();
-    let mut said = vec![String::new(); words.len()];
-    while !said
+    let mut responses = vec![String::new(); words.len()];
+    while !responses
         .iter()
         .zip(words)
-        .all(|(said, (_, end))| said.contains(end))
+        .all(|(response, (_, end))| response.contains(end))
     {
         let message = socket.next().await.unwrap().unwrap().into_data();
-        said[usize::from(message[0] / 2)] += &String::from_utf8_lossy(&message[1..]);
+        responses[usize::from(message[0] / 2)] += &String::from_utf8_lossy(&message[1..]);
     }
 }
 

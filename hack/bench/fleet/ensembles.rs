@@ -13,7 +13,7 @@ use crate::replay;
 const SERVERS: u8 = 5;
 
 /// Ensembles per namespace.
-const TOGETHER: usize = 10;
+const PER_NAMESPACE: usize = 10;
 
 /// Creates the ensembles, and saves every response that `status -A` needs in `answers`.
 #[tokio::main(flavor = "current_thread")]
@@ -23,7 +23,7 @@ pub(crate) async fn record(ensembles: usize, answers: &Path) {
         ..World::default()
     };
     for number in 0..ensembles {
-        let (name, namespace) = (name(number), number / TOGETHER);
+        let (name, namespace) = (name(number), number / PER_NAMESPACE);
         let line = format!("create {name} --replicas {SERVERS} -q -n team-{namespace}");
         world.zk(&line).await.succeeded();
     }
@@ -36,15 +36,15 @@ pub(crate) async fn record(ensembles: usize, answers: &Path) {
 
 /// The fake servers of the ensembles. Server 2 of each is the leader.
 pub(crate) fn servers(ensembles: usize) -> FakeServers {
-    let zoo = FakeServers::default();
+    let servers = FakeServers::default();
     for name in (0..ensembles).map(name) {
         for id in 1..=SERVERS {
-            zoo.change(&format!("{name}-server-{id}-0"), |server| {
+            servers.change(&format!("{name}-server-{id}-0"), |server| {
                 *server = Server::new(id == 2, SERVERS);
             });
         }
     }
-    zoo
+    servers
 }
 
 fn name(number: usize) -> String {

@@ -8,7 +8,7 @@
 #![expect(
     clippy::unwrap_used,
     clippy::panic,
-    reason = "a measurement fails by it"
+    reason = "a benchmark panics on errors"
 )]
 
 mod ensembles;
@@ -37,15 +37,15 @@ const FORMATS: [&str; 2] = ["table", "json"];
 const ROUNDS: usize = 5;
 
 fn main() {
-    let words: Vec<String> = std::env::args().skip(1).collect();
-    let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    match words[..] {
-        ["world", ensembles, answers] => {
+    let args: Vec<String> = std::env::args().skip(1).collect();
+    let args: Vec<&str> = args.iter().map(String::as_str).collect();
+    match args[..] {
+        ["record", ensembles, answers] => {
             ensembles::record(ensembles.parse().unwrap(), answers.as_ref());
         }
         ["status", ensembles, answers, format] => {
             let ensembles = ensembles.parse().unwrap();
-            say(&measure::status(ensembles, answers.as_ref(), format).to_string());
+            print_line(&measure::status(ensembles, answers.as_ref(), format).to_string());
         }
         _ => SIZES.into_iter().for_each(rows),
     }
@@ -54,12 +54,12 @@ fn main() {
 /// Prints the rows of one number of ensembles.
 fn rows(ensembles: usize) {
     let answers = tempfile::tempdir().unwrap();
-    let (number, place) = (ensembles.to_string(), answers.path());
-    alone(&["world", &number], place, &[]);
+    let (number, directory) = (ensembles.to_string(), answers.path());
+    run_child(&["record", &number], directory, &[]);
     for format in FORMATS {
-        let rounds = (0..ROUNDS).map(|_| alone(&["status", &number], place, &[format]));
+        let rounds = (0..ROUNDS).map(|_| run_child(&["status", &number], directory, &[format]));
         let measured: Vec<Measured> = rounds.map(|line| Measured::read(&line)).collect();
-        say(&format!(
+        print_line(&format!(
             "{ensembles} {format} {}",
             Measured::median(&measured)
         ));
@@ -67,16 +67,16 @@ fn rows(ensembles: usize) {
 }
 
 /// Runs this program in a child process and returns its output.
-fn alone(before: &[&str], place: &Path, after: &[&str]) -> String {
+fn run_child(before: &[&str], directory: &Path, after: &[&str]) -> String {
     let mut command = Command::new(std::env::current_exe().unwrap());
-    let output = command.args(before).arg(place).args(after).output();
+    let output = command.args(before).arg(directory).args(after).output();
     let output = output.unwrap();
-    let said = String::from_utf8_lossy(&output.stderr);
-    assert!(output.status.success(), "{before:?} {after:?}: {said}");
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success(), "{before:?} {after:?}: {stderr}");
     String::from_utf8(output.stdout).unwrap()
 }
 
-fn say(line: &str) {
+fn print_line(line: &str) {
     let mut stdout = std::io::stdout();
     writeln!(stdout, "{line}").unwrap();
 }

@@ -15,7 +15,7 @@ use crate::ensembles;
 use crate::replay;
 
 /// The number of runs per process.
-const TIMES: u8 = 9;
+const RUNS: u8 = 9;
 
 /// The cost of a command.
 #[derive(Clone, Copy)]
@@ -35,16 +35,16 @@ pub(crate) struct Measured {
 pub(crate) async fn status(ensembles: usize, answers: &Path, format: &str) -> Measured {
     let api = replay::player(answers.to_owned());
     let cluster = replay::cluster(api, ensembles::servers(ensembles));
-    let (before, cpu) = (memory(), processor());
+    let (before, cpu) = (peak_memory(), cpu_time());
     let mut times = vec![timed(&cluster, ensembles, format).await];
-    let peak = memory();
-    for _ in 1..TIMES {
+    let peak = peak_memory();
+    for _ in 1..RUNS {
         times.push(timed(&cluster, ensembles, format).await);
     }
     times.sort_by(f64::total_cmp);
     Measured {
         time: times[times.len() / 2],
-        cpu: (processor() - cpu) / f64::from(TIMES),
+        cpu: (cpu_time() - cpu) / f64::from(RUNS),
         memory: peak,
         before,
     }
@@ -117,7 +117,7 @@ impl fmt::Display for Measured {
 }
 
 /// The peak memory of this process so far, in MB.
-fn memory() -> f64 {
+fn peak_memory() -> f64 {
     let status = fs::read_to_string("/proc/self/status").unwrap();
     let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
     let kib: f64 = line
@@ -130,7 +130,7 @@ fn memory() -> f64 {
 }
 
 /// The CPU time of this process so far, in milliseconds. The kernel counts in steps of 10 ms.
-fn processor() -> f64 {
+fn cpu_time() -> f64 {
     let stat = fs::read_to_string("/proc/self/stat").unwrap();
     let (_, fields) = stat.rsplit_once(") ").unwrap();
     let ticks = fields.split(' ').skip(11).take(2);

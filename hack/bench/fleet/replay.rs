@@ -54,7 +54,7 @@ pub(crate) fn player(answers: PathBuf) -> Client {
 }
 
 /// The cluster behind a client, with these servers.
-pub(crate) fn cluster(client: Client, zoo: FakeServers) -> Cluster {
+pub(crate) fn cluster(client: Client, servers: FakeServers) -> Cluster {
     let connected = Connected {
         client,
         namespace: "default".to_owned(),
@@ -62,7 +62,7 @@ pub(crate) fn cluster(client: Client, zoo: FakeServers) -> Cluster {
         server: "https://api:6443".to_owned(),
         warnings: Warnings::default(),
     };
-    let dialer = move |_: &str| -> Arc<dyn Dial> { Arc::new(zoo.clone()) };
+    let dialer = move |_: &str| -> Arc<dyn Dial> { Arc::new(servers.clone()) };
     Cluster::with_dialer(connected, Arc::new(dialer))
 }
 
