@@ -30,9 +30,12 @@ pub use crate::cluster::server::stream::Unreachable;
 use std::fmt::Debug;
 use std::sync::Arc;
 use std::time::Duration;
+use std::time::SystemTime;
 
 use http::Request;
+use k8s_openapi::Metadata;
 use k8s_openapi::NamespaceResourceScope;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use kube::Api;
 use kube::Client;
 use kube::Resource;
@@ -46,6 +49,7 @@ use crate::cluster::server::probe_options::ProbeOptions;
 /// A statically typed, namespaced Kubernetes resource.
 pub(crate) trait Object:
     Resource<DynamicType = (), Scope = NamespaceResourceScope>
+    + Metadata<Ty = ObjectMeta>
     + Serialize
     + DeserializeOwned
     + Clone
@@ -55,6 +59,7 @@ pub(crate) trait Object:
 
 impl<K> Object for K where
     K: Resource<DynamicType = (), Scope = NamespaceResourceScope>
+        + Metadata<Ty = ObjectMeta>
         + Serialize
         + DeserializeOwned
         + Clone
@@ -142,7 +147,8 @@ impl Cluster {
 
     /// Returns the current Unix time in seconds.
     pub fn now(&self) -> i64 {
-        crate::cluster::observe::assemble::now()
+        let since = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default();
+        i64::try_from(since.as_secs()).unwrap_or(i64::MAX)
     }
 
     /// Like `now`, by the API server's clock. Certificates are dated and judged by it.

@@ -285,7 +285,7 @@ impl Cluster {
             let valid = name.parse::<EnsembleName>().ok()?;
             wanted(&namespace, &name).then(|| {
                 let part = parts.take(&namespace, &name);
-                assemble_ensemble(&part, &namespace, valid, probes)
+                assemble_ensemble(&part, &namespace, valid, probes, self.now())
             })
         };
         let mut ensembles: Vec<Observed> = known.into_iter().filter_map(join).collect();

@@ -6,6 +6,12 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 
+/// Returns the name, or its prefix if the API server has yet to generate it.
+pub(crate) fn object_name(metadata: &ObjectMeta) -> String {
+    let name = metadata.name.as_ref().or(metadata.generate_name.as_ref());
+    name.cloned().unwrap_or_default()
+}
+
 pub(crate) fn label<'a>(metadata: &'a ObjectMeta, key: &str) -> Option<&'a str> {
     metadata.labels.as_ref()?.get(key).map(String::as_str)
 }

@@ -15,7 +15,6 @@ use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::Api;
-use kube::Resource;
 use kube::ResourceExt as _;
 use kube::api::DeleteParams;
 use kube::api::ListParams;
@@ -218,7 +217,7 @@ pub(crate) fn ensemble_selector(name: &EnsembleName) -> ListParams {
     ListParams::default().labels(&format!("{by}={manager},{instance}={name}"))
 }
 
-pub(super) fn owned_object<K: Resource<DynamicType = ()>>(object: &K, kind: Kind) -> OwnedObject {
+pub(super) fn owned_object<K: Object>(object: &K, kind: Kind) -> OwnedObject {
     OwnedObject {
         kind,
         name: object.name_any(),

@@ -1,9 +1,7 @@
-//! Assembles the observation of one ensemble from object lists and probe results. Pure, except for
-//! reading the clock.
+//! Assembles the observation of one ensemble from object lists and probe results.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
-use std::time::SystemTime;
 
 use k8s_openapi::api::core::v1::ConfigMap;
 
@@ -48,12 +46,13 @@ pub(crate) fn ensemble_names(listed: &ObjectLists) -> BTreeSet<(String, String)>
     known.chain(manual_ensembles::names(listed)).collect()
 }
 
-/// Builds the observation of one ensemble.
+/// Builds the observation of one ensemble at the Unix time `now`.
 pub(crate) fn assemble_ensemble(
     listed: &ObjectLists,
     namespace: &str,
     name: EnsembleName,
     probes: &BTreeMap<String, Probe>,
+    now: i64,
 ) -> Observed {
     let wanted = name.to_string();
     let of_it = |about: &Metadata| {
@@ -71,7 +70,7 @@ pub(crate) fn assemble_ensemble(
     let budget = (listed.budgets.iter().flatten()).find(|it| of_it(&it.meta));
     let mut seen = Observed {
         namespace: namespace.to_owned(),
-        now: now(),
+        now,
         created: None,
         maker: None,
         intent: intent(named(name.intent()).flatten()),
@@ -334,12 +333,4 @@ pub(crate) fn intent(map: Option<&ConfigMap>) -> Intent {
             Err(error) => Intent::Unreadable(error.to_string()),
         },
     }
-}
-
-/// Returns the current Unix time in seconds.
-pub(crate) fn now() -> i64 {
-    let since = SystemTime::now()
-        .duration_since(SystemTime::UNIX_EPOCH)
-        .unwrap_or_default();
-    i64::try_from(since.as_secs()).unwrap_or(i64::MAX)
 }

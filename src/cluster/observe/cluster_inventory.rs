@@ -56,6 +56,7 @@ impl Cluster {
                     &namespace,
                     name,
                     &BTreeMap::new(),
+                    self.now(),
                 ))
             });
         Ok(named.collect())

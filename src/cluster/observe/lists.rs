@@ -126,7 +126,7 @@ impl Scope {
         labels: &str,
     ) -> Result<Vec<Summary<T>>, Fault>
     where
-        T::Object: Resource<Scope = k8s_openapi::NamespaceResourceScope>,
+        T::Object: Resource<DynamicType = (), Scope = k8s_openapi::NamespaceResourceScope>,
     {
         let found = list_summaries(&self.api(client), &self.labelled(labels)).await;
         let found = unless_forbidden(&mut Vec::new(), "", found)?;
@@ -136,7 +136,7 @@ impl Scope {
     /// Lists all objects of a kind. Returns `None` on any error.
     pub(crate) async fn all<T: Fact>(&self, client: &Client) -> Option<Vec<Summary<T>>>
     where
-        T::Object: Resource<Scope = k8s_openapi::NamespaceResourceScope>,
+        T::Object: Resource<DynamicType = (), Scope = k8s_openapi::NamespaceResourceScope>,
     {
         list_summaries(&self.api(client), &self.params()).await.ok()
     }

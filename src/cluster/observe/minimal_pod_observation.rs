@@ -91,7 +91,13 @@ impl Cluster {
             ..ObjectLists::default()
         };
         let key = (self.namespace.clone(), name.to_string());
-        let seen = assemble_ensemble(&listed, &self.namespace, name.clone(), &BTreeMap::new());
+        let seen = assemble_ensemble(
+            &listed,
+            &self.namespace,
+            name.clone(),
+            &BTreeMap::new(),
+            self.now(),
+        );
         let is_there = seen.members.values().any(|member| member.pod.is_some());
         (ensemble_names(&listed).contains(&key) && is_there).then_some(seen)
     }

@@ -8,8 +8,10 @@ pub(crate) mod scheduling;
 pub(crate) mod server_detection;
 pub(crate) mod stateful_set;
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
+use k8s_openapi::Metadata;
 use k8s_openapi::api::core::v1::ContainerState;
 use k8s_openapi::api::core::v1::ContainerStatus;
 use k8s_openapi::api::core::v1::Node;
@@ -29,12 +31,10 @@ use crate::ensemble::intent::labels;
 pub(crate) use crate::ensemble::object_fields::cluster_ip;
 pub(crate) use crate::ensemble::object_fields::is_ours;
 pub(crate) use crate::ensemble::object_fields::label;
+use crate::ensemble::object_fields::object_name;
 use crate::ensemble::observed;
 use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::trouble::exception::without_password;
-use kube::Resource;
-use kube::ResourceExt as _;
-use std::collections::BTreeMap;
 
 /// The label that holds the revision of a pod's template.
 const REVISION: &str = "controller-revision-hash";
@@ -267,13 +267,13 @@ pub(crate) fn peer_service(service: &Service) -> Option<(&str, ServerId)> {
 pub(crate) type Versions = BTreeMap<String, String>;
 
 /// Names an object as `-o name` does: `service/zk-client`, `statefulset.apps/zk-server-1`.
-pub(crate) fn qualified_name<K: Resource<DynamicType = ()>>(object: &K) -> String {
-    let kind = K::kind(&()).to_lowercase();
-    let kind = match K::group(&()) {
-        group if group.is_empty() => kind,
+pub(crate) fn qualified_name<K: Metadata<Ty = ObjectMeta>>(object: &K) -> String {
+    let kind = K::KIND.to_lowercase();
+    let kind = match K::GROUP {
+        "" => kind,
         group => format!("{kind}.{group}"),
     };
-    ObjectRef::new(&kind, &object.name_any()).to_string()
+    ObjectRef::new(&kind, &object_name(object.metadata())).to_string()
 }
 
 #[cfg(test)]

@@ -11,10 +11,8 @@ use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::ServicePort;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
-use kube::Resource;
-use kube::ResourceExt as _;
-use kube::core::ObjectMeta;
 use serde::Deserialize;
 use serde::Deserializer;
 use serde::de::DeserializeOwned;
@@ -31,6 +29,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::object_fields::object_name;
 use crate::ensemble::observed;
 use crate::ensemble::observed::EditScope;
 use crate::ensemble::observed::ExternalEdit;
@@ -83,7 +82,7 @@ pub(crate) struct Metadata {
 /// The kind-specific part of a summary.
 pub(crate) trait Fact: Clone + Debug {
     /// The resource that is summarised.
-    type Object: Resource<DynamicType = ()> + DeserializeOwned + Clone;
+    type Object: k8s_openapi::Metadata<Ty = ObjectMeta> + DeserializeOwned + Clone;
 
     /// Summarises an object.
     fn of(object: &Self::Object) -> Self;
@@ -156,16 +155,16 @@ impl<'de, T: Fact> Deserialize<'de> for Summary<T> {
 }
 
 impl Metadata {
-    fn of<K: Resource<DynamicType = ()>>(object: &K) -> Self {
-        let metadata = object.meta();
+    fn of<K: k8s_openapi::Metadata<Ty = ObjectMeta>>(object: &K) -> Self {
+        let metadata = object.metadata();
         let server = object_facts::server_id(metadata);
-        let workload = server.filter(|_| K::kind(&()) == "StatefulSet");
+        let workload = server.filter(|_| K::KIND == "StatefulSet");
         let fields = external_fields(metadata);
         let fields = fields.iter();
         let foreign = fields.map(|field| field.to_external_edit(qualified_name(object), workload));
         Self {
-            namespace: object.namespace().unwrap_or_default(),
-            name: object.name_any(),
+            namespace: metadata.namespace.clone().unwrap_or_default(),
+            name: object_name(metadata),
             instance: object_facts::label(metadata, labels::INSTANCE).map(str::to_owned),
             relabelled: None,
             server,
@@ -182,7 +181,7 @@ impl Fact for Pod {
 
     fn of(pod: &v1::Pod) -> Self {
         Self {
-            labels: pod.labels().clone(),
+            labels: pod.metadata.labels.clone().unwrap_or_default(),
             requests_cpu: requests_cpu(pod),
             facts: object_facts::pod(pod),
         }
@@ -213,7 +212,8 @@ impl Fact for Claim {
     type Object = PersistentVolumeClaim;
 
     fn of(claim: &PersistentVolumeClaim) -> Self {
-        let intent = claim.annotations().get(labels::INTENT);
+        let annotations = claim.metadata.annotations.as_ref();
+        let intent = annotations.and_then(|it| it.get(labels::INTENT));
         Self {
             has_intent: intent.is_some_and(|it| serde_json::from_str::<Ensemble>(it).is_ok()),
             facts: object_facts::claim(claim),
@@ -231,7 +231,7 @@ impl Fact for ConfigMap {
         let texts = texts.filter(|(key, _)| RETAINED_KEYS.contains(&key.as_str()));
         Self {
             metadata: ObjectMeta {
-                namespace: map.namespace(),
+                namespace: map.metadata.namespace.clone(),
                 annotations: map.metadata.annotations.clone(),
                 ..ObjectMeta::default()
             },

@@ -175,16 +175,13 @@ impl OwnershipCheck<'_> {
         object_facts::is_ours(object.meta(), self.name)
     }
 
-    fn record_all<'k, K: Resource<DynamicType = ()> + 'k>(
-        &mut self,
-        objects: impl Iterator<Item = &'k K>,
-    ) {
+    fn record_all<'k, K: Object + 'k>(&mut self, objects: impl Iterator<Item = &'k K>) {
         for object in objects {
             self.record(object);
         }
     }
 
-    fn record<K: Resource<DynamicType = ()>>(&mut self, object: &K) {
+    fn record<K: Object>(&mut self, object: &K) {
         if object.meta().deletion_timestamp.is_some() {
             self.terminating.push(qualified_name(object));
         }

@@ -190,10 +190,8 @@ impl Cluster {
         probe_options: ProbeOptions,
     ) -> Vec<Observed> {
         if probe_options.depth != Depth::Brief {
-            return grouping::ensembles(PodGroup::all(
-                self.probe_candidates(pods.to_vec(), probe_options).await,
-                sets,
-            ));
+            let asked = self.probe_candidates(pods.to_vec(), probe_options).await;
+            return grouping::ensembles(PodGroup::all(asked, sets), self.now());
         }
         let sparing = ProbeOptions {
             depth: Depth::Sparing,
@@ -203,7 +201,7 @@ impl Cluster {
             self.probe_candidates(pods.to_vec(), sparing).await,
         );
         asked.extend(self.probe_candidates(again, probe_options).await);
-        grouping::ensembles(PodGroup::all(asked, sets))
+        grouping::ensembles(PodGroup::all(asked, sets), self.now())
     }
 
     /// Observes the third-party ensemble with this name in the current namespace.

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
-use kube::ResourceExt as _;
 
 use crate::cluster::observe::inheritance::record::Remains;
 use crate::cluster::observe::inheritance::record::adopter;
@@ -23,6 +22,7 @@ use crate::ensemble::adoption::source::Source;
 use crate::ensemble::adoption::source::SourceWorkload;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::object_fields::object_name;
 use crate::ensemble::observed::inheritance::Inheritance;
 use crate::ensemble::observed::inheritance::InheritedRoute;
 use crate::ensemble::security::CLIENT;
@@ -52,7 +52,7 @@ pub(super) fn assess(
     let is_of_source = |it: &&StatefulSet| {
         source
             .workloads()
-            .contains(&SourceWorkload::StatefulSet(it.name_any()))
+            .contains(&SourceWorkload::StatefulSet(object_name(&it.metadata)))
     };
     let (sets, unrelated): (Vec<&StatefulSet>, Vec<&StatefulSet>) = remains
         .sets
@@ -82,7 +82,7 @@ pub(super) fn assess(
         is_source_started: owns_pods && !running.is_empty()
             || sets.iter().any(|it| starts_pods(it)),
         recreated: new_sets
-            .map(|it| format!("statefulset/{}", it.name_any()))
+            .map(|it| format!("statefulset/{}", object_name(&it.metadata)))
             .chain(deployments)
             .chain(new_services.map(|it| format!("service/{it}")))
             .collect(),
@@ -148,7 +148,7 @@ fn route(ensemble: &Ensemble, source: &Source, name: &str, remains: &Remains) ->
 /// Whether the Endpoints, which kube-dns reads, have only this address or could not be read.
 fn has_endpoints(remains: &Remains, service: &str, address: Option<&String>) -> bool {
     remains.endpoints.as_ref().is_none_or(|all| {
-        let own = all.iter().filter(|it| it.name_any() == service);
+        let own = all.iter().filter(|it| object_name(&it.metadata) == service);
         let subsets = own.flat_map(|it| it.subsets.iter().flatten());
         let mut found = subsets
             .flat_map(|it| it.addresses.iter().flatten())

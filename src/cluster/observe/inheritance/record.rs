@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
+use k8s_openapi::Metadata;
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::Endpoints;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
@@ -11,9 +12,8 @@ use k8s_openapi::api::core::v1::ServicePort;
 use k8s_openapi::api::discovery::v1::Endpoint;
 use k8s_openapi::api::discovery::v1::EndpointSlice;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
-use kube::Resource;
-use kube::ResourceExt;
 
 use crate::cluster::observe::object_facts;
 use crate::ensemble::Ensemble;
@@ -27,6 +27,7 @@ use crate::ensemble::adoption::source::SourceService;
 use crate::ensemble::adoption::source::SourceWorkload;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::object_fields::object_name;
 use crate::ensemble::security::CLIENT;
 use crate::manifest::adoption::dns_records::SERVICE_NAME;
 use crate::manifest::services::selects;
@@ -47,7 +48,9 @@ pub(super) struct Remains {
 
 impl Remains {
     pub(super) fn service(&self, name: &str) -> Option<&Service> {
-        self.services.iter().find(|it| it.name_any() == name)
+        self.services
+            .iter()
+            .find(|it| object_name(&it.metadata) == name)
     }
 
     /// Returns the DNS records that the plugin has published for a headless Service.
@@ -61,14 +64,15 @@ impl Remains {
 
     fn inherited_by(&self, name: &EnsembleName) -> Vec<&Service> {
         let is_inherited = |it: &&Service| {
-            adopter(*it) == Some(name.as_str()) && it.name_any() != name.inherited_service()
+            adopter(*it) == Some(name.as_str())
+                && object_name(&it.metadata) != name.inherited_service()
         };
         self.services.iter().filter(is_inherited).collect()
     }
 }
 
-pub(super) fn adopter(object: &impl Resource) -> Option<&str> {
-    object_facts::label(object.meta(), ADOPTED_BY)
+pub(super) fn adopter(object: &impl Metadata<Ty = ObjectMeta>) -> Option<&str> {
+    object_facts::label(object.metadata(), ADOPTED_BY)
 }
 
 pub(super) fn selector(service: &Service) -> Labels {
@@ -114,7 +118,7 @@ pub(super) fn current(ensemble: &Ensemble, remains: &Remains) -> Adoption {
     let old_pod = remains
         .sets
         .iter()
-        .find(|it| ensemble.adoption.is_none() && it.name_any() == record.source.name)
+        .find(|it| ensemble.adoption.is_none() && object_name(&it.metadata) == record.source.name)
         .and_then(pod_labels);
     let is_recreated = |it: &&Service| {
         adopter(*it).is_none()
@@ -136,7 +140,7 @@ pub(super) fn current(ensemble: &Ensemble, remains: &Remains) -> Adoption {
             }
         };
         services
-            .entry(live.name_any())
+            .entry(object_name(&live.metadata))
             .or_insert_with(|| SourceService {
                 targets: ports(live).map(|it| (it.port, target(it))).collect(),
                 ..SourceService::default()
@@ -177,17 +181,27 @@ fn recovered(name: &EnsembleName, remains: &Remains) -> Adoption {
     let services: Vec<String> = remains
         .inherited_by(name)
         .into_iter()
-        .map(ResourceExt::name_any)
+        .map(|it| object_name(&it.metadata))
         .collect();
     let records = services.iter().flat_map(|it| remains.records(it));
     let mut pods: BTreeSet<String> = records.filter_map(|it| it.hostname.clone()).collect();
-    let claims: BTreeSet<String> = remains.claims.iter().map(ResourceExt::name_any).collect();
+    let claims: BTreeSet<String> = remains
+        .claims
+        .iter()
+        .map(|it| object_name(&it.metadata))
+        .collect();
     let has_old_disk = |set: &StatefulSet| {
         let mut templates = set
             .spec
             .iter()
             .flat_map(|it| it.volume_claim_templates.iter().flatten());
-        templates.any(|it| claims.contains(&format!("{}-{}-0", it.name_any(), set.name_any())))
+        templates.any(|it| {
+            claims.contains(&format!(
+                "{}-{}-0",
+                object_name(&it.metadata),
+                object_name(&set.metadata)
+            ))
+        })
     };
     let labelled = remains
         .sets
@@ -201,13 +215,16 @@ fn recovered(name: &EnsembleName, remains: &Remains) -> Adoption {
             .map(|it| it.trim_end_matches("-headless").trim_end_matches("-client")),
     );
     let mut names = labelled
-        .map(ResourceExt::name_any)
+        .map(|it| object_name(&it.metadata))
         .chain(stems.map(str::to_owned));
     let source = names
         .find(|it| it != name.as_str())
         .unwrap_or_else(|| name.inherited_service());
 
-    let set = remains.sets.iter().find(|it| it.name_any() == source);
+    let set = remains
+        .sets
+        .iter()
+        .find(|it| object_name(&it.metadata) == source);
     let has_hostnames =
         !pods.is_empty() || services.iter().all(|it| remains.records(it).is_empty());
     if pods.is_empty() {

@@ -3,11 +3,12 @@
 
 use std::collections::BTreeSet;
 
+use k8s_openapi::Metadata;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ManagedFieldsEntry;
-use kube::core::ObjectMeta;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
+use serde::Serialize;
 use serde_json::Value;
 
-use crate::cluster::Object;
 use crate::cluster::observe::object_facts::externally_edited_fields::ExternalField;
 use crate::cluster::observe::object_facts::externally_edited_fields::Path;
 use crate::cluster::observe::object_facts::externally_edited_fields::entries;
@@ -21,12 +22,15 @@ use crate::ensemble::intent::labels;
 
 /// Returns `live` with external edits reverted and `wanted` applied, and whether it had any
 /// external edits.
-pub(crate) fn preview_apply<K: Object>(live: &K, wanted: &K) -> (Value, bool) {
+pub(crate) fn preview_apply<K: Metadata<Ty = ObjectMeta> + Serialize>(
+    live: &K,
+    wanted: &K,
+) -> (Value, bool) {
     let [mut object, wanted] =
         [live, wanted].map(|it| serde_json::to_value(it).unwrap_or_default());
-    let theirs: Vec<ExternalField> = external_fields(live.meta());
+    let theirs: Vec<ExternalField> = external_fields(live.metadata());
     revert_fields(&mut object, &theirs, &wanted);
-    let gone = replaced_fields(&object, live.meta(), &wanted);
+    let gone = replaced_fields(&object, live.metadata(), &wanted);
     revert_fields(&mut object, &gone, &wanted);
     merge(&mut object, &wanted, false);
     (object, !theirs.is_empty())

@@ -10,10 +10,10 @@ use k8s_openapi::api::core::v1::PodSpec;
 use k8s_openapi::api::core::v1::ResourceRequirements;
 use k8s_openapi::api::core::v1::TopologySelectorTerm;
 use k8s_openapi::api::storage::v1::StorageClass;
-use kube::ResourceExt as _;
 
 use crate::cluster::observe::object_facts::container_ports_and_failures::server;
 use crate::ensemble::Quantity;
+use crate::ensemble::object_fields::label;
 use crate::ensemble::observed::room::ZONE;
 
 /// The provisioner of a class whose volumes an administrator creates.
@@ -62,8 +62,8 @@ pub(crate) fn can_mount(volume: &PersistentVolume, node: &Node) -> bool {
         .spec
         .as_ref()
         .and_then(|it| it.node_affinity.as_ref()?.required.as_ref());
-    let zone = node.labels().get(ZONE);
-    let zones = volume.labels().get(ZONE).zip(zone);
+    let zone = label(&node.metadata, ZONE);
+    let zones = label(&volume.metadata, ZONE).zip(zone);
     required.is_none_or(|it| selects(it, node))
         && zones.is_none_or(|(all, zone)| all.split("__").any(|it| it == zone))
 }
@@ -78,9 +78,8 @@ pub(crate) fn new_disks(
     let allows = |term: &TopologySelectorTerm| {
         let mut all = term.match_label_expressions.iter().flatten();
         all.all(|it| {
-            node.labels()
-                .get(&it.key)
-                .is_some_and(|value| it.values.contains(value))
+            label(&node.metadata, &it.key)
+                .is_some_and(|value| it.values.iter().any(|it| it == value))
         })
     };
     let terms = class.allowed_topologies.as_deref().unwrap_or_default();
@@ -140,11 +139,15 @@ fn millis(quantity: &str) -> i128 {
 /// The only field that a term can select is the node's name. An empty term selects nothing.
 fn selects(selector: &NodeSelector, node: &Node) -> bool {
     selector.node_selector_terms.iter().any(|term| {
-        let labels = term
-            .match_expressions
-            .iter()
-            .flatten()
-            .map(|it| holds(it, node.labels().get(&it.key)));
+        let labels = term.match_expressions.iter().flatten().map(|it| {
+            holds(
+                it,
+                node.metadata
+                    .labels
+                    .as_ref()
+                    .and_then(|all| all.get(&it.key)),
+            )
+        });
         let fields = term
             .match_fields
             .iter()

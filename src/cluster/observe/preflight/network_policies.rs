@@ -25,6 +25,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::network_policy::Ingress;
+use crate::ensemble::object_fields::object_name;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::security::CLIENT;
 use crate::ensemble::security::ELECTION;
@@ -161,7 +162,7 @@ fn ingress(policies: &[NetworkPolicy], ensemble: &Ensemble, labels: &Labels) -> 
     let (name, mut ingress) = (&ensemble.name, Ingress::default());
     let mut is_reachable = false;
     for policy in policies {
-        let has_name = policy.name_any() == name.intent();
+        let has_name = object_name(&policy.metadata) == name.intent();
         let is_own = has_name && object_facts::is_ours(&policy.metadata, name);
         ingress.is_name_taken |= has_name && !is_own;
         let applies = |spec: &&NetworkPolicySpec| {
@@ -173,7 +174,7 @@ fn ingress(policies: &[NetworkPolicy], ensemble: &Ensemble, labels: &Labels) -> 
         if is_own {
             ingress.has_own_policy = true;
         } else {
-            ingress.isolating.push(policy.name_any());
+            ingress.isolating.push(object_name(&policy.metadata));
         }
         let exposes = |port| {
             rules(spec, "Ingress")
@@ -185,7 +186,7 @@ fn ingress(policies: &[NetworkPolicy], ensemble: &Ensemble, labels: &Labels) -> 
         ingress.blocks_clients = !is_reachable;
         ingress.admits_clients |= !is_own && admits_clients;
         if exposes(PEER) || exposes(ELECTION) {
-            ingress.exposing_quorum.push(policy.name_any());
+            ingress.exposing_quorum.push(object_name(&policy.metadata));
         }
     }
     ingress
@@ -264,7 +265,7 @@ fn blocking_names(policies: &[NetworkPolicy], labels: &Labels, way: &str) -> Vec
     } else {
         governing
             .iter()
-            .map(|(policy, _)| policy.name_any())
+            .map(|(policy, _)| object_name(&policy.metadata))
             .collect()
     }
 }
@@ -326,7 +327,7 @@ pub(crate) fn egress_policy_for_only(
             governs(it, "Egress") && is_of_clients(it) && allows(it, old) && !allows(it, new)
         })
     })?;
-    Some(policy.name_any())
+    Some(object_name(&policy.metadata))
 }
 
 #[cfg(test)]
