@@ -17,6 +17,7 @@
 //! | [`ui`] | The only module that prints. |
 //! | [`poll`] | Waits for a condition, a deadline or a signal. |
 //! | [`cluster`] | The only module that uses the network. Its own layers, from the bottom, are `fault`, `api_client`, `bucket`, `server`, `observe` and `change`. |
+//! | `observation` | Builds observations from the objects and responses that `cluster` fetches. It is pure. |
 //! | [`manifest`], [`plan`], [`health`], [`rights`], [`zookeeper`] | Kubernetes objects, planners, findings, Roles, and ZooKeeper's protocols over any byte stream. They do not use each other, and all but the last are pure. |
 //! | [`ensemble`] | The domain types. |
 //!
@@ -48,6 +49,7 @@ pub mod error;
 pub mod flags;
 pub mod health;
 pub mod manifest;
+mod observation;
 pub mod plan;
 pub mod poll;
 pub mod rights;

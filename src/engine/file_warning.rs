@@ -1,10 +1,10 @@
 //! Warns that `apply` will undo a change to an ensemble that a file manages.
 
-use crate::cluster::observe::assemble::applied_record;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::declaration::APPLIED;
+use crate::observation::assemble::applied_record;
 
 pub(crate) fn warn_if_declared(context: &Context<'_>, seen: &Observed) {
     if seen.applied_record().is_some() {

@@ -12,7 +12,6 @@ use crate::cluster::change::quota_room::Limit;
 use crate::cluster::change::quota_room::Usage;
 use crate::cluster::change::quota_room::parse_rejection;
 use crate::cluster::change::quota_room::pod_usage;
-use crate::cluster::observe::object_facts;
 use crate::engine::Context;
 use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::Ensemble;
@@ -21,6 +20,7 @@ use crate::ensemble::ServerId;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::predicted_pod_and_claim;
+use crate::observation::object_facts;
 use crate::plan::step::Step;
 
 /// Parts of the messages of Kubernetes' validation and built-in admission, which treat the user and

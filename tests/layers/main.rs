@@ -19,6 +19,7 @@ use crate::sources::sources;
 const LAYERS: &[&[&str]] = &[
     &["ensemble"],
     &["manifest", "plan", "health", "zookeeper", "rights"],
+    &["observation"],
     &["cluster"],
     &["poll"],
     &["ui"],
@@ -43,7 +44,15 @@ const CLUSTER_LAYERS: &[&str] = &[
 ];
 
 /// Pure modules: no I/O, clock, randomness or waiting.
-const PURE: &[&str] = &["ensemble", "manifest", "plan", "health", "rights", "view"];
+const PURE: &[&str] = &[
+    "ensemble",
+    "manifest",
+    "plan",
+    "health",
+    "rights",
+    "observation",
+    "view",
+];
 
 const IMPURE: &[&str] = &[
     "async ",

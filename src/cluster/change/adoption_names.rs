@@ -14,7 +14,6 @@ use crate::cluster::Object;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::object_facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::adoption::ADOPTING;
 use crate::ensemble::adoption::Adoption;
@@ -35,6 +34,7 @@ use crate::manifest::adoption::inherited_names::restoring_patches;
 use crate::manifest::adoption::inherited_names::selector_of;
 use crate::manifest::adoption::inherited_names::service_patch;
 use crate::manifest::adoption::inherited_names::with_saved_selector;
+use crate::observation::object_facts;
 
 impl Cluster {
     /// Returns the reason if the old pods' names could not be published as Endpoints.

@@ -13,7 +13,6 @@ use crate::cluster::Cluster;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::apply::options::Precondition;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::object_facts::Versions;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::adoption::Adoption;
@@ -26,6 +25,7 @@ use crate::manifest::adoption::network_policies::peering_policy_names;
 use crate::manifest::adoption::servers::adoption_objects;
 use crate::manifest::adoption::servers::adoption_scripts;
 use crate::manifest::pod::ensemble_pod_labels;
+use crate::observation::object_facts::Versions;
 
 impl Cluster {
     /// Applies everything that the record implies, except for the source's workloads. Returns

@@ -26,14 +26,14 @@ use crate::cluster::change::apply::options::ApplyResult;
 use crate::cluster::change::apply::options::Precondition;
 use crate::cluster::change::service_ip_config_map::create_at_former_address;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::object_facts::Versions;
-use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels;
 use crate::manifest::Objects;
 use crate::manifest::config_maps;
 use crate::manifest::peer_address_config_map::Addresses;
+use crate::observation::object_facts;
+use crate::observation::object_facts::Versions;
+use crate::observation::object_facts::qualified_name;
 
 /// No stored object has this version, because it is that of an empty etcd. An apply that names it
 /// creates a missing object, and conflicts with an existing one.

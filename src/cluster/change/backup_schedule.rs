@@ -20,7 +20,6 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::object_facts;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::backup_schedule::LastBackup;
@@ -30,6 +29,7 @@ use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::manifest::scheduled_backup_record::SCHEDULE_KEY;
 use crate::manifest::scheduled_backup_record::ScheduleRecord;
+use crate::observation::object_facts;
 use crate::rights::Holder;
 use crate::rights::binding_name;
 

@@ -22,11 +22,6 @@ use crate::cluster::change::service_ip_config_map::AddressFile;
 use crate::cluster::change::service_ip_config_map::is_same;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists;
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::object_facts::apply_preview::preview_apply;
-use crate::cluster::observe::object_facts::externally_edited_fields::external_fields;
-use crate::cluster::observe::object_facts::externally_edited_fields::revert_fields;
-use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
@@ -35,6 +30,11 @@ use crate::ensemble::diff::differences;
 use crate::ensemble::intent::labels;
 use crate::manifest;
 use crate::manifest::Objects;
+use crate::observation::object_facts;
+use crate::observation::object_facts::apply_preview::preview_apply;
+use crate::observation::object_facts::externally_edited_fields::external_fields;
+use crate::observation::object_facts::externally_edited_fields::revert_fields;
+use crate::observation::object_facts::qualified_name;
 
 /// How an object differs from its desired state.
 #[derive(Clone, Debug, PartialEq)]

@@ -21,13 +21,13 @@ use crate::cluster::change::delete::ensemble_selector;
 use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists;
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::diff::Difference;
 use crate::ensemble::diff::differences;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
+use crate::observation::object_facts;
+use crate::observation::object_facts::qualified_name;
 
 /// An object that is created once and never applied.
 pub(super) struct CreateOnceObject {

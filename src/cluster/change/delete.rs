@@ -24,11 +24,11 @@ use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists;
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::manifest::identity_secret;
+use crate::observation::object_facts;
+use crate::observation::object_facts::qualified_name;
 
 /// The kinds of an ensemble's objects, in deletion order. Servers are first. The intent is last, so
 /// that a partly deleted ensemble can still be identified.

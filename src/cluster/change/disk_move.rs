@@ -17,7 +17,6 @@ use crate::cluster::change::delete::Kind;
 use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::change::update::requested_quantity;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -26,6 +25,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::diff::Difference;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::labels;
+use crate::observation::object_facts::qualified_name;
 
 impl Cluster {
     /// Returns the servers' claims that are being deleted, or that no expansion can make as desired.

@@ -19,10 +19,10 @@ use crate::cluster::change::restore_disk::helper_pod_state::HelperPodState;
 use crate::cluster::change::restore_disk::helper_pod_state::state_of;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists;
-use crate::cluster::observe::object_facts;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::observed::trouble::error_patterns::is_storage_class_missing;
+use crate::observation::object_facts;
 
 /// The provisioner of a class whose volumes an administrator creates.
 const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";

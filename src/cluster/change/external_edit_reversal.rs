@@ -23,10 +23,10 @@ use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::object_facts::externally_edited_fields::external_fields;
-use crate::cluster::observe::object_facts::externally_edited_fields::remove_managers;
-use crate::cluster::observe::object_facts::externally_edited_fields::revert_fields;
 use crate::ensemble::intent::labels;
+use crate::observation::object_facts::externally_edited_fields::external_fields;
+use crate::observation::object_facts::externally_edited_fields::remove_managers;
+use crate::observation::object_facts::externally_edited_fields::revert_fields;
 
 /// The field manager of the reverting patch.
 const REVERT_MANAGER: &str = "kubectl-zk-take-back";

@@ -25,11 +25,11 @@ use crate::cluster::Object;
 use crate::cluster::api_client::env;
 use crate::cluster::change::write_desired_state::Written;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::assemble;
 use crate::cluster::observe::lists;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::intent::labels;
+use crate::observation::assemble;
 
 /// Identifies an announced change, so that requests can be made conditional on it.
 #[derive(Clone, Copy, Debug)]

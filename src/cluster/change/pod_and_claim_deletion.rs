@@ -19,11 +19,11 @@ use serde_json::json;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::object_facts::stateful_set::RESTARTED;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
+use crate::observation::object_facts::stateful_set::RESTARTED;
 
 impl Cluster {
     /// Sets the restart timestamp on these servers' pod templates, which makes their pods outdated.

@@ -22,10 +22,10 @@ use crate::cluster::Object;
 use crate::cluster::change::delete::ensemble_selector;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists;
-use crate::cluster::observe::object_facts;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::manifest::identity_secret;
+use crate::observation::object_facts;
 
 /// The first annotation keeps an object, and the second keeps its Application in sync.
 pub(crate) const PRUNE_PROTECTION: [(&str, &str); 2] = [

@@ -13,13 +13,13 @@ use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::delete::Kind;
 use crate::cluster::change::delete::OwnedObject;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::object_facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::manifest;
 use crate::manifest::Objects;
 use crate::manifest::disruption_budget;
+use crate::observation::object_facts;
 
 impl Cluster {
     /// Sets the disruption budget so that all but one of `servers` must stay available.

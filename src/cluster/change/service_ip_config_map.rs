@@ -12,13 +12,13 @@ use crate::cluster::change::apply::options::ApplyResult;
 use crate::cluster::change::delete::ensemble_selector;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists;
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::object_facts::qualified_name;
 use crate::cluster::observe::preflight::belongs_to_other_ensemble;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels::user_metadata_record;
 use crate::manifest::peer_address_config_map;
 use crate::manifest::peer_address_config_map::Addresses;
+use crate::observation::object_facts;
+use crate::observation::object_facts::qualified_name;
 
 /// The live and the desired addresses ConfigMap.
 pub(crate) struct AddressFile {

@@ -22,14 +22,14 @@ use crate::cluster::change::delete::Kind;
 use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::change::service_ip_config_map::create_at_former_address;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::manifest;
 use crate::manifest::config_maps;
+use crate::observation::object_facts;
+use crate::observation::object_facts::qualified_name;
 
 /// Whether a StatefulSet can be applied.
 enum SetState {

@@ -12,8 +12,6 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::assemble;
-use crate::cluster::observe::object_facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -21,6 +19,8 @@ use crate::ensemble::announcement::Announcement;
 use crate::ensemble::intent::labels;
 use crate::manifest::config_maps;
 use crate::manifest::identity_secret;
+use crate::observation::assemble;
+use crate::observation::object_facts;
 
 /// The result of a compare-and-set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

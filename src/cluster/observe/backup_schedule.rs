@@ -12,7 +12,6 @@ use kube::api::ListParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::object_facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -26,6 +25,7 @@ use crate::manifest::scheduled_backup_access;
 use crate::manifest::scheduled_backup_record::ScheduleRecord;
 use crate::manifest::scheduled_backup_record::encrypts;
 use crate::manifest::scheduled_backup_record::schedule_flags;
+use crate::observation::object_facts;
 
 /// A schedule, as far as the user may read it.
 pub(crate) struct ExistingSchedule {

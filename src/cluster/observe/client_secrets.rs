@@ -9,12 +9,12 @@ use kube::Api;
 use kube::ResourceExt as _;
 
 use crate::cluster::Cluster;
-use crate::cluster::observe::object_facts;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::client_secret::ClientSecret;
 use crate::ensemble::certificate::client_secret::ClientSecrets;
 use crate::ensemble::certificate::client_secret::WITHOUT_USER;
 use crate::manifest::credential_secrets;
+use crate::observation::object_facts;
 
 const CONCURRENCY: usize = 8;
 

@@ -15,13 +15,13 @@ use kube::api::ListParams;
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists;
-use crate::cluster::observe::object_facts;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::ensemble::security::CLIENT_PORT;
 use crate::ensemble::security::TLS_CLIENT;
+use crate::observation::object_facts;
 
 /// A Service through which clients reach servers.
 #[derive(Clone, Debug, PartialEq)]

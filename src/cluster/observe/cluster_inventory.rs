@@ -13,13 +13,13 @@ use kube::api::ListParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::assemble::assemble_ensemble;
-use crate::cluster::observe::assemble::ensemble_names;
 use crate::cluster::observe::lists::CHUNK;
-use crate::cluster::observe::lists::ObjectLists;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::observe::lists::list;
 use crate::ensemble::Observed;
+use crate::observation::assemble::assemble_ensemble;
+use crate::observation::assemble::ensemble_names;
+use crate::observation::object_lists::ObjectLists;
 use crate::plan::create::scheduling::Node;
 use crate::plan::create::scheduling::Taint;
 

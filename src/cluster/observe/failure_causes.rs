@@ -18,7 +18,6 @@ use kube::api::ListParams;
 use crate::cluster::Cluster;
 use crate::cluster::observe::lists;
 use crate::cluster::observe::lists::Subject;
-use crate::cluster::observe::object_facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -28,6 +27,7 @@ use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::trouble::error_patterns;
+use crate::observation::object_facts;
 
 /// The event reasons with which the cluster autoscaler and Karpenter report whether they add a node
 /// for a pod.

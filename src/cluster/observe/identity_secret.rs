@@ -11,8 +11,6 @@ use kube::core::ObjectMeta;
 
 use crate::cluster::Cluster;
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::object_facts::externally_edited_fields::editor;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
@@ -22,6 +20,8 @@ use crate::manifest::identity_secret::DIGEST;
 use crate::manifest::identity_secret::ENSEMBLE;
 use crate::manifest::identity_secret::PASSWORD;
 use crate::manifest::identity_secret::registered_in;
+use crate::observation::object_facts;
+use crate::observation::object_facts::externally_edited_fields::editor;
 
 /// The maximum number of ensembles queried concurrently.
 const CONCURRENCY: usize = 16;

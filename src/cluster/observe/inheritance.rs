@@ -1,8 +1,5 @@
 //! Observes what a finished adoption has left, for the reports on the adopter and on its source.
 
-pub(super) mod assessment;
-mod record;
-
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
@@ -14,8 +11,6 @@ use kube::ResourceExt as _;
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::DIAGNOSIS_CONCURRENCY;
-use crate::cluster::observe::assemble;
-use crate::cluster::observe::inheritance::record::Remains;
 use crate::cluster::observe::lists;
 use crate::cluster::observe::lists::Scope;
 use crate::ensemble::Ensemble;
@@ -26,6 +21,10 @@ use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::inheritance::Inheritance;
 use crate::manifest::adoption::dns_records::SKIP_MIRROR;
 use crate::manifest::adoption::dns_records::SLICE_MANAGER;
+use crate::observation::assemble;
+use crate::observation::inheritance::assessment;
+use crate::observation::inheritance::record;
+use crate::observation::inheritance::record::Remains;
 
 /// The namespace and name of each ensemble that the label of an inherited Service names.
 pub(crate) type Heirs = BTreeSet<(String, String)>;

@@ -16,12 +16,12 @@ use kube::api::ObjectList;
 use serde::de::DeserializeOwned;
 
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::object_summary;
-use crate::cluster::observe::object_summary::Fact;
-use crate::cluster::observe::object_summary::Summary;
 use crate::ensemble::Permission;
 use crate::ensemble::intent::labels;
-use crate::ensemble::observed::Workload;
+use crate::observation::object_lists::ObjectLists;
+use crate::observation::object_summary;
+use crate::observation::object_summary::Fact;
+use crate::observation::object_summary::Summary;
 
 /// The default page size (kubectl's `--chunk-size`).
 pub(crate) const CHUNK: u32 = 500;
@@ -48,22 +48,6 @@ impl Default for Scope {
             chunk: CHUNK,
         }
     }
-}
-
-/// The objects in a scope: those that the plugin manages, unless noted otherwise. A forbidden list
-/// is empty or `None`, and its permission is in `missing_rights`.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct ObjectLists {
-    /// All pods with the convention's label.
-    pub pods: Vec<Summary<object_summary::Pod>>,
-    pub config_maps: Option<Vec<Summary<ConfigMap>>>,
-    pub stateful_sets: Vec<Summary<Workload>>,
-    pub claims: Vec<Summary<object_summary::Claim>>,
-    /// Includes unmanaged Services when searching for manually created ensembles.
-    pub services: Vec<Summary<object_summary::Service>>,
-    pub budgets: Option<Vec<Summary<object_summary::Budget>>>,
-    /// The missing permissions, such as `list statefulsets.apps`.
-    pub missing_rights: Vec<Permission>,
 }
 
 impl Scope {

@@ -8,22 +8,22 @@ use kube::api::ListParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::assemble;
-use crate::cluster::observe::assemble::assemble_ensemble;
-use crate::cluster::observe::assemble::ensemble_names;
 use crate::cluster::observe::lists;
-use crate::cluster::observe::lists::ObjectLists;
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::object_summary::Pod;
-use crate::cluster::observe::object_summary::Service;
-use crate::cluster::observe::object_summary::Summary;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Intent;
+use crate::observation::assemble;
+use crate::observation::assemble::assemble_ensemble;
+use crate::observation::assemble::ensemble_names;
+use crate::observation::object_facts;
+use crate::observation::object_lists::ObjectLists;
+use crate::observation::object_summary::Pod;
+use crate::observation::object_summary::Service;
+use crate::observation::object_summary::Summary;
 
 impl Cluster {
     /// Observes an ensemble's servers and pods. Takes one request, two more in parallel for a

@@ -18,11 +18,11 @@ use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists::list;
-use crate::cluster::observe::object_facts;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::manifest::services::selects;
+use crate::observation::object_facts;
 
 /// The objects of one kind.
 pub struct Documents {

@@ -12,15 +12,15 @@ use tokio::time::Instant;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::lists::ObjectLists;
-use crate::cluster::observe::object_summary::Pod;
-use crate::cluster::observe::object_summary::Summary;
 use crate::cluster::observe::poller::probe_cache::ProbeCache;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::observed;
 use crate::ensemble::observed::Probe;
+use crate::observation::object_lists::ObjectLists;
+use crate::observation::object_summary::Pod;
+use crate::observation::object_summary::Summary;
 
 /// The maximum age of the cached lists other than pods.
 const MAX_LIST_AGE: Duration = Duration::from_secs(8);

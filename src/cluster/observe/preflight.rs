@@ -20,11 +20,7 @@ use kube::api::ListParams;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::assemble;
 use crate::cluster::observe::lists;
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::object_facts::Versions;
-use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
@@ -40,6 +36,10 @@ use crate::manifest::config_maps;
 use crate::manifest::identity_secret;
 use crate::manifest::services;
 use crate::manifest::user_records::IdentityRecords;
+use crate::observation::assemble;
+use crate::observation::object_facts;
+use crate::observation::object_facts::Versions;
+use crate::observation::object_facts::qualified_name;
 
 /// The desired and the existing objects, and their versions.
 pub(crate) struct Preflight {

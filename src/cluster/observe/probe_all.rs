@@ -8,14 +8,14 @@ use futures::stream::FuturesUnordered;
 use tokio::time::Instant;
 
 use crate::cluster::Dial;
-use crate::cluster::observe::object_summary::Pod;
-use crate::cluster::observe::object_summary::Summary;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::probe::probe_at;
 use crate::cluster::server::probe_options::Depth;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::observed;
 use crate::ensemble::observed::Probe;
+use crate::observation::object_summary::Pod;
+use crate::observation::object_summary::Summary;
 
 /// The maximum number of concurrent probes. Each costs the API server one to three forwarded ports,
 /// and as many connections.

@@ -20,8 +20,6 @@ use crate::cluster::observe::cluster_inventory;
 use crate::cluster::observe::cluster_inventory::DEFAULT_CLASS;
 use crate::cluster::observe::lists::CHUNK;
 use crate::cluster::observe::lists::list;
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::object_facts::scheduling;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -33,6 +31,8 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::room::NodeRoom;
 use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::room::ZONE;
+use crate::observation::object_facts;
+use crate::observation::object_facts::scheduling;
 use crate::plan::create::scheduling::tolerates;
 
 /// The most nodes of one zone whose pods are listed in the search for room.

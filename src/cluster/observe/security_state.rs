@@ -14,9 +14,6 @@ use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::handshakes::EarlyHandshakes;
 use crate::cluster::observe::lists;
-use crate::cluster::observe::lists::ObjectLists;
-use crate::cluster::observe::object_summary;
-use crate::cluster::observe::object_summary::Summary;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -29,6 +26,9 @@ use crate::ensemble::observed::security_state::SecurityState;
 use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::manifest::credential_secrets;
 use crate::manifest::identity_secret;
+use crate::observation::object_lists::ObjectLists;
+use crate::observation::object_summary;
+use crate::observation::object_summary::Summary;
 
 /// The existing TLS Secrets of an ensemble, with their keys. It has no `Debug`.
 #[derive(Clone)]

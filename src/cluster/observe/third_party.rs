@@ -3,14 +3,7 @@
 
 mod admin_port;
 mod disruption_budgets;
-mod grouping;
-mod inferred_leader_member_list;
-mod managed_by;
-mod member_list_normalization;
 mod mutual_tls_probe;
-pub(crate) mod object_summary;
-mod server_ids;
-mod service_routing_check;
 
 use std::collections::BTreeSet;
 
@@ -22,12 +15,6 @@ use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::LEADER_RECHECK_DELAY;
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::observe::object_summary::Summary;
-use crate::cluster::observe::third_party::grouping::PodGroup;
-use crate::cluster::observe::third_party::object_summary::ServerPod;
-use crate::cluster::observe::third_party::object_summary::StatefulSetSummary;
-use crate::cluster::observe::third_party::object_summary::StatefulSets;
-use crate::cluster::observe::third_party::server_ids::ProbedPod;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::probe::probe_at;
 use crate::cluster::server::probe_options::Depth;
@@ -37,6 +24,17 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::tls_client_credentials::Tls;
 use crate::ensemble::security::CLIENT_PORT;
+use crate::observation::object_summary::Summary;
+use crate::observation::third_party::grouping;
+use crate::observation::third_party::grouping::PodGroup;
+use crate::observation::third_party::inferred_leader_member_list;
+use crate::observation::third_party::managed_by;
+use crate::observation::third_party::object_summary;
+use crate::observation::third_party::object_summary::ServerPod;
+use crate::observation::third_party::object_summary::StatefulSetSummary;
+use crate::observation::third_party::object_summary::StatefulSets;
+use crate::observation::third_party::server_ids::ProbedPod;
+use crate::observation::third_party::service_routing_check;
 
 /// Selects the objects that the plugin does not manage.
 const UNMANAGED_SELECTOR: &str = "app.kubernetes.io/managed-by!=kubectl-zk";

@@ -9,7 +9,6 @@ use futures::stream;
 use k8s_openapi::api::core::v1::Secret;
 
 use crate::cluster::Cluster;
-use crate::cluster::observe::object_facts;
 use crate::cluster::server::access::Access;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -29,6 +28,7 @@ use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
 use crate::manifest::credential_secrets::USERNAME;
 use crate::manifest::identity_secret::PASSWORD;
 use crate::manifest::user_records;
+use crate::observation::object_facts;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 

@@ -8,7 +8,6 @@ use tokio::time::Instant;
 
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::object_facts;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::id_generation::change_id;
@@ -22,6 +21,7 @@ use crate::error::Kind;
 use crate::manifest::adoption::trials::TRIAL;
 use crate::manifest::adoption::trials::dns_test_service;
 use crate::manifest::adoption::trials::image_puller;
+use crate::observation::object_facts;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
 use crate::plan::run_state::Run;

@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Secret;
 
-use crate::cluster::observe::object_facts;
 use crate::cluster::observe::security_state::TlsSecrets;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
@@ -22,6 +21,7 @@ use crate::ensemble::declaration::Declaration;
 use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::observation::object_facts;
 use crate::plan::certificates::Rotation;
 use crate::workflow::security::certificate_rotation::CertificateRun;
 use crate::workflow::security::certificate_rotation::simulate;

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::Secret;
 
-use crate::cluster::observe::object_facts;
 use crate::engine::Context;
 use crate::engine::id_generation::new_password;
 use crate::ensemble::Ensemble;
@@ -21,6 +20,7 @@ use crate::manifest::credential_secrets::password_revision;
 use crate::manifest::identity_secret;
 use crate::manifest::user_records;
 use crate::manifest::user_records::IdentityRecords;
+use crate::observation::object_facts;
 use crate::rights::requirement::required;
 use crate::workflow::restore::access_notes::AccessNotes;
 use crate::workflow::restore::current_access::deletion_evidence;

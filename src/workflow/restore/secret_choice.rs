@@ -7,7 +7,6 @@ use std::collections::BTreeSet;
 use k8s_openapi::api::core::v1::Secret;
 
 use crate::backup::saved_secrets::SavedSecrets;
-use crate::cluster::observe::object_facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::TrustDomain;
@@ -18,6 +17,7 @@ use crate::manifest::credential_secrets::USERNAME;
 use crate::manifest::identity_secret::DIGEST;
 use crate::manifest::identity_secret::ENSEMBLE;
 use crate::manifest::identity_secret::PASSWORD;
+use crate::observation::object_facts;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Origin {

@@ -2,7 +2,6 @@
 
 use k8s_openapi::api::core::v1::Secret;
 
-use crate::cluster::observe::object_facts;
 use crate::cluster::observe::security_state::TlsSecrets;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -20,6 +19,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::credential_secrets;
 use crate::manifest::credential_secrets::with_values;
+use crate::observation::object_facts;
 use crate::workflow::backup_schedule;
 use crate::workflow::security::certificate_issuer::Authority;
 use crate::workflow::security::required_secrets;

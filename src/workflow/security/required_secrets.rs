@@ -7,7 +7,6 @@ use std::time::Duration;
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Secret;
 
-use crate::cluster::observe::object_facts;
 use crate::cluster::observe::security_state::TlsSecrets;
 use crate::engine::Context;
 use crate::engine::id_generation::new_password;
@@ -25,6 +24,7 @@ use crate::manifest::credential_secrets::USERNAME;
 use crate::manifest::identity_secret;
 use crate::manifest::identity_secret::PASSWORD;
 use crate::manifest::user_records;
+use crate::observation::object_facts;
 use crate::plan::certificates::Rotation;
 use crate::workflow::security::certificate_checks;
 use crate::workflow::security::certificate_rotation;

@@ -3,7 +3,6 @@
 use crate::cluster::Fault;
 use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::Compared;
-use crate::cluster::observe::object_facts::qualified_name;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -13,6 +12,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::apply_to_intent::disk_size;
 use crate::manifest;
+use crate::observation::object_facts::qualified_name;
 use crate::plan::rolling::move_disks::OldDisks;
 use crate::plan::rolling::update;
 use crate::plan::rolling::update::Changes;

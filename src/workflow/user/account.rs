@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Secret;
 
-use crate::cluster::observe::object_facts;
 use crate::cluster::observe::user_logins::Logins;
 use crate::cluster::observe::user_logins::summarize;
 use crate::engine::Context;
@@ -27,6 +26,7 @@ use crate::manifest::credential_secrets;
 use crate::manifest::credential_secrets::USERNAME;
 use crate::manifest::identity_secret;
 use crate::manifest::user_records;
+use crate::observation::object_facts;
 use crate::plan::user::SaslState;
 use crate::plan::user::UserRefusal;
 use crate::plan::user::UserState;

@@ -12,14 +12,14 @@ use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::assemble;
-use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::adoption::Phase;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Intent;
 use crate::manifest;
+use crate::observation::assemble;
+use crate::observation::object_facts::qualified_name;
 
 impl Cluster {
     /// A preempting change has not observed an object that was created after its announcement.

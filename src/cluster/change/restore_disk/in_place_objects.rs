@@ -21,7 +21,6 @@ use crate::cluster::change::delete::ensemble_selector;
 use crate::cluster::change::delete::owned_object;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists;
-use crate::cluster::observe::object_facts;
 use crate::cluster::observe::preflight::known_identity;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -29,6 +28,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::manifest::identity_secret;
 use crate::manifest::restore_pods_and_claims::empty_claim;
+use crate::observation::object_facts;
 use crate::plan::restore::Disk;
 use crate::plan::restore::RestoreState;
 

@@ -9,10 +9,10 @@ use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::client_services::ClientService;
 use crate::cluster::observe::lists;
-use crate::cluster::observe::object_facts;
 use crate::ensemble::Observed;
 use crate::ensemble::adoption::ADOPTING;
 use crate::manifest::services::selects;
+use crate::observation::object_facts;
 
 impl Cluster {
     /// Returns a Service that selects a server's pod and targets its client port. Prefers one with

@@ -7,12 +7,12 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 use serde_json::json;
 
-use crate::cluster::observe::object_facts;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::server_config::ServerConfig;
 use crate::ensemble::adoption::tests::fixture::new_ensemble;
 use crate::ensemble::adoption::tests::fixture::old_workload;
 use crate::manifest::pod::ensemble_pod_labels;
+use crate::observation::object_facts;
 use crate::plan::adopt::inspection::InspectedServer;
 use crate::plan::adopt::inspection::Inspection;
 use crate::plan::adopt::source_record::initial_record;

@@ -2,11 +2,11 @@
 
 use serde_json::json;
 
-use crate::cluster::observe::preflight::network_policies::egress_policy_for_only;
 use crate::ensemble::adoption::tests::fixture::new_ensemble;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::selectors::isolated_directions;
 use crate::manifest::adoption::network_policies::peering_policy;
+use crate::observation::network_policies::egress_policy_for_only;
 use crate::plan::adopt::tests::layout::object;
 
 fn app(name: &str) -> Labels {

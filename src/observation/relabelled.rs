@@ -4,11 +4,11 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
-use crate::cluster::observe::lists::ObjectLists;
-use crate::cluster::observe::object_summary::Metadata;
-use crate::cluster::observe::object_summary::Summary;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::observed::Relabelled;
+use crate::observation::object_lists::ObjectLists;
+use crate::observation::object_summary::Metadata;
+use crate::observation::object_summary::Summary;
 
 /// The suffixes that follow an ensemble's name in its object names.
 const NAME_SUFFIXES: [&str; 8] = [

@@ -15,7 +15,6 @@ use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
-use crate::cluster::observe::object_facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::adoption::ADOPTED_BY;
@@ -31,30 +30,31 @@ use crate::ensemble::object_fields::object_name;
 use crate::ensemble::security::CLIENT;
 use crate::manifest::adoption::dns_records::SERVICE_NAME;
 use crate::manifest::services::selects;
+use crate::observation::object_facts;
 
 /// The namespace's objects among which those of the source are.
-pub(super) struct Remains {
-    pub(super) services: Vec<Service>,
-    pub(super) sets: Vec<StatefulSet>,
+pub(crate) struct Remains {
+    pub(crate) services: Vec<Service>,
+    pub(crate) sets: Vec<StatefulSet>,
     /// The slices that the plugin wrote, if they could be listed.
-    pub(super) slices: Option<Vec<EndpointSlice>>,
-    pub(super) endpoints: Option<Vec<Endpoints>>,
+    pub(crate) slices: Option<Vec<EndpointSlice>>,
+    pub(crate) endpoints: Option<Vec<Endpoints>>,
     /// Whether each Service that an annotation names is retired.
-    pub(super) retired: BTreeMap<String, bool>,
-    pub(super) policies: Vec<NetworkPolicy>,
+    pub(crate) retired: BTreeMap<String, bool>,
+    pub(crate) policies: Vec<NetworkPolicy>,
     /// The old disks. Listed only if there is no record.
-    pub(super) claims: Vec<PersistentVolumeClaim>,
+    pub(crate) claims: Vec<PersistentVolumeClaim>,
 }
 
 impl Remains {
-    pub(super) fn service(&self, name: &str) -> Option<&Service> {
+    pub(crate) fn service(&self, name: &str) -> Option<&Service> {
         self.services
             .iter()
             .find(|it| object_name(&it.metadata) == name)
     }
 
     /// Returns the DNS records that the plugin has published for a headless Service.
-    pub(super) fn records(&self, service: &str) -> Vec<&Endpoint> {
+    pub(crate) fn records(&self, service: &str) -> Vec<&Endpoint> {
         let slices = self.slices.iter().flatten();
         slices
             .filter(|it| object_facts::label(&it.metadata, SERVICE_NAME) == Some(service))
@@ -71,11 +71,11 @@ impl Remains {
     }
 }
 
-pub(super) fn adopter(object: &impl Metadata<Ty = ObjectMeta>) -> Option<&str> {
+pub(crate) fn adopter(object: &impl Metadata<Ty = ObjectMeta>) -> Option<&str> {
     object_facts::label(object.metadata(), ADOPTED_BY)
 }
 
-pub(super) fn selector(service: &Service) -> Labels {
+pub(crate) fn selector(service: &Service) -> Labels {
     service
         .spec
         .as_ref()
@@ -83,7 +83,7 @@ pub(super) fn selector(service: &Service) -> Labels {
         .unwrap_or_default()
 }
 
-pub(super) fn pod_labels(set: &StatefulSet) -> Option<&Labels> {
+pub(crate) fn pod_labels(set: &StatefulSet) -> Option<&Labels> {
     set.spec
         .as_ref()?
         .template
@@ -93,7 +93,7 @@ pub(super) fn pod_labels(set: &StatefulSet) -> Option<&Labels> {
         .as_ref()
 }
 
-pub(super) fn ports(service: &Service) -> impl Iterator<Item = &ServicePort> {
+pub(crate) fn ports(service: &Service) -> impl Iterator<Item = &ServicePort> {
     service.spec.iter().flat_map(|it| it.ports.iter().flatten())
 }
 
@@ -107,7 +107,7 @@ pub(super) fn targets_client_port(port: &ServicePort) -> bool {
 
 /// Returns the record with every Service that has the label, and without those that were retired,
 /// that belong to another managed ensemble, or that have become a DNS alias.
-pub(super) fn current(ensemble: &Ensemble, remains: &Remains) -> Adoption {
+pub(crate) fn current(ensemble: &Ensemble, remains: &Remains) -> Adoption {
     let name = &ensemble.name;
     let stored = ensemble.adoption.as_deref().cloned();
     let mut record = stored.unwrap_or_else(|| recovered(name, remains));

@@ -5,15 +5,6 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::ConfigMap;
 
-use crate::cluster::observe::drift;
-use crate::cluster::observe::drift::budget_misses_pods;
-use crate::cluster::observe::lists::ObjectLists;
-use crate::cluster::observe::manual_ensembles;
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::object_summary::Metadata;
-use crate::cluster::observe::object_summary::Summary;
-use crate::cluster::observe::relabelled;
-use crate::cluster::observe::service_routes;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
@@ -31,6 +22,15 @@ use crate::ensemble::observed::inheritance::RETIRED;
 use crate::manifest::config_maps;
 use crate::manifest::peer_address_config_map;
 use crate::manifest::scheduled_backup_objects;
+use crate::observation::drift;
+use crate::observation::drift::budget_misses_pods;
+use crate::observation::manual_ensembles;
+use crate::observation::object_facts;
+use crate::observation::object_lists::ObjectLists;
+use crate::observation::object_summary::Metadata;
+use crate::observation::object_summary::Summary;
+use crate::observation::relabelled;
+use crate::observation::service_routes;
 
 /// Returns the namespace and name of each ensemble in the lists. The name is the instance label or,
 /// for a manually created ensemble, the prefix of its peer Services.

@@ -1,15 +1,15 @@
 //! Collects drift: external edits to an ensemble's StatefulSets, Services, ConfigMaps and
 //! disruption budget, and pods that pose as its servers.
 
-use crate::cluster::observe::lists::ObjectLists;
-use crate::cluster::observe::object_summary::Budget;
-use crate::cluster::observe::object_summary::Metadata;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
 use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::StrayPod;
 use crate::manifest::services::selects;
+use crate::observation::object_lists::ObjectLists;
+use crate::observation::object_summary::Budget;
+use crate::observation::object_summary::Metadata;
 
 pub(crate) fn external_edits(
     listed: &ObjectLists,

@@ -17,14 +17,6 @@ use serde::Deserialize;
 use serde::Deserializer;
 use serde::de::DeserializeOwned;
 
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::object_facts::externally_edited_fields::editor;
-use crate::cluster::observe::object_facts::externally_edited_fields::external_fields;
-use crate::cluster::observe::object_facts::launch::launch;
-use crate::cluster::observe::object_facts::qualified_name;
-use crate::cluster::observe::object_facts::scheduling::requests_cpu;
-use crate::cluster::observe::object_facts::stateful_set::template_users;
-use crate::cluster::observe::object_facts::stateful_set::workload;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
@@ -41,6 +33,14 @@ use crate::manifest::config_maps;
 use crate::manifest::credential_secrets;
 use crate::manifest::peer_address_config_map;
 use crate::manifest::scheduled_backup_objects;
+use crate::observation::object_facts;
+use crate::observation::object_facts::externally_edited_fields::editor;
+use crate::observation::object_facts::externally_edited_fields::external_fields;
+use crate::observation::object_facts::launch::launch;
+use crate::observation::object_facts::qualified_name;
+use crate::observation::object_facts::scheduling::requests_cpu;
+use crate::observation::object_facts::stateful_set::template_users;
+use crate::observation::object_facts::stateful_set::workload;
 
 /// The ConfigMap keys that a summary retains.
 const RETAINED_KEYS: [&str; 4] = [

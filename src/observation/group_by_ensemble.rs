@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
-use crate::cluster::observe::lists::ObjectLists;
-use crate::cluster::observe::manual_ensembles;
-use crate::cluster::observe::object_summary::Metadata;
+use crate::observation::manual_ensembles;
+use crate::observation::object_lists::ObjectLists;
+use crate::observation::object_summary::Metadata;
 
 /// The object lists, partitioned by ensemble.
 pub(crate) struct Partitions {

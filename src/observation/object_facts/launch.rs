@@ -2,9 +2,9 @@
 
 use k8s_openapi::api::core::v1::PodSpec;
 
-use crate::cluster::observe::object_facts::container_ports_and_failures::server;
-use crate::cluster::observe::object_facts::server_detection;
 use crate::ensemble::observed::launch::Launch;
+use crate::observation::object_facts::container_ports_and_failures::server;
+use crate::observation::object_facts::server_detection;
 
 pub(crate) fn launch(spec: &PodSpec) -> Option<Launch> {
     let container = server(spec)?;

@@ -2,17 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use crate::cluster::observe::lists::ObjectLists;
-use crate::cluster::observe::object_summary::Metadata;
-use crate::cluster::observe::object_summary::Pod;
-use crate::cluster::observe::object_summary::Service;
-use crate::cluster::observe::object_summary::Summary;
 use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Route;
 use crate::manifest::services;
+use crate::observation::object_lists::ObjectLists;
+use crate::observation::object_summary::Metadata;
+use crate::observation::object_summary::Pod;
+use crate::observation::object_summary::Service;
+use crate::observation::object_summary::Summary;
 
 /// Returns the ensemble's routes by Service name.
 pub(crate) fn for_ensemble(

@@ -2,15 +2,15 @@
 //! Services identify the ensemble. Their selectors identify the servers' pods, because two
 //! ensembles may use the same pod labels.
 
-use crate::cluster::observe::lists::ObjectLists;
-use crate::cluster::observe::object_summary::Metadata;
-use crate::cluster::observe::object_summary::Pod;
-use crate::cluster::observe::object_summary::Service;
-use crate::cluster::observe::object_summary::Summary;
 use crate::ensemble::Observed;
 use crate::ensemble::PeerService;
 use crate::ensemble::ServerId;
 use crate::manifest::services;
+use crate::observation::object_lists::ObjectLists;
+use crate::observation::object_summary::Metadata;
+use crate::observation::object_summary::Pod;
+use crate::observation::object_summary::Service;
+use crate::observation::object_summary::Summary;
 
 /// Returns the namespace and ensemble name of each peer Service without an instance label.
 pub(crate) fn names(listed: &ObjectLists) -> impl Iterator<Item = (String, String)> {

@@ -8,11 +8,11 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use serde_json::Map;
 use serde_json::Value;
 
-use crate::cluster::observe::object_facts::container_ports_and_failures::CONTAINER;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::EditScope;
 use crate::ensemble::observed::ExternalEdit;
+use crate::observation::object_facts::container_ports_and_failures::CONTAINER;
 
 /// Only fields under `spec` are checked, since anyone may set labels and annotations.
 const SPEC: &str = "f:spec";

@@ -5,12 +5,12 @@ use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::apps::v1::StatefulSetStatus;
 use k8s_openapi::api::core::v1::PodSpec;
 
-use crate::cluster::observe::object_facts::container_ports_and_failures::server;
-use crate::cluster::observe::object_facts::label;
-use crate::cluster::observe::object_facts::server_detection;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
 use crate::ensemble::observed::user_logins::Revisions;
+use crate::observation::object_facts::container_ports_and_failures::server;
+use crate::observation::object_facts::label;
+use crate::observation::object_facts::server_detection;
 use k8s_openapi::api::core::v1::Container;
 
 /// The template annotation that `kubectl rollout restart` sets. A new timestamp creates a new

@@ -8,13 +8,13 @@ use k8s_openapi::api::core::v1::PodSpec;
 use k8s_openapi::api::core::v1::PodStatus;
 use k8s_openapi::api::core::v1::Volume;
 
-use crate::cluster::observe::object_facts::server_detection;
 use crate::ensemble::Quantity;
 use crate::ensemble::observed::FailingContainer;
 use crate::ensemble::security::CLIENT_PORT;
 use crate::ensemble::security::KNOWN_CLIENT_PORTS;
 use crate::ensemble::security::KNOWN_TLS_PORTS;
 use crate::ensemble::security::QUORUM_PORTS;
+use crate::observation::object_facts::server_detection;
 
 /// The prefix of the server container's name in the convention. The id follows it.
 pub(crate) const CONTAINER: &str = "zookeeper-server-";

@@ -6,14 +6,6 @@ use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 
-use crate::cluster::observe::inheritance::record::Remains;
-use crate::cluster::observe::inheritance::record::adopter;
-use crate::cluster::observe::inheritance::record::pod_labels;
-use crate::cluster::observe::inheritance::record::ports;
-use crate::cluster::observe::inheritance::record::selector;
-use crate::cluster::observe::inheritance::record::targets_client_port;
-use crate::cluster::observe::object_facts;
-use crate::cluster::observe::preflight::network_policies::egress_policy_for_only;
 use crate::ensemble::Ensemble;
 use crate::ensemble::adoption::ADOPTED_BY;
 use crate::ensemble::adoption::Adoption;
@@ -29,8 +21,16 @@ use crate::ensemble::security::CLIENT;
 use crate::ensemble::selectors::selects;
 use crate::manifest::pod::ensemble_pod_labels;
 use crate::manifest::services;
+use crate::observation::inheritance::record::Remains;
+use crate::observation::inheritance::record::adopter;
+use crate::observation::inheritance::record::pod_labels;
+use crate::observation::inheritance::record::ports;
+use crate::observation::inheritance::record::selector;
+use crate::observation::inheritance::record::targets_client_port;
+use crate::observation::network_policies::egress_policy_for_only;
+use crate::observation::object_facts;
 
-pub(super) fn assess(
+pub(crate) fn assess(
     ensemble: &Ensemble,
     record: Adoption,
     remains: &Remains,

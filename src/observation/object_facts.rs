@@ -23,7 +23,6 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::OwnerReference;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
-use crate::cluster::observe::object_facts::container_ports_and_failures::server;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::ServerId;
 use crate::ensemble::adoption::ADOPTED_BY;
@@ -35,6 +34,7 @@ use crate::ensemble::object_fields::object_name;
 use crate::ensemble::observed;
 use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::trouble::exception::without_password;
+use crate::observation::object_facts::container_ports_and_failures::server;
 
 /// The label that holds the revision of a pod's template.
 const REVISION: &str = "controller-revision-hash";

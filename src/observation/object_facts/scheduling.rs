@@ -11,10 +11,10 @@ use k8s_openapi::api::core::v1::ResourceRequirements;
 use k8s_openapi::api::core::v1::TopologySelectorTerm;
 use k8s_openapi::api::storage::v1::StorageClass;
 
-use crate::cluster::observe::object_facts::container_ports_and_failures::server;
 use crate::ensemble::Quantity;
 use crate::ensemble::object_fields::label;
 use crate::ensemble::observed::room::ZONE;
+use crate::observation::object_facts::container_ports_and_failures::server;
 
 /// The provisioner of a class whose volumes an administrator creates.
 pub(crate) const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";

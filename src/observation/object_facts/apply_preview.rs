@@ -9,16 +9,16 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::cluster::observe::object_facts::externally_edited_fields::ExternalField;
-use crate::cluster::observe::object_facts::externally_edited_fields::Path;
-use crate::cluster::observe::object_facts::externally_edited_fields::entries;
-use crate::cluster::observe::object_facts::externally_edited_fields::external_fields;
-use crate::cluster::observe::object_facts::externally_edited_fields::find;
-use crate::cluster::observe::object_facts::externally_edited_fields::is_ours;
-use crate::cluster::observe::object_facts::externally_edited_fields::paths;
-use crate::cluster::observe::object_facts::externally_edited_fields::revert_fields;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::labels;
+use crate::observation::object_facts::externally_edited_fields::ExternalField;
+use crate::observation::object_facts::externally_edited_fields::Path;
+use crate::observation::object_facts::externally_edited_fields::entries;
+use crate::observation::object_facts::externally_edited_fields::external_fields;
+use crate::observation::object_facts::externally_edited_fields::find;
+use crate::observation::object_facts::externally_edited_fields::is_ours;
+use crate::observation::object_facts::externally_edited_fields::paths;
+use crate::observation::object_facts::externally_edited_fields::revert_fields;
 
 /// Returns `live` with external edits reverted and `wanted` applied, and whether it had any
 /// external edits.
