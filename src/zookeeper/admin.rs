@@ -19,7 +19,6 @@ use tokio::io::AsyncWriteExt as _;
 use crate::ensemble::zxid::parse_hex;
 use crate::zookeeper::http_response_parser::NotHttp;
 use crate::zookeeper::http_response_parser::Response;
-use crate::zookeeper::http_response_parser::field;
 use crate::zookeeper::http_response_parser::head;
 use crate::zookeeper::http_response_parser::response;
 
@@ -184,10 +183,10 @@ async fn read_snapshot_head(
         && 0 < stream.read_buf(&mut bytes).await?
     {}
     let told = head(&bytes)?.and_then(|(head, first)| {
-        let zxid = parse_hex(field(head, "last_zxid")?.trim_start_matches("0x"))?.cast_signed();
+        let zxid = parse_hex(head.field("last_zxid")?.trim_start_matches("0x"))?.cast_signed();
         Some((
             zxid,
-            field(head, "snapshot_size")?.parse().ok()?,
+            head.field("snapshot_size")?.parse().ok()?,
             first.to_vec(),
         ))
     });

@@ -1,4 +1,10 @@
-//! A minimal HTTP/1.1 response parser.
+//! Finds the status, the headers and the body in the bytes of an HTTP/1.1 response.
+
+use httparse::Header;
+use httparse::Status;
+
+/// The maximum number of header fields in a response.
+const MAX_HEADERS: usize = 128;
 
 /// An HTTP response.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,14 +40,38 @@ pub fn response(bytes: &[u8], ended: bool) -> Result<Option<Response>, NotHttp> 
     }
 }
 
+/// The status line and the header fields of a response.
+pub(crate) struct Head<'a> {
+    status: u16,
+    fields: Vec<Header<'a>>,
+}
+
+impl Head<'_> {
+    /// Returns the value of a header field.
+    pub(crate) fn field(&self, name: &str) -> Option<&str> {
+        let mut fields = self.fields.iter();
+        let field = fields.find(|it| it.name.eq_ignore_ascii_case(name))?;
+        std::str::from_utf8(field.value).ok()
+    }
+}
+
 /// Splits the input into the head and the start of the body. Returns `None` if the head is
 /// incomplete.
-pub(crate) fn head(bytes: &[u8]) -> Result<Option<(&str, &[u8])>, NotHttp> {
-    let Some(end) = find(bytes, b"\r\n\r\n") else {
+pub(crate) fn head(bytes: &[u8]) -> Result<Option<(Head<'_>, &[u8])>, NotHttp> {
+    let mut fields = [httparse::EMPTY_HEADER; MAX_HEADERS];
+    let mut parsed = httparse::Response::new(&mut fields);
+    let progress = parsed.parse(bytes).map_err(|error| match error {
+        httparse::Error::Version | httparse::Error::Status => NotHttp("it has no status line"),
+        httparse::Error::TooManyHeaders => NotHttp("it has too many headers"),
+        _ => NotHttp("its head is malformed"),
+    })?;
+    let (Status::Complete(end), Some(status)) = (progress, parsed.code) else {
         return Ok(None);
     };
-    let head = std::str::from_utf8(&bytes[..end]).map_err(|_| NotHttp("its head is not text"))?;
-    Ok(Some((head, &bytes[end + 4..])))
+    let (text, rest) = bytes.split_at(end);
+    std::str::from_utf8(text).map_err(|_| NotHttp("its head is not text"))?;
+    let fields = parsed.headers.to_vec();
+    Ok(Some((Head { status, fields }, rest)))
 }
 
 fn read(bytes: &[u8], ended: bool) -> Result<Option<Response>, NotHttp> {
@@ -49,34 +79,19 @@ fn read(bytes: &[u8], ended: bool) -> Result<Option<Response>, NotHttp> {
     let Some((head, rest)) = head(bytes.trim_ascii_start())? else {
         return Ok(None);
     };
-    let body = match framing(head)? {
+    let body = match framing(&head)? {
         Body::Length(length) => rest.get(..length).map(<[u8]>::to_vec),
         Body::Chunked => dechunk(rest)?,
         Body::UntilEnd => ended.then(|| rest.to_vec()),
     };
-    let status = status(head)?;
-    let date = field(head, "date").map(str::to_owned);
+    let status = head.status;
+    let date = head.field("date").map(str::to_owned);
     Ok(body.map(|body| Response { status, date, body }))
 }
 
-fn status(head: &str) -> Result<u16, NotHttp> {
-    let code = head
-        .strip_prefix("HTTP/1.")
-        .and_then(|rest| rest.split(' ').nth(1));
-    code.and_then(|code| code.trim().parse().ok())
-        .ok_or(NotHttp("it has no status line"))
-}
-
-/// Returns the value of a header field.
-pub(crate) fn field<'a>(head: &'a str, name: &str) -> Option<&'a str> {
-    let mut fields = head.lines().skip(1).filter_map(|line| line.split_once(':'));
-    let (_, value) = fields.find(|(key, _)| key.eq_ignore_ascii_case(name))?;
-    Some(value.trim())
-}
-
-fn framing(head: &str) -> Result<Body, NotHttp> {
-    let coding = field(head, "transfer-encoding");
-    match (coding, field(head, "content-length")) {
+fn framing(head: &Head<'_>) -> Result<Body, NotHttp> {
+    let coding = head.field("transfer-encoding");
+    match (coding, head.field("content-length")) {
         (Some(coding), _) if coding.eq_ignore_ascii_case("chunked") => Ok(Body::Chunked),
         (Some(_), _) => Err(NotHttp("its transfer encoding is unknown")),
         (None, Some(length)) => length
@@ -91,9 +106,8 @@ fn framing(head: &str) -> Result<Body, NotHttp> {
 /// trailers.
 fn dechunk(mut rest: &[u8]) -> Result<Option<Vec<u8>>, NotHttp> {
     let mut body = Vec::new();
-    while let Some(end) = find(rest, b"\r\n") {
-        let length = chunk_length(&rest[..end])?;
-        rest = &rest[end + 2..];
+    while let Some((start, length)) = chunk_start(rest)? {
+        rest = &rest[start..];
         if length == 0 {
             return Ok(Some(body));
         }
@@ -112,16 +126,17 @@ fn dechunk(mut rest: &[u8]) -> Result<Option<Vec<u8>>, NotHttp> {
     Ok(None)
 }
 
-fn chunk_length(line: &[u8]) -> Result<usize, NotHttp> {
-    let text = std::str::from_utf8(line)
-        .ok()
-        .and_then(|line| line.split(';').next());
-    let length = text.and_then(|text| usize::from_str_radix(text.trim(), 16).ok());
-    length.ok_or(NotHttp("a chunk's length is not a number"))
-}
-
-fn find(bytes: &[u8], mark: &[u8]) -> Option<usize> {
-    bytes.windows(mark.len()).position(|window| window == mark)
+/// Returns the offset and the length of a chunk's data, or `None` if its first line is incomplete.
+fn chunk_start(bytes: &[u8]) -> Result<Option<(usize, usize)>, NotHttp> {
+    // httparse reads a line without digits as the final chunk, which would truncate the body.
+    let has_digits = bytes.first().is_some_and(u8::is_ascii_hexdigit);
+    match httparse::parse_chunk_size(bytes) {
+        Ok(Status::Partial) => Ok(None),
+        Ok(Status::Complete((start, length))) if has_digits => {
+            Ok(Some((start, usize::try_from(length).unwrap_or(usize::MAX))))
+        }
+        _ => Err(NotHttp("a chunk's length is not a number")),
+    }
 }
 
 #[cfg(test)]
@@ -170,6 +185,7 @@ mod tests {
             "HTTP/1.1 200 OK\r\nContent-Length: -1\r\n\r\n",
             "HTTP/1.1 200 OK\r\nTransfer-Encoding: gzip\r\n\r\n",
             "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n",
+            "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n\r\n",
             "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\nabcd",
         ] {
             assert!(response(text.as_bytes(), false).is_err(), "{text:?}");
