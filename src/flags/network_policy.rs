@@ -2,11 +2,10 @@
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
-use std::net::Ipv4Addr;
-use std::net::Ipv6Addr;
 
 use clap::Args;
 use clap::ValueEnum;
+use ipnet::IpNet;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels;
@@ -14,6 +13,7 @@ use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::network_policy::PolicyMode;
+use crate::ensemble::intent::network_policy::parse_cidr;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::value_parsers;
@@ -117,7 +117,7 @@ fn client_source(text: &str) -> Result<ClientSource, String> {
 
 /// Parses a CIDR that starts with `address`. One with host bits could mean the host or its network.
 fn network(text: &str, address: IpAddr) -> Result<String, String> {
-    let host = format!("{address}/{}", if address.is_ipv4() { 32 } else { 128 });
+    let host = IpNet::from(address);
     let Some(prefix) = text
         .split_once('/')
         .and_then(|(_, it)| it.parse::<u32>().ok())
@@ -127,10 +127,7 @@ fn network(text: &str, address: IpAddr) -> Result<String, String> {
         ));
     };
     let cidr = value_parsers::cidr(text)?;
-    let first: IpAddr = match address {
-        IpAddr::V4(it) => (it & !Ipv4Addr::from(u32::MAX.unbounded_shr(prefix))).into(),
-        IpAddr::V6(it) => (it & !Ipv6Addr::from(u128::MAX.unbounded_shr(prefix))).into(),
-    };
+    let first = parse_cidr(text).map_or(address, |it| it.network());
     if first != address {
         return Err(format!(
             "the address has bits beyond its prefix; use {first}/{prefix} for the network, or {host} for this address alone"

@@ -16,6 +16,7 @@ use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::ensemble::intent::image;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::name::InvalidName;
+use crate::ensemble::intent::network_policy::parse_cidr;
 use crate::ensemble::intent::placement::Toleration;
 use crate::error::Error;
 use crate::error::Kind;
@@ -168,13 +169,8 @@ pub(crate) fn label_key(text: &str) -> Result<String, String> {
 }
 
 pub(crate) fn cidr(text: &str) -> Result<String, String> {
-    let valid = text.split_once('/').and_then(|(address, bits)| {
-        let address: std::net::IpAddr = address.parse().ok()?;
-        let bits: u8 = bits.parse().ok()?;
-        (bits <= if address.is_ipv4() { 32 } else { 128 }).then_some(())
-    });
-    valid
-        .map(|()| text.to_owned())
+    parse_cidr(text)
+        .map(|_| text.to_owned())
         .ok_or_else(|| "expected a CIDR, such as 10.0.0.0/8".to_owned())
 }
 

@@ -5,6 +5,8 @@ use std::net::IpAddr;
 
 use http::Uri;
 
+use crate::ensemble::intent::network_policy::parse_cidr;
+
 /// Whether an entry of `no_proxy` matches the server. The `proxy` module handles localhost.
 pub(crate) fn is_exempt(server: &Uri, no_proxy: &str) -> bool {
     let host = server.host().unwrap_or_default().to_ascii_lowercase();
@@ -27,8 +29,9 @@ fn matches(entry: &str, host: &str, port: u16) -> bool {
     if entry == "*" {
         return true;
     }
-    if let Some((network, bits)) = entry.split_once('/') {
-        return in_network(host, network, bits).unwrap_or(false);
+    if entry.contains('/') {
+        let both = parse_cidr(entry).zip(host.parse::<IpAddr>().ok());
+        return both.is_some_and(|(network, host)| network.contains(&host));
     }
     let (name, only) = split_port(entry);
     let port_matches = only.is_none_or(|only| only == port.to_string());
@@ -54,27 +57,6 @@ fn is_in_domain(host: &str, domain: &str) -> bool {
                     .strip_suffix(domain)
                     .is_some_and(|rest| rest.ends_with('.'))
         }
-    }
-}
-
-fn in_network(host: &str, network: &str, bits: &str) -> Option<bool> {
-    let (host, network) = (
-        host.parse::<IpAddr>().ok()?,
-        network.parse::<IpAddr>().ok()?,
-    );
-    let bits = bits.parse::<u32>().ok()?;
-    match (host, network) {
-        (IpAddr::V4(host), IpAddr::V4(network)) => {
-            let drop = 32u32.checked_sub(bits)?;
-            let cut = |address: u32| address.checked_shr(drop).unwrap_or(0);
-            Some(cut(host.to_bits()) == cut(network.to_bits()))
-        }
-        (IpAddr::V6(host), IpAddr::V6(network)) => {
-            let drop = 128u32.checked_sub(bits)?;
-            let cut = |address: u128| address.checked_shr(drop).unwrap_or(0);
-            Some(cut(host.to_bits()) == cut(network.to_bits()))
-        }
-        _ => Some(false),
     }
 }
 
@@ -129,6 +111,8 @@ mod tests {
             ("https://11.1.2.3:6443", "10.0.0.0/8", true),
             ("https://11.1.2.3:6443", "0.0.0.0/0", false),
             ("https://10.1.2.3:6443", "10.0.0.0/33", true),
+            ("https://10.1.2.3:6443", "010.0.0.0/8", true),
+            ("https://10.1.2.3:6443", "10.9.9.9/8", false),
             ("https://10.1.2.3:6443", "10.1.2.3", false),
             ("https://10.1.2.3:6443", "10.1.2.3:6443", false),
             ("https://10.1.2.3:6443", "10.1.2.3:443", true),

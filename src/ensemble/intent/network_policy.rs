@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use ipnet::IpNet;
 use serde::Deserialize;
 use serde::Serialize;
 
@@ -80,4 +81,11 @@ impl Ingress {
             PolicyMode::Isolated
         }
     }
+}
+
+/// Parses `ADDRESS/BITS`. Unlike ipnet's own parser, it rejects an IPv4 address with leading zeros,
+/// as Go does.
+pub(crate) fn parse_cidr(text: &str) -> Option<IpNet> {
+    let (address, bits) = text.split_once('/')?;
+    IpNet::new(address.parse().ok()?, bits.parse().ok()?).ok()
 }

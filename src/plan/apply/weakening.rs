@@ -1,12 +1,12 @@
 //! Finds the changes that need `--weaken-security`.
 
 use std::collections::BTreeSet;
-use std::net::IpAddr;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyMode;
+use crate::ensemble::intent::network_policy::parse_cidr;
 
 /// Describes each protection that `current` has and `desired` lacks.
 pub(crate) fn weakenings(current: &Ensemble, desired: &Ensemble) -> BTreeSet<&'static str> {
@@ -59,21 +59,10 @@ fn covers(wide: &ClientSource, narrow: &ClientSource) -> bool {
         }
         (ClientSource::Cidr(wide), ClientSource::Cidr(narrow)) => {
             wide == narrow
-                || prefix(wide)
-                    .zip(prefix(narrow))
-                    .is_some_and(|(wide, narrow)| narrow.starts_with(&wide))
+                || parse_cidr(wide)
+                    .zip(parse_cidr(narrow))
+                    .is_some_and(|(wide, narrow)| wide.contains(&narrow))
         }
         _ => false,
     }
-}
-
-/// Returns the address family of a range, followed by its fixed bits.
-fn prefix(cidr: &str) -> Option<String> {
-    let (address, length) = cidr.split_once('/')?;
-    let bits = match address.parse().ok()? {
-        IpAddr::V4(it) => format!("4{:032b}", u32::from(it)),
-        IpAddr::V6(it) => format!("6{:0128b}", u128::from(it)),
-    };
-    bits.get(..=length.parse::<usize>().ok()?)
-        .map(str::to_owned)
 }
