@@ -2,6 +2,7 @@
 //! `rbac` and `docs/rbac.md` are generated from those declarations, and the CLI tests check each
 //! verb against them.
 
+pub(crate) mod groups;
 pub mod requirement;
 pub mod verb_spec;
 

@@ -12,7 +12,7 @@ pub(crate) const WHY_FENCE: &str =
     "writes to the disks that it relies on, so that changes decided earlier fail";
 
 /// A permission and the reason why a verb needs it.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Need {
     /// The resource in kubectl syntax: `pods`, `pods/portforward`, `statefulsets.apps`.
     pub resource: &'static str,

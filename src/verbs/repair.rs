@@ -32,14 +32,12 @@ use crate::flags::dry_run::StepFlags;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::duration;
 use crate::plan::members::addresses;
-use crate::rights::requirement::BUDGETS;
+use crate::rights::groups::HOLD_LEASE;
+use crate::rights::groups::LIST_OBJECTS;
+use crate::rights::groups::PROBE_SERVERS;
+use crate::rights::groups::needs;
 use crate::rights::requirement::DISKS;
-use crate::rights::requirement::PORT_FORWARD;
-use crate::rights::requirement::STATEFUL_SETS;
-use crate::rights::requirement::WHY_ACQUIRE_LEASE;
 use crate::rights::requirement::WHY_FENCE;
-use crate::rights::requirement::WHY_PROBE;
-use crate::rights::requirement::WHY_READ_LEASE;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
@@ -68,23 +66,18 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
             "repair zk --data",
         ),
     ],
-    needs: &[
-        required("pods", "list", "the servers"),
-        required("configmaps", "list", "intent and seal"),
-        required(STATEFUL_SETS, "list", "the existing servers"),
-        required(DISKS, "list", "the disks"),
-        required("services", "list", "the servers' addresses"),
-        required(BUDGETS, "list", "whether everything is there"),
-        required(PORT_FORWARD, "get", WHY_PROBE),
-        required(PORT_FORWARD, "create", WHY_PROBE),
-        required("configmaps", "get", WHY_READ_LEASE),
-        required("configmaps", "patch", WHY_ACQUIRE_LEASE),
-        required(DISKS, "patch", WHY_FENCE),
-        required(
-            "secrets",
-            "get",
-            "the superuser's password, needed to reconfigure",
-        ),
+    needs: needs![
+        LIST_OBJECTS,
+        PROBE_SERVERS,
+        HOLD_LEASE,
+        &[
+            required(DISKS, "patch", WHY_FENCE),
+            required(
+                "secrets",
+                "get",
+                "the superuser's password, needed to reconfigure",
+            )
+        ],
     ],
     formats: STEP_FORMATS,
 };

@@ -33,15 +33,12 @@ use crate::plan::rolling::replace::Goal;
 use crate::plan::run_state::Run;
 use crate::plan::step::Step;
 use crate::poll;
-use crate::rights::requirement::BUDGETS;
+use crate::rights::groups::AWAIT_RESTART;
+use crate::rights::groups::HOLD_LEASE;
+use crate::rights::groups::LIST_OBJECTS;
+use crate::rights::groups::PROBE_SERVERS;
+use crate::rights::groups::needs;
 use crate::rights::requirement::DISKS;
-use crate::rights::requirement::PORT_FORWARD;
-use crate::rights::requirement::REMOVE_FROM_ENDPOINTS;
-use crate::rights::requirement::STATEFUL_SETS;
-use crate::rights::requirement::WHY_ACQUIRE_LEASE;
-use crate::rights::requirement::WHY_PROBE;
-use crate::rights::requirement::WHY_READ_LEASE;
-use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
@@ -59,28 +56,22 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
         "Replace a server whose disk or node is gone",
         "replace zk --id 2",
     )],
-    needs: &[
-        required("pods", "list", "the servers"),
-        required("configmaps", "list", "intent and seal"),
-        required(STATEFUL_SETS, "list", "the existing servers"),
-        required(DISKS, "list", "the disks"),
-        required("services", "list", "the servers' addresses"),
-        required(BUDGETS, "list", "whether everything is there"),
-        required(PORT_FORWARD, "get", WHY_PROBE),
-        required(PORT_FORWARD, "create", WHY_PROBE),
-        required("configmaps", "get", WHY_READ_LEASE),
-        required("configmaps", "patch", WHY_ACQUIRE_LEASE),
-        required("configmaps", "create", "the seal, if it is missing"),
-        required("secrets", "get", "the identity of the disks"),
-        required(DISKS, "delete", "the disk to be deleted"),
-        required("pods", "delete", "its pod"),
-        required(
-            DISKS,
-            "patch",
-            "writes to the disks that it relies on; marks the new one",
-        ),
-        optional("events", "list", "why the server does not come up"),
-        REMOVE_FROM_ENDPOINTS,
+    needs: needs![
+        LIST_OBJECTS,
+        PROBE_SERVERS,
+        HOLD_LEASE,
+        &[
+            required("configmaps", "create", "the seal, if it is missing"),
+            required("secrets", "get", "the identity of the disks"),
+            required(DISKS, "delete", "the disk to be deleted"),
+            required("pods", "delete", "its pod"),
+            required(
+                DISKS,
+                "patch",
+                "writes to the disks that it relies on; marks the new one",
+            )
+        ],
+        AWAIT_RESTART,
     ],
     formats: STEP_FORMATS,
 };

@@ -28,16 +28,15 @@ use crate::plan::rolling::restart;
 use crate::plan::rolling::restart::Targets;
 use crate::plan::run_state::Run;
 use crate::plan::step::Step;
-use crate::rights::requirement::BUDGETS;
+use crate::rights::groups::AWAIT_RESTART;
+use crate::rights::groups::HOLD_LEASE;
+use crate::rights::groups::LIST_OBJECTS;
+use crate::rights::groups::PROBE_SERVERS;
+use crate::rights::groups::RESTART_PODS;
+use crate::rights::groups::needs;
 use crate::rights::requirement::DISKS;
-use crate::rights::requirement::PORT_FORWARD;
-use crate::rights::requirement::REMOVE_FROM_ENDPOINTS;
 use crate::rights::requirement::STATEFUL_SETS;
-use crate::rights::requirement::WHY_ACQUIRE_LEASE;
 use crate::rights::requirement::WHY_FENCE;
-use crate::rights::requirement::WHY_PROBE;
-use crate::rights::requirement::WHY_READ_LEASE;
-use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
@@ -60,37 +59,26 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
         ("Restart all servers, the leader last", "restart zk"),
         ("Restart one server", "restart zk --id 2"),
     ],
-    needs: &[
-        required("pods", "list", "the servers"),
-        required("configmaps", "list", "intent and seal"),
-        required(STATEFUL_SETS, "list", "the existing servers"),
-        required(DISKS, "list", "the disks"),
-        required("services", "list", "the servers' addresses"),
-        required(BUDGETS, "list", "whether everything is there"),
-        required(PORT_FORWARD, "get", WHY_PROBE),
-        required(PORT_FORWARD, "create", WHY_PROBE),
-        required("configmaps", "get", WHY_READ_LEASE),
-        required("configmaps", "patch", WHY_ACQUIRE_LEASE),
-        required("configmaps", "create", "the seal, if it is missing"),
-        required(
-            "secrets",
-            "get",
-            "the identity of the disks, if the seal is missing",
-        ),
-        required(DISKS, "patch", WHY_FENCE),
-        required(
-            STATEFUL_SETS,
-            "patch",
-            "marks the pod templates for a restart",
-        ),
-        required(
-            "pods/eviction",
-            "create",
-            "to restart a server that is serving",
-        ),
-        required("pods", "delete", "to restart a server that is not serving"),
-        optional("events", "list", "why a server does not come up"),
-        REMOVE_FROM_ENDPOINTS,
+    needs: needs![
+        LIST_OBJECTS,
+        PROBE_SERVERS,
+        HOLD_LEASE,
+        &[
+            required("configmaps", "create", "the seal, if it is missing"),
+            required(
+                "secrets",
+                "get",
+                "the identity of the disks, if the seal is missing",
+            ),
+            required(DISKS, "patch", WHY_FENCE),
+            required(
+                STATEFUL_SETS,
+                "patch",
+                "marks the pod templates for a restart",
+            )
+        ],
+        RESTART_PODS,
+        AWAIT_RESTART,
     ],
     formats: STEP_FORMATS,
 };

@@ -19,11 +19,10 @@ use crate::error::Kind;
 use crate::flags::value_parsers;
 use crate::health::checks::security;
 use crate::health::finding::Finding;
-use crate::rights::requirement::BUDGETS;
-use crate::rights::requirement::DISKS;
+use crate::rights::groups::LIST_OBJECTS;
+use crate::rights::groups::needs;
 use crate::rights::requirement::Need;
 use crate::rights::requirement::PORT_FORWARD;
-use crate::rights::requirement::STATEFUL_SETS;
 use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
@@ -32,31 +31,24 @@ use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::view::tls_status::TlsStatus;
 
-const NEEDS: &[Need] = &[
-    required("pods", "list", "the servers"),
-    required("configmaps", "list", "the TLS settings"),
-    required(
-        "services",
-        "list",
-        "the addresses that the certificate must name",
-    ),
-    required(STATEFUL_SETS, "list", "servers without a pod"),
-    required(DISKS, "list", "servers without a pod"),
-    required(BUDGETS, "list", "whether everything is there"),
-    required(PORT_FORWARD, "get", "performs handshakes with the servers"),
-    required(
-        PORT_FORWARD,
-        "create",
-        "performs handshakes with the servers",
-    ),
-    required("secrets", "get", "the certificates and keys"),
-    required("secrets", "create", "a missing certificate, or a client's"),
-    required("secrets", "patch", "a new certificate"),
-    optional(
-        "pods",
-        "patch",
-        "makes the kubelet update mounted Secrets at once",
-    ),
+const NEEDS: &[Need] = needs![
+    LIST_OBJECTS,
+    &[
+        required(PORT_FORWARD, "get", "performs handshakes with the servers"),
+        required(
+            PORT_FORWARD,
+            "create",
+            "performs handshakes with the servers",
+        ),
+        required("secrets", "get", "the certificates and keys"),
+        required("secrets", "create", "a missing certificate, or a client's"),
+        required("secrets", "patch", "a new certificate"),
+        optional(
+            "pods",
+            "patch",
+            "makes the kubelet update mounted Secrets at once",
+        )
+    ],
 ];
 
 pub(crate) const VERB: VerbSpec = VerbSpec {

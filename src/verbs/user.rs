@@ -29,17 +29,17 @@ use crate::flags::security::user_name;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::duration;
 use crate::health::checks::users;
+use crate::rights::groups::AWAIT_RESTART;
+use crate::rights::groups::HOLD_LEASE;
+use crate::rights::groups::LIST_OBJECTS;
+use crate::rights::groups::needs;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
 use crate::rights::requirement::NETWORK_POLICIES;
 use crate::rights::requirement::Need;
 use crate::rights::requirement::PORT_FORWARD;
-use crate::rights::requirement::REMOVE_FROM_ENDPOINTS;
 use crate::rights::requirement::STATEFUL_SETS;
-use crate::rights::requirement::WHY_ACQUIRE_LEASE;
 use crate::rights::requirement::WHY_FENCE;
-use crate::rights::requirement::WHY_READ_LEASE;
-use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
@@ -53,42 +53,39 @@ use crate::workflow::user::account::UserChange;
 
 const WHY_ROLL: &str = "the rolling restart with SASL or --superuser";
 
-const NEEDS: &[Need] = &[
-    required("pods", "list", "the servers"),
-    required("configmaps", "list", "the intent"),
-    required(STATEFUL_SETS, "list", "the existing servers"),
-    required(DISKS, "list", "the disks"),
-    required("services", "list", "the servers' addresses"),
-    required(BUDGETS, "list", "whether everything is there"),
-    required(PORT_FORWARD, "get", "queries the servers and changes ACLs"),
-    required(
-        PORT_FORWARD,
-        "create",
-        "queries the servers and changes ACLs",
-    ),
-    required("secrets", "get", "the users and the superuser's password"),
-    required("secrets", "create", "a new user"),
-    required("secrets", "patch", "a new password; the list of users"),
-    required("secrets", "delete", "a deleted user"),
-    required("configmaps", "get", WHY_READ_LEASE),
-    required("configmaps", "create", WHY_ROLL),
-    required("configmaps", "patch", WHY_ACQUIRE_LEASE),
-    required("configmaps", "delete", WHY_ROLL),
-    required(BUDGETS, "get", WHY_ROLL),
-    required(BUDGETS, "patch", WHY_ROLL),
-    required(NETWORK_POLICIES, "get", WHY_ROLL),
-    required(NETWORK_POLICIES, "patch", WHY_ROLL),
-    required("services", "get", WHY_ROLL),
-    required("services", "patch", WHY_ROLL),
-    required(STATEFUL_SETS, "get", WHY_ROLL),
-    required(STATEFUL_SETS, "patch", WHY_ROLL),
-    required("controllerrevisions.apps", "get", WHY_ROLL),
-    required(DISKS, "get", WHY_ROLL),
-    required(DISKS, "patch", WHY_FENCE),
-    required("pods/eviction", "create", WHY_ROLL),
-    required("pods", "delete", WHY_ROLL),
-    optional("events", "list", "why a server does not come up"),
-    REMOVE_FROM_ENDPOINTS,
+const NEEDS: &[Need] = needs![
+    LIST_OBJECTS,
+    &[
+        required(PORT_FORWARD, "get", "queries the servers and changes ACLs"),
+        required(
+            PORT_FORWARD,
+            "create",
+            "queries the servers and changes ACLs",
+        ),
+        required("secrets", "get", "the users and the superuser's password"),
+        required("secrets", "create", "a new user"),
+        required("secrets", "patch", "a new password; the list of users"),
+        required("secrets", "delete", "a deleted user")
+    ],
+    HOLD_LEASE,
+    &[
+        required("configmaps", "create", WHY_ROLL),
+        required("configmaps", "delete", WHY_ROLL),
+        required(BUDGETS, "get", WHY_ROLL),
+        required(BUDGETS, "patch", WHY_ROLL),
+        required(NETWORK_POLICIES, "get", WHY_ROLL),
+        required(NETWORK_POLICIES, "patch", WHY_ROLL),
+        required("services", "get", WHY_ROLL),
+        required("services", "patch", WHY_ROLL),
+        required(STATEFUL_SETS, "get", WHY_ROLL),
+        required(STATEFUL_SETS, "patch", WHY_ROLL),
+        required("controllerrevisions.apps", "get", WHY_ROLL),
+        required(DISKS, "get", WHY_ROLL),
+        required(DISKS, "patch", WHY_FENCE),
+        required("pods/eviction", "create", WHY_ROLL),
+        required("pods", "delete", WHY_ROLL)
+    ],
+    AWAIT_RESTART,
 ];
 
 pub(crate) const VERB: VerbSpec = VerbSpec {

@@ -1,0 +1,80 @@
+//! The groups of permissions that several verbs share, and the macro that joins them.
+
+use crate::rights::requirement::BUDGETS;
+use crate::rights::requirement::DISKS;
+use crate::rights::requirement::Need;
+use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::REMOVE_FROM_ENDPOINTS;
+use crate::rights::requirement::STATEFUL_SETS;
+use crate::rights::requirement::WHY_ACQUIRE_LEASE;
+use crate::rights::requirement::WHY_PROBE;
+use crate::rights::requirement::WHY_READ_LEASE;
+use crate::rights::requirement::optional;
+use crate::rights::requirement::required;
+
+/// The lists from which a complete observation is assembled.
+pub(crate) const LIST_OBJECTS: &[Need] = &[
+    required("pods", "list", "the servers"),
+    required("configmaps", "list", "intent and seal"),
+    required(STATEFUL_SETS, "list", "the existing servers"),
+    required(DISKS, "list", "the disks"),
+    required("services", "list", "the servers' addresses"),
+    required(BUDGETS, "list", "the disruption budget"),
+];
+
+pub(crate) const PROBE_SERVERS: &[Need] = &each(PORT_FORWARD, ["get", "create"], WHY_PROBE);
+
+pub(crate) const HOLD_LEASE: &[Need] = &[
+    required("configmaps", "get", WHY_READ_LEASE),
+    required("configmaps", "patch", WHY_ACQUIRE_LEASE),
+];
+
+pub(crate) const RESTART_PODS: &[Need] = &[
+    required(
+        "pods/eviction",
+        "create",
+        "to restart a server that is serving",
+    ),
+    required("pods", "delete", "to restart a server that is not serving"),
+];
+
+/// The optional permissions that a verb uses while it waits for a stopped server to return.
+pub(crate) const AWAIT_RESTART: &[Need] = &[
+    optional("events", "list", "why a server does not come up"),
+    REMOVE_FROM_ENDPOINTS,
+];
+
+/// Declares several required permissions on one resource.
+pub(crate) const fn each<const N: usize>(
+    resource: &'static str,
+    rights: [&'static str; N],
+    why: &'static str,
+) -> [Need; N] {
+    let mut all = [required(resource, "", why); N];
+    let mut index = 0;
+    while index < N {
+        all[index].right = rights[index];
+        index += 1;
+    }
+    all
+}
+
+/// Joins groups that have `N` permissions in all. The macro `needs` computes `N`.
+pub(crate) const fn join<const N: usize>(mut groups: &[&[Need]]) -> [Need; N] {
+    let mut all = [required("", "", ""); N];
+    let mut free = all.as_mut_slice();
+    while let [group, others @ ..] = groups {
+        let (target, rest) = free.split_at_mut(group.len());
+        target.copy_from_slice(group);
+        (free, groups) = (rest, others);
+    }
+    all
+}
+
+/// Joins constant slices of permissions into one.
+macro_rules! needs {
+    ($($group:expr),+ $(,)?) => {
+        &$crate::rights::groups::join::<{ 0 $(+ $group.len())+ }>(&[$($group),+])
+    };
+}
+pub(crate) use needs;
