@@ -34,3 +34,6 @@ pub use self::durable_majority_checks as disks;
 pub use self::restore as seed;
 #[doc(hidden)]
 pub use self::run_state as run;
+
+#[cfg(test)]
+mod tests;

@@ -1,10 +1,8 @@
 //! Tests a move from every initial state, and together with other changes. The shared tests of
 //! `rolling` interrupt it and inject faults.
 
-use crate::plan::members::scale::tests::driver::RunOutcome;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
-use crate::plan::rolling::tests::driver::TestDriver;
 use crate::plan::rolling::tests::driver::run_to_goal;
 use crate::plan::rolling::tests::initial_states::for_each_initial_state;
 use crate::plan::rolling::tests::model::IMAGE;
@@ -17,6 +15,8 @@ use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
 fn new_disks(world: &World) -> usize {
     world.servers.values().filter(|it| it.disk.uid != 1).count()

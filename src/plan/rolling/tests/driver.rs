@@ -1,7 +1,6 @@
-//! A test driver that runs a planner against the model and checks the invariants of each step.
+//! Connects the test driver to the rolling planners, their model and their invariants.
 
 use crate::ensemble::Observed;
-use crate::plan::members::scale::tests::driver::RunOutcome;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::tests::invariants::InvariantChecker;
 use crate::plan::rolling::tests::model::World;
@@ -11,96 +10,54 @@ use crate::plan::rolling::update::Changes;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
-
-/// An upper bound on the steps and waits of any plan, even in a slow model.
-const TURNS: usize = 600;
+use crate::plan::tests::Model;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
 #[derive(Clone, Debug)]
-pub(crate) struct TestDriver {
-    pub(crate) order: Request,
+pub(crate) struct Rollout {
     pub(crate) changes: Changes,
-    pub(crate) run: Run,
-    pub(crate) steps: Vec<Step>,
-    began: i64,
-    witness: InvariantChecker,
-    turns: usize,
-    /// The number of consecutive waits without progress, limited by `patience`.
-    waits: usize,
-    pub(crate) patience: usize,
+    checker: InvariantChecker,
 }
 
-impl TestDriver {
-    pub(crate) fn new(order: Request, world: &World) -> Self {
-        let changes = world.changes_of(&order);
-        Self {
-            run: Run::default(),
-            steps: Vec::new(),
-            began: world.clock,
-            witness: InvariantChecker::new(order.clone(), PendingUpdate::new(changes.clone())),
-            changes,
-            order,
-            turns: 0,
-            waits: 0,
-            patience: world.patience(),
-        }
+impl Model for World {
+    type Goal = Request;
+    type State = Rollout;
+
+    const TURNS: usize = 600;
+
+    fn begin_run(&self, goal: &Request) -> (Rollout, usize) {
+        let changes = self.changes_of(goal);
+        let checker = InvariantChecker::new(goal.clone(), PendingUpdate::new(changes.clone()));
+        (Rollout { changes, checker }, self.patience())
     }
 
-    /// Observes the model and calls the planner.
-    #[track_caller]
-    pub(crate) fn decide(&mut self, world: &World) -> Next {
-        let elapsed = world.clock - self.began;
-        self.run.look(&world.seen, elapsed);
-        self.witness.look(&world.seen, elapsed);
-        let next = self.order.next(&self.changes, &world.seen, &self.run);
+    fn observation(&self) -> (&Observed, i64) {
+        (&self.seen, self.clock)
+    }
+
+    fn wait_once(&mut self) {
+        self.tick();
+    }
+
+    fn checked_next(&self, driver: &mut TestDriver<Self>, elapsed: i64) -> Next {
+        driver.state.checker.look(&self.seen, elapsed);
+        let Rollout { changes, checker } = &driver.state;
+        let next = driver.goal.next(changes, &self.seen, &driver.run);
         if let Next::Do(step) = &next {
-            self.check(world, step);
+            driver.assert_holds(self, step, checker.check(&self.seen, step));
         }
         next
     }
 
-    /// Asserts that the step violates no invariant.
-    #[track_caller]
-    fn check(&self, world: &World, step: &Step) {
-        if let Err(rule) = self.witness.check(&world.seen, step) {
-            let Self { order, steps, .. } = self;
-            panic!("{rule}: {step:?}\n{order:?} after {steps:#?}\n{world:#?}");
-        }
+    fn take_step(&mut self, state: &mut Rollout, step: &Step) -> bool {
+        self.perform(step);
+        state.checker.did(step);
+        true
     }
+}
 
-    pub(crate) fn perform(&mut self, world: &mut World, step: Step) {
-        world.perform(&step);
-        self.witness.did(&step);
-        self.run.did(&step);
-        self.steps.push(step);
-    }
-
-    /// Performs one step or waits once.
-    #[track_caller]
-    pub(crate) fn advance(&mut self, world: &mut World) -> Option<RunOutcome> {
-        self.turns += 1;
-        assert!(self.turns < TURNS, "no end: {self:#?}\n{world:#?}");
-        match self.decide(world) {
-            Next::Done => return Some(RunOutcome::Done),
-            Next::Refuse(refusal) => return Some(RunOutcome::Refused(refusal)),
-            Next::Wait(reason) if self.patience <= self.waits => {
-                return Some(RunOutcome::Stuck(reason));
-            }
-            Next::Wait(_) => (self.waits, ()) = (self.waits + 1, world.tick()),
-            Next::Do(step) => (self.waits, ()) = (0, self.perform(world, step)),
-        }
-        None
-    }
-
-    #[track_caller]
-    pub(crate) fn drive(&mut self, world: &mut World) -> RunOutcome {
-        self.waits = 0;
-        loop {
-            if let Some(end) = self.advance(world) {
-                return end;
-            }
-        }
-    }
-
+impl TestDriver<World> {
     /// Runs to completion. Like the command, retries transient refusals, but waits at most ten
     /// seconds for a permanent failure.
     #[track_caller]
@@ -121,13 +78,13 @@ impl TestDriver {
         if self.steps.is_empty() || world.dice.is_some() {
             world.rest();
         }
-        self.order.assert_done(world);
+        self.goal.assert_done(world);
     }
 }
 
 /// Starts a new run and drives it to completion.
 #[track_caller]
-pub(crate) fn run_to_goal(order: &Request, world: &mut World) -> TestDriver {
+pub(crate) fn run_to_goal(order: &Request, world: &mut World) -> TestDriver<World> {
     let mut plan = TestDriver::new(order.clone(), world);
     plan.run_to_goal(world);
     plan

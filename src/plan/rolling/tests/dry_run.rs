@@ -3,8 +3,6 @@
 
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
-use crate::plan::members::scale::tests::driver::RunOutcome;
-use crate::plan::rolling::tests::driver::TestDriver;
 use crate::plan::rolling::tests::initial_states::for_each_initial_state;
 use crate::plan::rolling::tests::model::NEWER;
 use crate::plan::rolling::tests::model::World;
@@ -14,6 +12,8 @@ use crate::plan::rolling::tests::request::update_to;
 use crate::plan::run_state::Run;
 use crate::plan::simulate;
 use crate::plan::step::Step;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
 /// Returns the steps performed if all servers recover at the first wait.
 fn done(order: &Request, world: &World) -> Result<Vec<Step>, RunOutcome> {

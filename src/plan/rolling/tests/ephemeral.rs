@@ -6,13 +6,11 @@ use crate::ensemble::intent::Storage;
 use crate::ensemble::observed;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
-use crate::plan::members::scale::tests::driver::RunOutcome;
 use crate::plan::members::scale::tests::driver::refused;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::ids;
 use crate::plan::members::scale::tests::sizes;
-use crate::plan::rolling::tests::driver::TestDriver;
 use crate::plan::rolling::tests::driver::first_decision;
 use crate::plan::rolling::tests::driver::run_to_goal;
 use crate::plan::rolling::tests::model::NEWER;
@@ -26,6 +24,8 @@ use crate::plan::rolling::tests::rules::old;
 use crate::plan::rolling::tests::rules::restarts;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
 fn ephemeral(mut world: World) -> World {
     let intent = Ensemble {

@@ -4,7 +4,6 @@
 use crate::ensemble::ServerId;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
-use crate::plan::rolling::tests::driver::TestDriver;
 use crate::plan::rolling::tests::driver::run_to_goal;
 use crate::plan::rolling::tests::interrupted::assert_no_repeats;
 use crate::plan::rolling::tests::interrupted::every_moment;
@@ -16,13 +15,14 @@ use crate::plan::rolling::tests::request::all_requests;
 use crate::plan::rolling::tests::request::assert_recreated_at_most_once;
 use crate::plan::rolling::tests::request::recreated;
 use crate::plan::step::Step;
+use crate::plan::tests::TestDriver;
 
 fn deletes_pod(step: &Step) -> bool {
     matches!(step, Step::Restart { .. } | Step::Empty { .. })
 }
 
 /// Runs `turns` iterations under a fault, retrying refusals.
-fn run_under_fault(plan: &mut TestDriver, world: &mut World, turns: usize) {
+fn run_under_fault(plan: &mut TestDriver<World>, world: &mut World, turns: usize) {
     for _ in 0..turns {
         if plan.advance(world).is_some() {
             world.tick();
@@ -85,7 +85,7 @@ fn an_election_is_waited_for() {
     println!("{cases} elections");
 }
 
-fn waits_for_a_leader(plan: &mut TestDriver, world: &mut World) {
+fn waits_for_a_leader(plan: &mut TestDriver<World>, world: &mut World) {
     let gone = plan.steps.iter().filter(|step| deletes_pod(step)).count();
     while world.leader.is_none() {
         run_under_fault(plan, world, 1);

@@ -1,11 +1,9 @@
 //! Tests that a new run with no prior state resumes a plan interrupted after any step or wait.
 
 use crate::ensemble::observed::Intent;
-use crate::plan::members::scale::tests::driver::RunOutcome;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::sizes;
-use crate::plan::rolling::tests::driver::TestDriver;
 use crate::plan::rolling::tests::driver::run_to_goal;
 use crate::plan::rolling::tests::model::Delays;
 use crate::plan::rolling::tests::model::NEWER;
@@ -16,6 +14,8 @@ use crate::plan::rolling::tests::request::assert_recreated_at_most_once;
 use crate::plan::rolling::tests::request::recreated;
 use crate::plan::rolling::tests::request::replacement;
 use crate::plan::rolling::tests::request::update_to;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
 /// One configuration with no delays, and one with all of them.
 pub(crate) const PACES: [Delays; 2] = [
@@ -39,7 +39,7 @@ pub(crate) const PACES: [Delays; 2] = [
 pub(crate) fn every_moment(
     order: &Request,
     mut world: World,
-    mut look: impl FnMut(&TestDriver, &World),
+    mut look: impl FnMut(&TestDriver<World>, &World),
 ) {
     let mut plan = TestDriver::new(order.clone(), &world);
     loop {

@@ -6,11 +6,11 @@ use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::model::Rng;
 use crate::plan::members::scale::tests::randomized::seed;
-use crate::plan::rolling::tests::driver::TestDriver;
 use crate::plan::rolling::tests::model::StartupFailure;
 use crate::plan::rolling::tests::model::World;
 use crate::plan::rolling::tests::request::Request;
 use crate::plan::rolling::tests::request::all_requests;
+use crate::plan::tests::TestDriver;
 
 const CASES: u64 = 200;
 
@@ -45,7 +45,7 @@ fn any_order(world: &World, dice: &mut Rng) -> Request {
 }
 
 /// Injects a random fault, recovery, or change of goal.
-fn event(plan: &mut TestDriver, world: &mut World, dice: &mut Rng) {
+fn event(plan: &mut TestDriver<World>, world: &mut World, dice: &mut Rng) {
     let server = any_server(world, dice);
     match dice.roll(32) {
         0..3 => world.crash([server]),
@@ -54,7 +54,7 @@ fn event(plan: &mut TestDriver, world: &mut World, dice: &mut Rng) {
         7 => world.depose(dice.roll(9)),
         8 => world.bad = Some(StartupFailure::Next(server)),
         9 => world.mute.extend([server]),
-        10 => *plan = TestDriver::new(plan.order.clone(), world),
+        10 => *plan = TestDriver::new(plan.goal.clone(), world),
         11 => *plan = TestDriver::new(any_order(world, dice), world),
         _ => {}
     }
@@ -68,12 +68,12 @@ fn check(seed: u64) {
     for _ in 0..dice.roll(50) {
         event(&mut plan, &mut world, &mut dice);
         if plan.advance(&mut world).is_some() {
-            plan = TestDriver::new(plan.order.clone(), &world);
+            plan = TestDriver::new(plan.goal.clone(), &world);
             world.tick();
         }
     }
     world.recover();
-    let mut plan = TestDriver::new(plan.order.clone(), &world);
+    let mut plan = TestDriver::new(plan.goal.clone(), &world);
     plan.run_to_goal(&mut world);
 }
 

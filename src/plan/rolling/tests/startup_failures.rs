@@ -3,10 +3,8 @@
 
 use crate::ensemble::ServerId;
 use crate::plan::members::scale::Goal;
-use crate::plan::members::scale::tests::driver::RunOutcome;
 use crate::plan::members::scale::tests::sizes;
 use crate::plan::refusal::Refusal;
-use crate::plan::rolling::tests::driver::TestDriver;
 use crate::plan::rolling::tests::driver::run_to_goal;
 use crate::plan::rolling::tests::model::IMAGE;
 use crate::plan::rolling::tests::model::StartupFailure;
@@ -17,6 +15,8 @@ use crate::plan::rolling::tests::request::recreated;
 use crate::plan::rolling::tests::request::restart;
 use crate::plan::rolling::tests::request::update_to;
 use crate::plan::step::Step;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
 /// An image that does not exist.
 const NOWHERE: &str = "zookeeper:nowhere";

@@ -11,8 +11,6 @@ use crate::ensemble::ServerId;
 use crate::ensemble::observed::Intent;
 use crate::plan::members::scale::Goal;
 use crate::plan::members::scale::PERSIST_DELAY;
-use crate::plan::members::scale::tests::driver::RunOutcome;
-use crate::plan::members::scale::tests::driver::TestDriver;
 use crate::plan::members::scale::tests::driver::assert_goal_reached;
 use crate::plan::members::scale::tests::driver::run_to_goal;
 use crate::plan::members::scale::tests::goal;
@@ -25,6 +23,8 @@ use crate::plan::members::scale::tests::without_data;
 use crate::plan::refusal::Refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
 /// The number of random interleavings per pair of runs.
 const CASES: usize = 40;
@@ -55,7 +55,7 @@ impl Pending {
 
 #[derive(Clone, Debug)]
 struct Runner {
-    plan: TestDriver,
+    plan: TestDriver<World>,
     pending: Option<Pending>,
     end: Option<RunOutcome>,
     /// The number of transient refusals so far.

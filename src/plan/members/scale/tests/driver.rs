@@ -1,5 +1,4 @@
-//! A test driver that runs the scale planner against the model, checking each step and the final
-//! state.
+//! Connects the test driver to the scale planner, its model and its invariants.
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -8,7 +7,6 @@ use crate::plan::members::scale::Goal;
 use crate::plan::members::scale::next;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::invariants::InvariantChecker;
-use crate::plan::members::scale::tests::invariants::InvariantResult;
 use crate::plan::members::scale::tests::invariants::covers;
 use crate::plan::members::scale::tests::invariants::is_intended;
 use crate::plan::members::scale::tests::invariants::present;
@@ -18,135 +16,60 @@ use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
+use crate::plan::tests::Model;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
-/// An upper bound on the steps and waits of any plan, even in a slow model.
-const TURNS: usize = 400;
+impl Model for World {
+    type Goal = Goal;
+    type State = InvariantChecker;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum RunOutcome {
-    Done,
-    Refused(Refusal),
-    /// The run waits without making progress.
-    Stuck(Reason),
-}
+    const TURNS: usize = 400;
 
-#[derive(Clone, Debug)]
-pub(crate) struct TestDriver {
-    pub(crate) goal: Goal,
-    pub(crate) run: Run,
-    pub(crate) steps: Vec<Step>,
-    began: i64,
-    witness: InvariantChecker,
-    turns: usize,
-    /// The number of consecutive waits without progress, limited by `patience`.
-    waits: usize,
-    patience: usize,
-}
-
-impl TestDriver {
-    pub(crate) fn new(goal: Goal, world: &World) -> Self {
-        Self {
-            goal,
-            run: Run::default(),
-            steps: Vec::new(),
-            began: world.clock,
-            witness: InvariantChecker::new(goal),
-            turns: 0,
-            waits: 0,
-            patience: if world.dice.is_some() { 40 } else { 5 },
-        }
+    fn begin_run(&self, goal: &Goal) -> (InvariantChecker, usize) {
+        let patience = if self.dice.is_some() { 40 } else { 5 };
+        (InvariantChecker::new(*goal), patience)
     }
 
-    /// Observes the model and calls the planner.
-    #[track_caller]
-    pub(crate) fn decide(&mut self, world: &World) -> Next {
-        let elapsed = world.clock - self.began;
-        self.run.look(&world.seen, elapsed);
-        self.witness.look(&world.seen, elapsed);
-        let next = next(&self.goal, &world.seen, &self.run);
+    fn observation(&self) -> (&Observed, i64) {
+        (&self.seen, self.clock)
+    }
+
+    fn wait_once(&mut self) {
+        self.tick();
+    }
+
+    fn checked_next(&self, driver: &mut TestDriver<Self>, elapsed: i64) -> Next {
+        driver.state.look(&self.seen, elapsed);
+        let next = next(&driver.goal, &self.seen, &driver.run);
         if let Next::Do(step) = &next {
-            self.check(world, step);
+            driver.assert_holds(self, step, driver.state.check(&self.seen, step));
         }
         next
     }
 
-    /// Asserts that the step violates no invariant.
-    #[track_caller]
-    pub(crate) fn check(&self, world: &World, step: &Step) {
-        self.holds(world, step, self.witness.check(&world.seen, step));
+    fn take_step(&mut self, checker: &mut InvariantChecker, step: &Step) -> bool {
+        let is_accepted = self.perform(step);
+        if is_accepted {
+            checker.did(step);
+        }
+        is_accepted
     }
 
-    /// Like `check`, but allows the intent to hold another run's goal.
+    fn has_sufficient_budget(&self) -> bool {
+        covers(&self.seen, present(&self.seen).len())
+    }
+
+    fn may_finish(&self, driver: &TestDriver<Self>) -> bool {
+        driver.steps.is_empty() || driver.state.is_served(&self.seen)
+    }
+}
+
+impl TestDriver<World> {
+    /// Asserts that the step violates no invariant, but allows the intent to hold another run's goal.
     #[track_caller]
     pub(crate) fn check_but_intent(&self, world: &World, step: &Step) {
-        self.holds(
-            world,
-            step,
-            self.witness.check_but_intent(&world.seen, step),
-        );
-    }
-
-    #[track_caller]
-    fn holds(&self, world: &World, step: &Step, verdict: InvariantResult) {
-        if let Err(rule) = verdict {
-            let Self { goal, steps, .. } = self;
-            panic!("{rule}: {step:?}\nto {goal:?} after {steps:#?}\n{world:#?}");
-        }
-    }
-
-    /// Performs a step, unless the model rejects it as stale.
-    pub(crate) fn perform(&mut self, world: &mut World, step: Step) {
-        if world.perform(&step) {
-            self.witness.did(&step);
-            self.run.did(&step);
-            self.steps.push(step);
-        }
-    }
-
-    /// Performs one step or waits once. Asserts that a sufficient disruption budget stays
-    /// sufficient.
-    #[track_caller]
-    pub(crate) fn advance(&mut self, world: &mut World) -> Option<RunOutcome> {
-        self.turns += 1;
-        assert!(self.turns < TURNS, "no end: {self:#?}\n{world:#?}");
-        let covered = |world: &World| covers(&world.seen, present(&world.seen).len());
-        let before = covered(world);
-        match self.decide(world) {
-            Next::Done => {
-                let served = self.steps.is_empty() || self.witness.is_served(&world.seen);
-                assert!(served, "done before all serve: {self:#?}\n{world:#?}");
-                return Some(RunOutcome::Done);
-            }
-            Next::Refuse(refusal) => return Some(RunOutcome::Refused(refusal)),
-            Next::Wait(reason) if self.patience <= self.waits => {
-                return Some(RunOutcome::Stuck(reason));
-            }
-            Next::Wait(_) => (self.waits, ()) = (self.waits + 1, world.tick()),
-            Next::Do(step) => (self.waits, ()) = (0, self.perform(world, step)),
-        }
-        assert!(
-            !before || covered(world),
-            "the budget is too low: {self:#?}"
-        );
-        None
-    }
-
-    #[track_caller]
-    pub(crate) fn drive(&mut self, world: &mut World) -> RunOutcome {
-        self.waits = 0;
-        loop {
-            if let Some(end) = self.advance(world) {
-                return end;
-            }
-        }
-    }
-
-    /// Runs until a step that matches `kind` has been performed.
-    #[track_caller]
-    pub(crate) fn until(&mut self, world: &mut World, kind: fn(&Step) -> bool) {
-        while !self.steps.last().is_some_and(kind) {
-            assert_eq!(self.advance(world), None, "{self:#?}");
-        }
+        self.assert_holds(world, step, self.state.check_but_intent(&world.seen, step));
     }
 
     /// Runs until the goal is reached, retrying transient refusals as the command does.
@@ -169,7 +92,7 @@ impl TestDriver {
 
 /// Starts a new run and drives it to the goal.
 #[track_caller]
-pub(crate) fn run_to_goal(goal: Goal, world: &mut World) -> TestDriver {
+pub(crate) fn run_to_goal(goal: Goal, world: &mut World) -> TestDriver<World> {
     let mut plan = TestDriver::new(goal, world);
     plan.run_to_goal(world);
     plan
@@ -220,7 +143,7 @@ pub(crate) fn waits(next: Next) -> Reason {
 }
 
 /// Returns a run that is about to reconfigure, and its model.
-pub(crate) fn before_the_change(from: Goal, to: Goal) -> (TestDriver, World) {
+pub(crate) fn before_the_change(from: Goal, to: Goal) -> (TestDriver<World>, World) {
     let mut world = World::new(from, id(1));
     let mut plan = TestDriver::new(to, &world);
     loop {

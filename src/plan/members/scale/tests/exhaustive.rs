@@ -6,8 +6,6 @@ use crate::ensemble::ServerId;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::plan::members::scale::Goal;
-use crate::plan::members::scale::tests::driver::RunOutcome;
-use crate::plan::members::scale::tests::driver::TestDriver;
 use crate::plan::members::scale::tests::driver::assert_goal_reached;
 use crate::plan::members::scale::tests::driver::run_to_goal;
 use crate::plan::members::scale::tests::goal;
@@ -20,6 +18,8 @@ use crate::plan::refusal::Refusal;
 use crate::plan::run_state::Run;
 use crate::plan::simulate;
 use crate::plan::step::Reason;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
 /// An initial state and a goal. There is a leader only if a majority is up.
 struct Case {
@@ -68,7 +68,7 @@ impl Case {
 
     /// Asserts that a refusal changed nothing, and that the goal is reached after all servers
     /// recover. A run that had not started then duplicates another case, so one in seven is enough.
-    fn check_recovery(&self, mut plan: TestDriver, mut world: World) {
+    fn check_recovery(&self, mut plan: TestDriver<World>, mut world: World) {
         let refuses = self.leader.is_none() || !self.missing().is_empty();
         let idle = refuses || self.from.roles() == self.to.roles();
         assert_eq!(plan.steps.is_empty(), idle);

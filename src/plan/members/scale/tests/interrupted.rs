@@ -3,8 +3,6 @@
 use crate::ensemble::ServerId;
 use crate::ensemble::membership::Role;
 use crate::plan::members::scale::Goal;
-use crate::plan::members::scale::tests::driver::RunOutcome;
-use crate::plan::members::scale::tests::driver::TestDriver;
 use crate::plan::members::scale::tests::driver::assert_goal_reached;
 use crate::plan::members::scale::tests::driver::run_to_goal;
 use crate::plan::members::scale::tests::goal;
@@ -15,13 +13,15 @@ use crate::plan::members::scale::tests::without_data;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
 fn last(size: Goal) -> ServerId {
     id(size.voters.get())
 }
 
 /// Calls `look` at every intermediate state of a scale.
-fn every_moment(from: Goal, to: Goal, mut look: impl FnMut(&TestDriver, &World)) {
+fn every_moment(from: Goal, to: Goal, mut look: impl FnMut(&TestDriver<World>, &World)) {
     let mut world = World::new(from, last(from));
     let mut plan = TestDriver::new(to, &world);
     loop {
@@ -73,7 +73,7 @@ fn others_change_the_list_meanwhile() {
     println!("{cases} lists changed by others");
 }
 
-fn changed_meanwhile(mut plan: TestDriver, mut world: World, removed: Option<ServerId>) {
+fn changed_meanwhile(mut plan: TestDriver<World>, mut world: World, removed: Option<ServerId>) {
     let next = plan.decide(&world);
     let leads = world.seen.leader().map(|(leader, _)| leader.id);
     let others = world.list.voters().any(|(id, _)| Some(id) != removed);
@@ -109,7 +109,7 @@ fn a_stateful_set_is_deleted_by_hand() {
     println!("{cases} StatefulSets deleted by hand");
 }
 
-fn after_a_loss(plan: &mut TestDriver, world: &mut World) {
+fn after_a_loss(plan: &mut TestDriver<World>, world: &mut World) {
     let begun = !plan.steps.is_empty();
     match plan.drive(world) {
         RunOutcome::Done => {}

@@ -2,12 +2,12 @@
 
 use crate::ensemble::ServerId;
 use crate::plan::members::scale::Goal;
-use crate::plan::members::scale::tests::driver::TestDriver;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::model::Rng;
 use crate::plan::members::scale::tests::model::World;
 use crate::plan::members::scale::tests::without_data;
+use crate::plan::tests::TestDriver;
 
 const CASES: u64 = 2000;
 
@@ -31,7 +31,7 @@ fn any_server(world: &World, dice: &mut Rng) -> ServerId {
 }
 
 /// Injects a random fault, recovery, or change of goal.
-fn event(plan: &mut TestDriver, world: &mut World, dice: &mut Rng) {
+fn event(plan: &mut TestDriver<World>, world: &mut World, dice: &mut Rng) {
     let server = any_server(world, dice);
     match dice.roll(24) {
         0 | 1 => world.crash([server]),

@@ -8,7 +8,6 @@ use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::fixture::response_mut;
 use crate::plan::members::scale::next;
-use crate::plan::members::scale::tests::driver::TestDriver;
 use crate::plan::members::scale::tests::driver::first_decision;
 use crate::plan::members::scale::tests::driver::refused;
 use crate::plan::members::scale::tests::driver::waits;
@@ -20,6 +19,7 @@ use crate::plan::refusal::Refusal;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
+use crate::plan::tests::TestDriver;
 
 fn world(voters: u8, observers: u8) -> World {
     World::new(goal(voters, observers), id(1))

@@ -5,7 +5,6 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::fixture::response_mut;
-use crate::plan::members::scale::tests::driver::TestDriver;
 use crate::plan::members::scale::tests::driver::before_the_change;
 use crate::plan::members::scale::tests::driver::first_decision;
 use crate::plan::members::scale::tests::driver::refused;
@@ -17,6 +16,7 @@ use crate::plan::members::scale::tests::model::World;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
+use crate::plan::tests::TestDriver;
 
 fn world(voters: u8, observers: u8) -> World {
     World::new(goal(voters, observers), id(1))

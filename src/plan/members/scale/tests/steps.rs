@@ -2,7 +2,6 @@
 
 use crate::ensemble::ServerId;
 use crate::plan::members::scale::Goal;
-use crate::plan::members::scale::tests::driver::TestDriver;
 use crate::plan::members::scale::tests::driver::run_to_goal;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
@@ -10,6 +9,7 @@ use crate::plan::members::scale::tests::model::World;
 use crate::plan::members::scale::tests::without_data;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
+use crate::plan::tests::TestDriver;
 
 /// Removing votes or data needs a confirmation.
 #[test]

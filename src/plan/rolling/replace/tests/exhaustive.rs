@@ -4,16 +4,16 @@
 use std::collections::BTreeSet;
 
 use crate::ensemble::ServerId;
-use crate::plan::members::scale::tests::driver::RunOutcome;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::replace::Goal;
-use crate::plan::rolling::tests::driver::TestDriver;
 use crate::plan::rolling::tests::initial_states::InitialState;
 use crate::plan::rolling::tests::initial_states::for_each_initial_state;
 use crate::plan::rolling::tests::model::World;
 use crate::plan::rolling::tests::request::Request;
 use crate::plan::rolling::tests::request::recreated;
 use crate::plan::step::Reason;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
 /// A starting state, and the server to replace.
 struct Case<'a> {
@@ -70,7 +70,7 @@ impl Case<'_> {
     }
 
     /// Asserts that the run finishes after all servers recover, if the others can form a majority.
-    fn check_recovery(&self, mut plan: TestDriver, mut world: World) {
+    fn check_recovery(&self, mut plan: TestDriver<World>, mut world: World) {
         if self.start.number.is_multiple_of(7) && 3 <= self.start.size.voters.get() {
             world.recover();
             plan.run_to_goal(&mut world);

@@ -14,13 +14,13 @@ use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::ids;
 use crate::plan::refusal::Refusal;
-use crate::plan::rolling::tests::driver::TestDriver;
 use crate::plan::rolling::tests::driver::first_decision;
 use crate::plan::rolling::tests::model::World;
 use crate::plan::rolling::tests::request::replacement;
 use crate::plan::rolling::tests::rules::leader;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
+use crate::plan::tests::TestDriver;
 
 /// Server 2 leads.
 fn world(voters: u8, observers: u8) -> World {

@@ -4,10 +4,8 @@
 use std::collections::BTreeSet;
 
 use crate::ensemble::ServerId;
-use crate::plan::members::scale::tests::driver::RunOutcome;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::restart::Targets;
-use crate::plan::rolling::tests::driver::TestDriver;
 use crate::plan::rolling::tests::initial_states::InitialState;
 use crate::plan::rolling::tests::initial_states::for_each_initial_state;
 use crate::plan::rolling::tests::model::Servers;
@@ -17,6 +15,8 @@ use crate::plan::rolling::tests::request::assert_recreated_at_most_once;
 use crate::plan::rolling::tests::request::recreated;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
 /// A starting state, and the servers to restart.
 struct Case<'a> {
@@ -98,7 +98,7 @@ impl Case<'_> {
     }
 
     /// Asserts that the run finishes after all servers recover. Samples one case in seven.
-    fn check_recovery(&self, mut plan: TestDriver, mut world: World, before: &Servers) {
+    fn check_recovery(&self, mut plan: TestDriver<World>, mut world: World, before: &Servers) {
         if self.start.number.is_multiple_of(7) {
             world.recover();
             plan.run_to_goal(&mut world);

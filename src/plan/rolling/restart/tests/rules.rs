@@ -7,19 +7,19 @@ use crate::ensemble::Permission;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::fixture::response_mut;
-use crate::plan::members::scale::tests::driver::RunOutcome;
 use crate::plan::members::scale::tests::driver::refused;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::ids;
 use crate::plan::refusal::Refusal;
-use crate::plan::rolling::tests::driver::TestDriver;
 use crate::plan::rolling::tests::driver::first_decision;
 use crate::plan::rolling::tests::model::World;
 use crate::plan::rolling::tests::request::restart;
 use crate::plan::rolling::tests::request::restart_of;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
 fn world(voters: u8, observers: u8) -> World {
     World::new(goal(voters, observers), id(1))

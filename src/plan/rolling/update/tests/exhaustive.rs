@@ -6,8 +6,6 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Intent;
-use crate::plan::members::scale::tests::driver::RunOutcome;
-use crate::plan::rolling::tests::driver::TestDriver;
 use crate::plan::rolling::tests::initial_states::InitialState;
 use crate::plan::rolling::tests::initial_states::for_each_initial_state;
 use crate::plan::rolling::tests::model::NEWER;
@@ -18,6 +16,8 @@ use crate::plan::rolling::tests::request::assert_recreated_at_most_once;
 use crate::plan::rolling::tests::request::recreated;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
 /// A starting state, and the desired state.
 struct Case<'a> {
@@ -102,7 +102,7 @@ impl Case<'_> {
     }
 
     /// Asserts that the run finishes after all servers recover. Samples one case in seven.
-    fn check_recovery(&self, mut plan: TestDriver, mut world: World, before: &Servers) {
+    fn check_recovery(&self, mut plan: TestDriver<World>, mut world: World, before: &Servers) {
         if self.start.number.is_multiple_of(7) {
             world.recover();
             plan.run_to_goal(&mut world);

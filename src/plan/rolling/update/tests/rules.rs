@@ -8,14 +8,12 @@ use crate::ensemble::observed::EditScope;
 use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
-use crate::plan::members::scale::tests::driver::RunOutcome;
 use crate::plan::members::scale::tests::driver::refused;
 use crate::plan::members::scale::tests::driver::waits;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::ids;
 use crate::plan::refusal::Refusal;
-use crate::plan::rolling::tests::driver::TestDriver;
 use crate::plan::rolling::tests::driver::first_decision;
 use crate::plan::rolling::tests::driver::run_to_goal;
 use crate::plan::rolling::tests::model::IMAGE;
@@ -30,6 +28,8 @@ use crate::plan::rolling::update::next;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
+use crate::plan::tests::RunOutcome;
+use crate::plan::tests::TestDriver;
 
 fn world() -> World {
     World::new(goal(3, 0), id(1))
@@ -215,7 +215,7 @@ fn what_was_done_is_remembered() {
     }
     assert_eq!(kinds, [1, 2, 3]);
     world.pace.late = 2;
-    let changes: &Changes = &plan.changes;
+    let changes: &Changes = &plan.state.changes;
     assert!(!changes.intent.is_empty() && !changes.objects.is_empty());
     plan.run_to_goal(&mut world);
 }
