@@ -33,7 +33,6 @@ mod member_names;
 mod monitoring;
 mod network_policy;
 mod preflight;
-mod random;
 mod rbac;
 mod report;
 mod restore;

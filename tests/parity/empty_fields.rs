@@ -138,13 +138,8 @@ fn lists() -> Vec<String> {
 
 /// Several fields at once, chosen by the seed.
 fn at_random(seed: u64) -> String {
-    let mut state = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15);
-    let mut next = |below: usize| {
-        state ^= state << 13;
-        state ^= state >> 7;
-        state ^= state << 17;
-        usize::try_from(state % 1_000_003).unwrap() % below
-    };
+    let mut random = fastrand::Rng::with_seed(seed);
+    let mut next = |below: usize| random.usize(..below);
     let mut used = vec!["token: used".to_owned()];
     for field in USER {
         if next(3) == 0 {

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use fastrand::Rng;
 use kubectl_zk::error::Exit;
 use serde_json::Value;
 use serde_json::json;
@@ -14,7 +15,6 @@ use crate::apply::with_file;
 use crate::fake::World;
 use crate::fake::members::Members;
 use crate::fake::objects::Store;
-use crate::random::Random;
 
 /// The fake servers always report a client, which only `--force` may cut off.
 const WAIVERS: &str = "--yes --force --delete-users --weaken-security --replace-disks";
@@ -47,10 +47,10 @@ const CHOICES: &[&[&str]] = &[
     &["monitoring: true"],
 ];
 
-fn any_spec(random: &mut Random) -> String {
+fn any_spec(random: &mut Rng) -> String {
     let chosen = CHOICES
         .iter()
-        .filter_map(|row| row.get(random.below(2 * row.len())).copied());
+        .filter_map(|row| row.get(random.usize(..2 * row.len())).copied());
     chosen.collect::<Vec<_>>().join(", ")
 }
 
@@ -150,7 +150,7 @@ async fn the_second_file_decides_the_state() {
         |name, default| std::env::var(name).map_or(default, |it| it.parse::<u64>().unwrap());
     let seed = number("SEED", 1);
     for seed in seed..seed + number("APPLY_PAIRS", 8) {
-        let mut random = Random(seed);
+        let mut random = Rng::with_seed(seed);
         let (first, second) = (any_spec(&mut random), any_spec(&mut random));
         println!("SEED={seed} APPLY_PAIRS=1\nfirst:  {first}\nsecond: {second}");
         Box::pin(check_pair(&first, &second)).await;

@@ -3,6 +3,7 @@
 
 use std::fs;
 
+use fastrand::Rng;
 use kubectl_zk::error::Kind;
 use walkdir::WalkDir;
 
@@ -11,24 +12,23 @@ use crate::backup::samples::OLD_DISK;
 use crate::backup::samples::Scratch;
 use crate::backup::samples::forms;
 use crate::backup::samples::tree;
-use crate::random::Random;
 
 /// Returns a description, and the new bytes or `None` for a dangling link.
-fn damage(random: &mut Random, original: &[u8]) -> (String, Option<Vec<u8>>) {
+fn damage(random: &mut Rng, original: &[u8]) -> (String, Option<Vec<u8>>) {
     let mut bytes = original.to_vec();
     // Logs and tar archives are mostly zeros: aim near the other bytes.
     let used: Vec<usize> = (0..bytes.len()).filter(|at| bytes[*at] != 0).collect();
-    let at = (used[random.below(used.len())] + random.below(16))
+    let at = (used[random.usize(..used.len())] + random.usize(..16))
         .saturating_sub(8)
         .min(bytes.len() - 1);
     let sector = at / 512 * 512..(at / 512 * 512 + 512).min(bytes.len());
     let kind = [
         "flip", "flip", "flip", "flip", "byte", "cut", "cut", "zero", "drop", "insert", "empty",
         "link",
-    ][random.below(12)];
+    ][random.usize(..12)];
     match kind {
-        "flip" => bytes[at] ^= 1 << random.below(8),
-        "byte" => bytes[at] = random.below(256).try_into().unwrap(),
+        "flip" => bytes[at] ^= 1 << random.usize(..8),
+        "byte" => bytes[at] = random.u8(..),
         "cut" => bytes.truncate(at),
         "zero" => bytes[sector].fill(0),
         "drop" => drop(bytes.remove(at)),
@@ -43,7 +43,7 @@ fn no_single_damage_changes_the_tree_silently() {
     let number = |name, default| std::env::var(name).map_or(default, |it| it.parse().unwrap());
     let seed = number("DAMAGE_SEED", 1);
     println!("DAMAGE_SEED={seed}");
-    let mut random = Random(seed);
+    let mut random = Rng::with_seed(seed);
     let mut silent: Vec<String> = Vec::new();
     let [mut identical, mut refused, mut may_lack] = [0; 3];
     for (original, script) in forms() {
@@ -56,7 +56,7 @@ fn no_single_damage_changes_the_tree_silently() {
             .map(|it| it.unwrap().into_path());
         let files: Vec<_> = files.filter(|it| it.is_file()).collect();
         for _ in 0..number("DAMAGE_CASES", 100) {
-            let file = &files[random.below(files.len())];
+            let file = &files[random.usize(..files.len())];
             let whole = fs::read(file).unwrap();
             let (what, bytes) = damage(&mut random, &whole);
             fs::remove_file(file).unwrap();

@@ -4,7 +4,8 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
-use crate::random::Random;
+use fastrand::Rng;
+
 use crate::znode::Fixture;
 
 /// `a b` sorts between `a` and `a/a` as text, but not as a path.
@@ -32,7 +33,7 @@ type Znodes = BTreeMap<Names, (Option<&'static [u8]>, usize)>;
 
 struct Model {
     zk: Fixture,
-    random: Random,
+    random: Rng,
     znodes: Znodes,
     history: Vec<String>,
 }
@@ -44,11 +45,11 @@ fn text(path: &[&str]) -> String {
 impl Model {
     fn path(&mut self) -> Names {
         // Half of the paths exist.
-        let index = self.random.below(2 * self.znodes.len() + 1);
+        let index = self.random.usize(..=2 * self.znodes.len());
         let existing = self.znodes.keys().nth(index).cloned();
         existing.unwrap_or_else(|| {
-            (0..=self.random.below(3))
-                .map(|_| NAMES[self.random.below(3)])
+            (0..=self.random.usize(..3))
+                .map(|_| NAMES[self.random.usize(..3)])
                 .collect()
         })
     }
@@ -81,7 +82,7 @@ impl Model {
     }
 
     fn write(&mut self, verb: &str, path: &Names) -> Option<()> {
-        let (data, version) = (DATA[self.random.below(4)], self.random.below(3));
+        let (data, version) = (DATA[self.random.usize(..4)], self.random.usize(..3));
         self.zk.write_file("data", data.unwrap_or_default());
         let (old, parent) = (self.znodes.get(path), &path[..path.len() - 1]);
         let (flags, succeeds) = match verb {
@@ -204,12 +205,12 @@ fn random_commands_agree_with_the_model() {
     for seed in first..first + number("ZNODE_CASES", 10) {
         let mut model = Model {
             zk: Fixture::new(&[]),
-            random: Random(seed),
+            random: Rng::with_seed(seed),
             znodes: Znodes::new(),
             history: vec![format!("ZNODE_SEED={seed}")],
         };
         for _ in 0..80 {
-            let (verb, path) = (VERBS[model.random.below(VERBS.len())], model.path());
+            let (verb, path) = (VERBS[model.random.usize(..VERBS.len())], model.path());
             let outcome = match verb {
                 "create" | "create -p" | "set" => model.write(verb, &path),
                 "rm" | "rm -r" => model.remove(verb, &path),

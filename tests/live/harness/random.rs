@@ -3,8 +3,8 @@
 use std::thread;
 use std::time::Duration;
 
-/// A `SplitMix64` generator (Steele, Lea, Flood).
-pub(crate) struct Rng(u64);
+/// A seeded generator of numbers, choices and durations.
+pub(crate) struct Rng(fastrand::Rng);
 
 impl Rng {
     /// Seeds from `LIVE_SEED`, or at random.
@@ -16,33 +16,27 @@ impl Rng {
     }
 
     pub(crate) fn seeded(seed: u64) -> Self {
-        Self(seed)
+        Self(fastrand::Rng::with_seed(seed))
     }
 
     /// Returns an independent generator, whose use does not affect this one.
     pub(crate) fn fork(&mut self) -> Self {
-        Self(self.below(u64::MAX))
+        Self(self.0.fork())
     }
 
     /// A number below `limit`.
     pub(crate) fn below(&mut self, limit: u64) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut mixed = self.0;
-        mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        (mixed ^ (mixed >> 31)) % limit
+        self.0.u64(..limit)
     }
 
     /// A number from `low` to `high`, both included.
     pub(crate) fn between(&mut self, low: u64, high: u64) -> u64 {
-        low + self.below(high - low + 1)
+        self.0.u64(low..=high)
     }
 
     /// One of these, if there are any.
     pub(crate) fn pick<'a, T>(&mut self, these: &'a [T]) -> Option<&'a T> {
-        let count = u64::try_from(these.len()).unwrap();
-        let place = usize::try_from(self.below(count.max(1))).unwrap();
-        these.get(place)
+        self.0.choice(these)
     }
 
     /// A duration below `end`.

@@ -4,6 +4,8 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
+use fastrand::Rng;
+
 use crate::ensemble::Ensemble;
 use crate::ensemble::Membership;
 use crate::ensemble::Observed;
@@ -14,7 +16,6 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::fixture;
 use crate::plan::members::scale::Goal;
-use crate::plan::members::scale::tests::model::Rng;
 use crate::plan::members::scale::tests::model::WAIT;
 use crate::plan::rolling::tests::model_server::PodPhase;
 use crate::plan::rolling::tests::model_server::Server;
@@ -143,7 +144,7 @@ impl World {
         self.clock += WAIT;
         let (now, pace) = (self.clock, self.pace);
         for server in self.servers.values_mut() {
-            let waits = self.dice.as_mut().is_some_and(|dice| dice.roll(2) == 0);
+            let waits = self.dice.as_mut().is_some_and(|dice| dice.u8(..2) == 0);
             if !waits || server.is_ending() {
                 server.tick(now, pace);
             }

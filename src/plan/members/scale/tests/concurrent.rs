@@ -7,6 +7,8 @@
 
 use std::collections::BTreeSet;
 
+use fastrand::Rng;
+
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Intent;
 use crate::plan::members::scale::Goal;
@@ -16,7 +18,6 @@ use crate::plan::members::scale::tests::driver::run_to_goal;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::invariants::is_intended;
-use crate::plan::members::scale::tests::model::Rng;
 use crate::plan::members::scale::tests::model::World;
 use crate::plan::members::scale::tests::randomized::seed;
 use crate::plan::members::scale::tests::without_data;
@@ -228,13 +229,13 @@ fn of_two_at_once_the_later_one_has_its_way() {
 fn of_two_at_once_in_any_order_one_has_its_way() {
     println!("PLAN_SEED={}", seed());
     let mut cases = 0;
-    let mut dice = Rng::new(seed());
+    let mut dice = Rng::with_seed(seed());
     for (from, goals) in races() {
         for _ in 0..CASES {
             let mut race = Race::new(from, goals);
             race.world.dice = Some(dice.clone());
-            let mut blocks: Vec<(usize, u8)> = vec![(0, dice.roll(8))];
-            blocks.extend((1..16).map(|block| (block % 2, 1 + dice.roll(9))));
+            let mut blocks: Vec<(usize, u8)> = vec![(0, dice.u8(..8))];
+            blocks.extend((1..16).map(|block| (block % 2, 1 + dice.u8(..9))));
             let turns = |(which, times): &(usize, u8)| vec![*which; usize::from(*times)];
             let order: Vec<usize> = blocks.iter().flat_map(turns).collect();
             race.run(order.into_iter());

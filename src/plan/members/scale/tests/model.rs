@@ -4,6 +4,8 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
+use fastrand::Rng;
+
 use crate::ensemble::Member;
 use crate::ensemble::Membership;
 use crate::ensemble::Mode;
@@ -21,24 +23,6 @@ use crate::plan::step::Step;
 
 /// The duration of one wait, in seconds. Shorter than `PERSIST_DELAY`.
 pub(crate) const WAIT: i64 = 5;
-
-/// A seeded xorshift generator.
-#[derive(Clone, Debug)]
-pub(crate) struct Rng(u64);
-
-impl Rng {
-    pub(crate) fn new(seed: u64) -> Self {
-        Self(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1)
-    }
-
-    /// Returns a number in `0..sides`.
-    pub(crate) fn roll(&mut self, sides: u8) -> u8 {
-        self.0 ^= self.0 << 13;
-        self.0 ^= self.0 >> 7;
-        self.0 ^= self.0 << 17;
-        u8::try_from((self.0 >> 16) % u64::from(sides)).unwrap()
-    }
-}
 
 #[derive(Clone, Debug)]
 pub(crate) struct World {
@@ -107,7 +91,7 @@ impl World {
         self.settle();
         if let (Some(dice), Some(before)) = (&mut self.dice, before) {
             for (id, member) in before {
-                if dice.roll(2) == 0 {
+                if dice.u8(..2) == 0 {
                     self.seen.members.insert(id, member);
                 }
             }

@@ -1,10 +1,11 @@
 //! Tests scaling of larger ensembles under seeded random faults.
 
+use fastrand::Rng;
+
 use crate::ensemble::ServerId;
 use crate::plan::members::scale::Goal;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
-use crate::plan::members::scale::tests::model::Rng;
 use crate::plan::members::scale::tests::model::World;
 use crate::plan::members::scale::tests::without_data;
 use crate::plan::tests::TestDriver;
@@ -17,7 +18,7 @@ pub(crate) fn seed() -> u64 {
 }
 
 fn any_size(dice: &mut Rng) -> Goal {
-    let [voters, observers, data] = [9, 4, 2].map(|sides| dice.roll(sides));
+    let [voters, observers, data] = [9, 4, 2].map(|sides| dice.u8(..sides));
     match goal(voters + 1, observers) {
         size if data == 0 => size,
         size => without_data(size),
@@ -26,14 +27,14 @@ fn any_size(dice: &mut Rng) -> Goal {
 
 fn any_server(world: &World, dice: &mut Rng) -> ServerId {
     let members = u8::try_from(world.seen.members.len()).unwrap();
-    let chosen = usize::from(dice.roll(members));
+    let chosen = usize::from(dice.u8(..members));
     *world.seen.members.keys().nth(chosen).unwrap()
 }
 
 /// Injects a random fault, recovery, or change of goal.
 fn event(plan: &mut TestDriver<World>, world: &mut World, dice: &mut Rng) {
     let server = any_server(world, dice);
-    match dice.roll(24) {
+    match dice.u8(..24) {
         0 | 1 => world.crash([server]),
         2..5 => world.recover(),
         5 => world.delete_stateful_set(server),
@@ -45,13 +46,13 @@ fn event(plan: &mut TestDriver<World>, world: &mut World, dice: &mut Rng) {
 }
 
 fn check(seed: u64) {
-    let mut dice = Rng::new(seed);
+    let mut dice = Rng::with_seed(seed);
     let from = any_size(&mut dice);
-    let leader = id(dice.roll(from.voters.get()) + 1);
+    let leader = id(dice.u8(..from.voters.get()) + 1);
     let mut world = World::new(from, leader);
     world.dice = Some(dice.clone());
     let mut plan = TestDriver::new(any_size(&mut dice), &world);
-    for _ in 0..dice.roll(40) {
+    for _ in 0..dice.u8(..40) {
         event(&mut plan, &mut world, &mut dice);
         if plan.advance(&mut world).is_some() {
             plan = TestDriver::new(plan.goal, &world);
