@@ -7,7 +7,6 @@ use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::api::core::v1::Service;
 
-use crate::cluster::observe::source_surroundings::lost_clients;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::ensemble::Ensemble;
@@ -27,6 +26,7 @@ use crate::flags::create::EnsembleFlags;
 use crate::manifest;
 use crate::manifest::adoption::servers::adoption_server;
 use crate::manifest::pod::ensemble_pod_labels;
+use crate::observation::adoption_policies::lost_clients;
 use crate::plan::adopt::advice::next_steps::preview;
 use crate::plan::adopt::advice::preconditions;
 use crate::plan::adopt::advice::preconditions::Controllers;
