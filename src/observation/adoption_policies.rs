@@ -62,7 +62,10 @@ pub(crate) fn lost_clients(
     if !ensemble.allow_from.is_empty() || !isolated_directions(&later, &new).contains(&"Ingress") {
         return Vec::new();
     }
-    let (kept, mut lost) = (admissions(&later, &new), admissions(&around.policies, old));
+    let (kept, mut lost) = (
+        admissions(&later, &new),
+        admissions(&around.objects.policies, old),
+    );
     let others = around.other_pods(&ensemble.name);
     lost.retain(|(_, peer)| {
         let is_server = peer.as_ref().is_some_and(|it| {
@@ -221,12 +224,10 @@ mod tests {
     fn a_selector_that_a_client_shares_with_the_old_pods_is_a_client() {
         let old = json!({"matchLabels": app("old")});
         let spec = json!({"podSelector": old, "ingress": [{"from": [{"podSelector": old}]}]});
-        let mut around = Surroundings {
-            policies: vec![policy("deny", &json!({})), policy("old", &spec)],
-            ..Surroundings::default()
-        };
+        let mut around = Surroundings::default();
+        around.objects.policies = vec![policy("deny", &json!({})), policy("old", &spec)];
         assert!(lost_clients(&around, &new_ensemble(3), &app("old")).is_empty());
-        around.pods =
+        around.objects.pods =
             serde_json::from_value(json!([{"metadata": {"labels": app("old")}}])).unwrap();
         assert_eq!(
             lost_clients(&around, &new_ensemble(3), &app("old")).len(),
@@ -250,10 +251,8 @@ mod tests {
         ] {
             let spec =
                 json!({"podSelector": {"matchLabels": app("old")}, "ingress": [{"from": from}]});
-            let around = Surroundings {
-                policies: vec![local.clone(), policy("old", &spec)],
-                ..Surroundings::default()
-            };
+            let mut around = Surroundings::default();
+            around.objects.policies = vec![local.clone(), policy("old", &spec)];
             let effects = local_effects(&around, &new_ensemble(3), &app("old"));
             assert_eq!(effects.losing_clients.concat(), lost);
         }
@@ -293,11 +292,11 @@ mod tests {
                 labels: app("zookeeper"),
                 ..Source::default()
             };
-            let around = Surroundings {
+            let mut around = Surroundings {
                 source,
-                policies: vec![policy(name, &spec)],
                 ..Surroundings::default()
             };
+            around.objects.policies = vec![policy(name, &spec)];
             assert_eq!(
                 local_effects(&around, &ensemble, &app("zookeeper")).blocks_clients,
                 blocks

@@ -6,6 +6,7 @@
 pub(crate) mod advice;
 pub(crate) mod briefing;
 pub(crate) mod inspection;
+pub(crate) mod namespace_objects;
 pub(crate) mod obstacles;
 pub(crate) mod simulate;
 pub(crate) mod source_defaults;

@@ -1,6 +1,7 @@
 //! Observes the tools that control the source of an adoption, and the policies of its clients.
 
 use k8s_openapi::api::core::v1::Namespace;
+use k8s_openapi::api::core::v1::Pod;
 use kube::Api;
 use kube::ResourceExt as _;
 use kube::api::DynamicObject;
@@ -23,6 +24,7 @@ use crate::plan::adopt::advice::surroundings::FluxObject;
 use crate::plan::adopt::advice::surroundings::GitOps;
 use crate::plan::adopt::advice::surroundings::Release;
 use crate::plan::adopt::advice::surroundings::Surroundings;
+use crate::plan::adopt::namespace_objects::NamespaceObjects;
 
 impl Cluster {
     pub(crate) async fn surroundings(&self, source: &Source) -> Result<Surroundings, Fault> {
@@ -44,7 +46,17 @@ impl Cluster {
                 Some(name) => self.newest_revision(name).await?,
                 None => None,
             },
-            pods: self.list_all().await?,
+            objects: self.namespace_objects(self.list_all().await?).await?,
+        })
+    }
+
+    /// Lists the objects other than the pods, which a caller may need earlier.
+    pub(crate) async fn namespace_objects(
+        &self,
+        pods: Vec<Pod>,
+    ) -> Result<NamespaceObjects, Fault> {
+        Ok(NamespaceObjects {
+            pods,
             services: self.list_all().await?,
             claims: self.list_all().await?,
             policies: self.list_all().await?,

@@ -1,11 +1,7 @@
 //! The facts about the source on which the preflight decides.
 
 use k8s_openapi::api::core::v1::Container;
-use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Pod;
-use k8s_openapi::api::core::v1::Service;
-use k8s_openapi::api::networking::v1::NetworkPolicy;
-use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use serde_json::Value;
 
 use crate::ensemble::Version;
@@ -14,6 +10,7 @@ use crate::ensemble::adoption::source::ClaimPath;
 use crate::ensemble::adoption::source::SourceWorkload;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed;
+use crate::plan::adopt::namespace_objects::NamespaceObjects;
 
 /// The source's servers, and the namespace's objects that may refer to them.
 #[derive(Clone, Default)]
@@ -23,11 +20,7 @@ pub(crate) struct Inspection {
     pub(crate) tool: Option<String>,
     /// The leader comes first.
     pub(crate) servers: Vec<InspectedServer>,
-    pub(crate) pods: Vec<Pod>,
-    pub(crate) services: Vec<Service>,
-    pub(crate) claims: Vec<PersistentVolumeClaim>,
-    pub(crate) policies: Vec<NetworkPolicy>,
-    pub(crate) budgets: Vec<PodDisruptionBudget>,
+    pub(crate) objects: NamespaceObjects,
 }
 
 #[derive(Clone, Default)]

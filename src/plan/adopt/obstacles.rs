@@ -242,6 +242,7 @@ fn can_move(found: &Inspection, adoption: &Adoption, id: u8, host: &str) -> bool
         .filter(|(_, it)| it.servers.contains(&id))
         .any(|(name, service)| {
             let address = found
+                .objects
                 .services
                 .iter()
                 .find(|it| it.metadata.name.as_ref() == Some(name))
@@ -294,7 +295,7 @@ fn of_method(found: &Inspection, adoption: &Adoption) -> Vec<String> {
 }
 
 fn of_services(found: &Inspection, adoption: &Adoption) -> Vec<String> {
-    let shared = found.services.iter().filter_map(|service| {
+    let shared = found.objects.services.iter().filter_map(|service| {
         let name = service
             .metadata
             .name
@@ -314,10 +315,10 @@ fn of_services(found: &Inspection, adoption: &Adoption) -> Vec<String> {
 
 /// A budget that also selects the new servers is deleted, so it must protect nothing else.
 fn of_budgets(found: &Inspection, adoption: &Adoption) -> Vec<String> {
-    let shared = found.budgets.iter().filter_map(|budget| {
+    let shared = found.objects.budgets.iter().filter_map(|budget| {
   let name = budget.metadata.name.as_ref().filter(|it| adoption.source.overlapping_budgets.contains(*it))?;
   let selector = budget.spec.as_ref()?.selector.as_ref();
-  let selected = found.pods.iter().filter(|it| selectors::selects(selector, &it.metadata.labels.clone().unwrap_or_default()));
+  let selected = found.objects.pods.iter().filter(|it| selectors::selects(selector, &it.metadata.labels.clone().unwrap_or_default()));
   let is_general = selectors::selects(selector, &Labels::new()) || selected.filter_map(|it| it.metadata.name.as_ref()).any(|it| is_unrelated(found, it));
   is_general.then(|| format!("PodDisruptionBudget {name} is not only for its pods and would select the new ones, and a pod with two budgets cannot be evicted"))
  });
@@ -327,6 +328,7 @@ fn of_budgets(found: &Inspection, adoption: &Adoption) -> Vec<String> {
 /// Whether a pod is neither an old server nor a new one that has joined.
 fn is_unrelated(found: &Inspection, pod: &String) -> bool {
     let mut joined = found
+        .objects
         .pods
         .iter()
         .filter(|it| object_fields::label(&it.metadata, ADOPTING) == Some(&found.name));
@@ -338,7 +340,7 @@ fn selected_pods<'a>(
     found: &'a Inspection,
     selector: &'a Labels,
 ) -> impl Iterator<Item = &'a String> {
-    let selected = found.pods.iter().filter(|it| {
+    let selected = found.objects.pods.iter().filter(|it| {
         it.metadata
             .labels
             .as_ref()

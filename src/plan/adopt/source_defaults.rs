@@ -135,7 +135,7 @@ impl SourceDefaults {
                     .map(move |(port, _)| format!("{name}:{port}"))
             });
         defaults.note("other ports of the client Services", ports);
-        let policies = found.policies.iter().filter(|it| {
+        let policies = found.objects.policies.iter().filter(|it| {
             let isolates =
                 |labels: &Labels| !isolated_directions(std::slice::from_ref(it), labels).is_empty();
             isolates(&server.labels())
@@ -193,7 +193,7 @@ impl SourceDefaults {
             .flatten()
             .map(|it| it.claim)
             .collect();
-        let claims = found.claims.iter().filter(|it| {
+        let claims = found.objects.claims.iter().filter(|it| {
             it.metadata
                 .name
                 .as_ref()

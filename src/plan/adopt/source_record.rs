@@ -79,6 +79,7 @@ pub(crate) fn initial_record(found: &Inspection, new_pod: &Labels) -> Adoption {
             .map(|it| it.claim)
             .collect(),
         overlapping_budgets: found
+            .objects
             .budgets
             .iter()
             .filter(overlaps)
@@ -204,6 +205,7 @@ pub(crate) fn selecting_services(
         ))
     };
     found
+        .objects
         .services
         .iter()
         .filter(|it| {

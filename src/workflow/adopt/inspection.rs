@@ -83,14 +83,12 @@ pub(super) async fn inspect(
     if servers.is_empty() {
         return Err(refusal("it has no server in this namespace"));
     }
+    let mut objects = cluster.namespace_objects(pods).await?;
+    objects.services = as_before_pinning(objects.services);
     Ok(Inspection {
         name: name.to_string(),
         tool: seen.maker.and_then(|it| it.name),
         servers,
-        pods,
-        services: as_before_pinning(cluster.list_all().await?),
-        claims: cluster.list_all().await?,
-        policies: cluster.list_all().await?,
-        budgets: cluster.list_all().await?,
+        objects,
     })
 }

@@ -92,6 +92,7 @@ pub(super) fn leftovers(
     used: &Dependencies,
 ) -> Vec<ObjectName> {
     let claims = around
+        .objects
         .claims
         .iter()
         .filter_map(|it| it.metadata.name.as_ref());
@@ -126,7 +127,7 @@ fn accessories(around: &Surroundings, ensemble: &Ensemble) -> Vec<ObjectName> {
                 .filter_map(|it| it.metadata.labels.as_ref())
                 .any(selects)
     };
-    let budgets = around.budgets.iter().filter_map(|it| {
+    let budgets = around.objects.budgets.iter().filter_map(|it| {
         let (name, selector) = (
             it.metadata.name.as_ref()?,
             it.spec.as_ref()?.selector.as_ref()?,
@@ -134,6 +135,7 @@ fn accessories(around: &Surroundings, ensemble: &Ensemble) -> Vec<ObjectName> {
         is_exclusive(&|pod| selects(Some(selector), pod)).then(|| ObjectName::new("pdb", name))
     });
     let services = around
+        .objects
         .services
         .iter()
         .filter(|it| !around.inherits(it))

@@ -91,14 +91,19 @@ fn candidates(around: &Surroundings) -> BTreeSet<&str> {
         .iter()
         .filter_map(|key| Some(old.get(*key)?.as_str()))
         .collect();
-    let siblings = around.pods.iter().map(|it| &it.metadata).filter(|pod| {
-        let release = RELEASE_LABELS.iter().find_map(|key| label(pod, key));
-        release.is_some_and(|it| releases.contains(&it))
-            && !pod
-                .name
-                .as_ref()
-                .is_some_and(|it| around.is_named_after(it))
-    });
+    let siblings = around
+        .objects
+        .pods
+        .iter()
+        .map(|it| &it.metadata)
+        .filter(|pod| {
+            let release = RELEASE_LABELS.iter().find_map(|key| label(pod, key));
+            release.is_some_and(|it| releases.contains(&it))
+                && !pod
+                    .name
+                    .as_ref()
+                    .is_some_and(|it| around.is_named_after(it))
+        });
     let charts = siblings.filter_map(|pod| {
         let chart = ["helm.sh/chart", "chart", "app"]
             .iter()

@@ -210,11 +210,16 @@ fn of_release(around: &Surroundings, waivers: Waivers) -> Option<Obstacle> {
 /// Says why the source's selectors would match the pods and claims of an ensemble with this name.
 pub(crate) fn label_conflict(around: &Surroundings, name: &EnsembleName) -> Option<String> {
     let (old, source) = (around.old_labels(), &around.source);
-    let claims = around.claims.iter().map(|it| &it.metadata).filter(|it| {
-        it.name
-            .as_ref()
-            .is_some_and(|it| source.claims.contains(it))
-    });
+    let claims = around
+        .objects
+        .claims
+        .iter()
+        .map(|it| &it.metadata)
+        .filter(|it| {
+            it.name
+                .as_ref()
+                .is_some_and(|it| source.claims.contains(it))
+        });
     let mut instances = claims
         .filter_map(|it| label(it, labels::INSTANCE))
         .chain(old.get(labels::INSTANCE).map(String::as_str));

@@ -19,6 +19,7 @@ use crate::ensemble::object_fields::is_ours;
 use crate::ensemble::object_fields::label;
 use crate::ensemble::selectors::isolated_directions;
 use crate::ensemble::selectors::service_selects;
+use crate::plan::adopt::namespace_objects::NamespaceObjects;
 
 /// The labels in which charts name their release.
 pub(super) const RELEASE_LABELS: [&str; 2] = [labels::INSTANCE, "release"];
@@ -33,11 +34,7 @@ pub(crate) struct Surroundings {
     pub(crate) owner_metadata: Value,
     /// The newest revision of its Helm release, if that is stored in the namespace.
     pub(crate) release: Option<Release>,
-    pub(crate) pods: Vec<Pod>,
-    pub(crate) services: Vec<Service>,
-    pub(crate) claims: Vec<PersistentVolumeClaim>,
-    pub(crate) policies: Vec<NetworkPolicy>,
-    pub(crate) budgets: Vec<PodDisruptionBudget>,
+    pub(crate) objects: NamespaceObjects,
 }
 
 #[derive(Clone, Default)]
@@ -104,7 +101,13 @@ impl Surroundings {
         }
         let metadata = match self.workloads.first() {
             Some(workload) => workload["metadata"].clone(),
-            None => serde_json::json!(self.services.iter().find(|it| self.inherits(it))?.metadata),
+            None => serde_json::json!(
+                self.objects
+                    .services
+                    .iter()
+                    .find(|it| self.inherits(it))?
+                    .metadata
+            ),
         };
         GitOps::of(&metadata, &self.namespace)
     }
@@ -114,7 +117,7 @@ impl Surroundings {
         if let Some(release) = &self.release {
             return release.status == "uninstalled";
         }
-        let inherited = self.services.iter().filter(|it| self.inherits(it));
+        let inherited = self.objects.services.iter().filter(|it| self.inherits(it));
         inherited
             .filter_map(|it| it.metadata.annotations.as_ref())
             .any(|it| it.contains_key(RELEASE_EDITED))
@@ -138,7 +141,7 @@ impl Surroundings {
                     .values()
                     .any(|it| service_selects(&it.selector, &labels))
         };
-        self.pods.iter().filter(is_other).collect()
+        self.objects.pods.iter().filter(is_other).collect()
     }
 
     /// Returns the release's objects that removing ZooKeeper from it deletes, if they are known.
@@ -221,6 +224,7 @@ impl Surroundings {
     ) -> (Vec<NetworkPolicy>, Vec<NetworkPolicy>) {
         let (removed, old) = (self.removed_by_helm(), self.old_labels());
         let others = self
+            .objects
             .policies
             .iter()
             .filter(|it| !is_ours(&it.metadata, name));

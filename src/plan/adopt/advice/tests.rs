@@ -20,6 +20,7 @@ use crate::plan::adopt::advice::surroundings::Release;
 use crate::plan::adopt::advice::surroundings::Surroundings;
 use crate::plan::adopt::briefing;
 use crate::plan::adopt::inspection::Inspection;
+use crate::plan::adopt::namespace_objects::NamespaceObjects;
 use crate::plan::adopt::tests::layout::object;
 
 const UNINSTALL: &str = ": helm uninstall bn";
@@ -54,13 +55,16 @@ fn release() -> Surroundings {
             objects: objects.into(),
             ..Release::default()
         }),
-        claims: object(
-            json!([{"metadata": {"name": "data-old-0"}}, {"metadata": {"name": "other"}}]),
-        ),
-        policies: object(json!([{
-            "metadata": {"name": "old"},
-            "spec": {"podSelector": {"matchLabels": {labels::APPLICATION: "zookeeper"}}},
-        }])),
+        objects: NamespaceObjects {
+            claims: object(
+                json!([{"metadata": {"name": "data-old-0"}}, {"metadata": {"name": "other"}}]),
+            ),
+            policies: object(json!([{
+                "metadata": {"name": "old"},
+                "spec": {"podSelector": {"matchLabels": {labels::APPLICATION: "zookeeper"}}},
+            }])),
+            ..NamespaceObjects::default()
+        },
         ..Surroundings::default()
     }
 }
@@ -184,7 +188,7 @@ fn what_a_client_uses_is_kept() {
             "kubectl annotate secret/old helm.sh/resource-policy=keep",
         ),
     ] {
-        around.pods = object(client.clone());
+        around.objects.pods = object(client.clone());
         check(
             &steps(&around),
             &["keep secret/old, on which pod app depends", step],
@@ -219,7 +223,7 @@ fn each_parent_chart_gets_its_own_values() {
         &[UNINSTALL, "--set"],
     );
     let mut around = under_flux();
-    around.pods =
+    around.objects.pods =
         object(json!([{"metadata": {"labels": {"release": "bn", "chart": "druid-37.0.2"}}}]));
     check(&steps(&around), &["zkHosts=old:2181"], &[UNINSTALL]);
 }
@@ -294,10 +298,10 @@ fn an_orphaned_source_without_disks_is_cleaned_up() {
     around.source.claims.clear();
     let service =
         |name: &str| json!({"metadata": {"name": name}, "spec": {"selector": {"app": "old"}}});
-    around.services = object(json!(
+    around.objects.services = object(json!(
         ["old", "old-headless", "old-admin-server"].map(service)
     ));
-    around.budgets = object(
+    around.objects.budgets = object(
         json!([{"metadata": {"name": "old"}, "spec": {"selector": {"matchLabels": {"app": "old"}}}}]),
     );
     check(
@@ -317,7 +321,7 @@ fn an_orphaned_source_without_disks_is_cleaned_up() {
 #[test]
 fn the_name_differs_from_the_instance_label_of_pods_and_claims() {
     let mut around = release();
-    around.claims[0].metadata.labels = object(json!({labels::INSTANCE: "earlier"}));
+    around.objects.claims[0].metadata.labels = object(json!({labels::INSTANCE: "earlier"}));
     for (name, conflicts) in [("bn", true), ("earlier", true), ("zk", false)] {
         let conflict = preconditions::label_conflict(&around, &name.parse().unwrap());
         assert_eq!(conflict.is_some(), conflicts, "{name}");
@@ -334,7 +338,7 @@ fn selectors_that_no_name_avoids_do_not_decide_the_mode_and_are_named() {
     );
     assert!(preconditions::risks(&around, &zk, &pod, None).is_empty());
 
-    around.policies.push(object(
+    around.objects.policies.push(object(
         json!({"metadata": {"name": "deny"}, "spec": {"podSelector": {}}}),
     ));
     around.source.labels = object(json!({labels::APPLICATION: "zookeeper"}));
@@ -382,7 +386,7 @@ fn another_zookeeper_in_the_release_gets_no_values() {
     check(&steps(&around), &[], &["--set"]);
     let pod = |chart: &str| json!({"metadata": {"labels": {"release": "bn", "chart": chart}}});
     around.release = None;
-    around.pods = object(json!(["kafka-31.0.0", "zookeeper-13.8.8"].map(pod)));
+    around.objects.pods = object(json!(["kafka-31.0.0", "zookeeper-13.8.8"].map(pod)));
     check(&steps(&around), &[], &["--set"]);
 }
 
@@ -451,6 +455,6 @@ fn an_uninstalled_release_is_not_mentioned() {
     let mut around = release();
     around.release = None;
     let metadata = json!({"name": "old", "annotations": {"kubectl-zk/release-edited": "true"}});
-    around.services = object(json!([{"metadata": metadata}]));
+    around.objects.services = object(json!([{"metadata": metadata}]));
     check(&steps(&around), &["kubectl delete"], &["Helm", "upgrade"]);
 }

@@ -15,6 +15,7 @@ use crate::manifest::pod::ensemble_pod_labels;
 use crate::observation::object_facts;
 use crate::plan::adopt::inspection::InspectedServer;
 use crate::plan::adopt::inspection::Inspection;
+use crate::plan::adopt::namespace_objects::NamespaceObjects;
 use crate::plan::adopt::source_record::initial_record;
 
 pub(crate) fn object<T: DeserializeOwned>(value: Value) -> T {
@@ -70,12 +71,15 @@ impl Inspection {
         let ports = json!([{"port": 2181, "targetPort": "tcp-client"}]);
         let found = Self {
             name: "old".to_owned(),
-            pods: servers.iter().map(|it| it.pod.clone()).collect(),
+            objects: NamespaceObjects {
+                pods: servers.iter().map(|it| it.pod.clone()).collect(),
+                services: vec![
+                    service("old", "10.96.0.9", &ports),
+                    service("old-headless", "None", &ports),
+                ],
+                ..NamespaceObjects::default()
+            },
             servers,
-            services: vec![
-                service("old", "10.96.0.9", &ports),
-                service("old-headless", "None", &ports),
-            ],
             ..Self::default()
         };
         found
@@ -85,13 +89,11 @@ impl Inspection {
 
     /// Only a headless Service, short names and a relative `dataDir`, as in Pulsar's chart.
     pub(crate) fn pulsar() -> Self {
-        let services = vec![service("old", "None", &json!([{"port": 2888}]))];
-        Self {
-            services,
-            ..Self::chart(3)
-        }
-        .with_entries("dataDir=data/zookeeper")
-        .with_members(1, "old")
+        let mut found = Self::chart(3);
+        found.objects.services = vec![service("old", "None", &json!([{"port": 2888}]))];
+        found
+            .with_entries("dataDir=data/zookeeper")
+            .with_members(1, "old")
     }
 
     pub(crate) fn with_members(mut self, first_id: u8, domain: &str) -> Self {

@@ -50,10 +50,11 @@ fn a_static_list_may_name_the_service_of_one_server() {
     for host in ["one", "one.default.svc", "10.96.0.1"] {
         let mut found = Inspection::chart(3).with_entries(&format!("server.1={host}:2888:3888"));
         found
+            .objects
             .services
             .push(service("one", "10.96.0.1", &json!([{"port": 2888}])));
         check(&found, &[host]);
-        found.services[2].spec.as_mut().unwrap().selector = Some(found.leader().labels());
+        found.objects.services[2].spec.as_mut().unwrap().selector = Some(found.leader().labels());
         check(&found, &[]);
     }
 }
@@ -163,17 +164,17 @@ fn pods_that_cannot_be_stopped_or_replaced_are_refused() {
 
 #[test]
 fn services_must_select_the_servers_and_nothing_else() {
-    refused(1, "no Service selects", |it| it.services.clear());
+    refused(1, "no Service selects", |it| it.objects.services.clear());
     let mut found = Inspection::pulsar();
-    let mut other = found.pods[0].clone();
+    let mut other = found.objects.pods[0].clone();
     other.metadata.name = Some("twin".to_owned());
-    found.pods.push(other);
+    found.objects.pods.push(other);
     check(
         &found,
         &["no labels tell pod old-0", "old also selects pod twin"],
     );
-    found.pods[3].status = object(json!({"phase": "Failed"}));
-    found.pods.push(object(json!({"metadata": {
+    found.objects.pods[3].status = object(json!({"phase": "Failed"}));
+    found.objects.pods.push(object(json!({"metadata": {
         "name": "zk-server-91-0",
         "labels": {"app": "old", "kubectl-zk/adopting": "old"},
     }})));
@@ -193,6 +194,7 @@ fn all_reasons_are_given_once_each() {
 #[test]
 fn a_budget_for_the_whole_namespace_is_refused() {
     refused(3, "PodDisruptionBudget all", |it| {
-        it.budgets = object(json!([{"metadata": {"name": "all"}, "spec": {"selector": {}}}]));
+        it.objects.budgets =
+            object(json!([{"metadata": {"name": "all"}, "spec": {"selector": {}}}]));
     });
 }

@@ -133,7 +133,7 @@ fn one_disk_has_room_for_the_snapshots_and_the_log() {
     let mut found = Inspection::pulsar();
     assert_left(&found, "storage without a claim");
     let spec = json!({"storageClassName": "ssd", "resources": {"requests": {"storage": "8Gi"}}});
-    found.claims = ["data-old-0", "data-old-1", "log"]
+    found.objects.claims = ["data-old-0", "data-old-1", "log"]
         .map(|it| object(json!({"metadata": {"name": it}, "spec": spec})))
         .into();
     let pod = found.leader_spec();
@@ -216,11 +216,11 @@ fn objects_without_a_counterpart_are_listed() {
         .leader_spec()
         .containers
         .push(object(json!({"name": "exporter"})));
-    found.services = vec![
+    found.objects.services = vec![
         service("old", "10.96.0.1", &json!([{"port": 2181}, {"port": 9141}])),
         service("metrics", "10.96.0.2", &json!([{"port": 9141}])),
     ];
-    found.policies.push(object(json!({
+    found.objects.policies.push(object(json!({
         "metadata": {"name": "fence"},
         "spec": {"podSelector": {"matchLabels": {"app": "old"}}, "policyTypes": ["Ingress"]},
     })));

@@ -54,7 +54,7 @@ fn the_index_counts_from_the_first_ordinal() {
 #[test]
 fn services_are_inherited_by_their_target_ports() {
     let mut found = Inspection::chart(3);
-    found.services = vec![
+    found.objects.services = vec![
         service(
             "metrics",
             "10.96.0.1",
@@ -67,7 +67,7 @@ fn services_are_inherited_by_their_target_ports() {
         ),
         service("ours", "10.96.0.3", &json!([{"port": 2181}])),
     ];
-    found.services[2].metadata.labels =
+    found.objects.services[2].metadata.labels =
         object(json!({"app.kubernetes.io/managed-by": "kubectl-zk"}));
     let services = found.record().source.services;
     assert_eq!(services.keys().collect::<Vec<_>>(), ["mapped"]);
@@ -94,7 +94,7 @@ fn the_innermost_mount_has_the_data() {
 #[test]
 fn only_a_budget_for_both_ensembles_overlaps() {
     let mut found = Inspection::chart(3);
-    found.budgets = object(json!([
+    found.objects.budgets = object(json!([
         {"metadata": {"name": "both"}, "spec": {"selector": {}}},
         {"metadata": {"name": "none"}, "spec": {}},
         {"metadata": {"name": "old"}, "spec": {"selector": {"matchLabels": {"app": "old"}}}},
