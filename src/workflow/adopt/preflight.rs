@@ -18,7 +18,6 @@ use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyDetection;
-use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
@@ -37,12 +36,13 @@ use crate::plan::adopt::advice::surroundings::GitOps;
 use crate::plan::adopt::advice::surroundings::Surroundings;
 use crate::plan::adopt::briefing;
 use crate::plan::adopt::inspection::Inspection;
+use crate::plan::adopt::naming;
 use crate::plan::adopt::obstacles::obstacles;
+use crate::plan::adopt::resumption;
 use crate::plan::adopt::source_defaults::SourceDefaults;
 use crate::plan::adopt::source_logins::SourceLogins;
 use crate::plan::adopt::source_record::initial_record;
 use crate::plan::adopt::temporary_ids;
-use crate::plan::create::start_resume_or_refuse::object_conflict;
 use crate::workflow::adopt::inspection::inspect;
 use crate::workflow::adopt::login_secrets;
 use crate::workflow::adopt::options::AdoptOptions;
@@ -86,7 +86,8 @@ pub(super) async fn prepare(
         Some(existing) => with_flags(
             context,
             options,
-            &refreshed(context, options, existing, record, &logins)?,
+            &resumption::refreshed(existing, record, &logins)
+                .ok_or_else(|| changed_source(context, options, &existing.name))?,
             flags,
         )?,
         None => {
@@ -362,59 +363,13 @@ pub(super) fn with_flags(
     mut flags: EnsembleFlags,
 ) -> Result<Ensemble, Error> {
     let adoption = existing.adoption_record();
-    let mut current = existing.clone();
-    *current.security = current.security.at_goal();
-    if adoption.enables_tls && adoption.is_in_progress() {
-        current.security.tls = TlsStage::Both;
-    }
-    flags.change.jvm_flags = flags
-        .change
-        .jvm_flags
-        .filter(|it| !current.jvm_flags.ends_with(it))
-        .map(|it| {
-            let limit = current
-                .jvm_flags
-                .split_whitespace()
-                .find(|flag| flag.starts_with("-Djute.maxbuffer="));
-            format!("{} {it}", limit.unwrap_or_default())
-                .trim()
-                .to_owned()
-        });
-    let mut desired = flags.over(current.clone())?;
-    let Ensemble {
-        replicas,
-        observers,
-        storage,
-        labels,
-        annotations,
-        network_policy,
-        ..
-    } = current.clone();
-    let mut security = desired.security.clone();
-    (*security).clone_from(&current.security);
-    let allowed = if adoption.is_in_progress() {
-        Ensemble {
-            replicas,
-            observers,
-            storage,
-            labels,
-            annotations,
-            network_policy,
-            security,
-            ..desired.clone()
-        }
-    } else {
-        current
+    let jvm_flags = flags.change.jvm_flags.as_deref();
+    flags.change.jvm_flags = jvm_flags.and_then(|it| resumption::jvm_flags(existing, it));
+    let desired = flags.over(resumption::settings_at_goal(existing))?;
+    let refused = match resumption::corrected(existing, desired) {
+        Ok(desired) => return Ok(desired),
+        Err(refused) => refused,
     };
-    let refused: Vec<String> = allowed
-        .differences(&desired)
-        .iter()
-        .map(ToString::to_string)
-        .collect();
-    if refused.is_empty() {
-        (*desired.security).clone_from(&existing.security);
-        return Ok(desired);
-    }
     let error = options.refusal(&format!(
         "ensemble {} has other settings: {}",
         existing.name,
@@ -434,39 +389,11 @@ pub(super) fn with_flags(
     })
 }
 
-/// Updates the record of an earlier run with the source's current Services and owner.
-fn refreshed(
-    context: &Context<'_>,
-    options: &AdoptOptions,
-    existing: &Ensemble,
-    now: Adoption,
-    logins: &SourceLogins,
-) -> Result<Ensemble, Error> {
-    let before = existing.adoption_record();
-    let has_users = logins
-        .users
-        .keys()
-        .all(|it| existing.security.sasl_users.contains_key(it));
-    if (before.method, before.quorum_sasl, &before.source.servers)
-        != (now.method, now.quorum_sasl, &now.source.servers)
-        || !has_users
-    {
-        return Err(options
-            .refusal("its servers, logins or reconfigEnabled have changed since the adoption began")
-            .hint(format!(
-                "begin again, after: {}",
-                options.command(context, &existing.name, "--undo")
-            )));
-    }
-    Ok(existing.with_adoption(Adoption {
-        source: now.source,
-        pod_names: before
-            .pod_names
-            .filter(|_| before.has_pinned_names())
-            .or(now.pod_names),
-        node: now.node,
-        ..before
-    }))
+fn changed_source(context: &Context<'_>, options: &AdoptOptions, name: &EnsembleName) -> Error {
+    let undo = options.command(context, name, "--undo");
+    options
+        .refusal("its servers, logins or reconfigEnabled have changed since the adoption began")
+        .hint(format!("begin again, after: {undo}"))
 }
 
 async fn default_name(
@@ -516,28 +443,10 @@ async fn name_conflict(
     if let Some(conflict) = preconditions::label_conflict(around, &ensemble.name) {
         return Ok(Some(conflict));
     }
-    let (cluster, name, adoption) = (context.cluster, &ensemble.name, ensemble.adoption_record());
-    let mut existing = cluster
-        .preflight(name, |_| ensemble.clone())
-        .await?
-        .existing;
-    // The convention's Services select every ensemble's pods. That does no harm while the new
-    // servers follow the old ones, and ends when the names move.
-    let is_conventional = adoption
-        .source
-        .labels
-        .get(labels::NAME)
-        .is_some_and(|it| it == labels::POD)
-        && adoption.method != Method::Copy;
-    existing.rivals.retain(|it| {
-        !is_conventional
-            || !adoption
-                .source
-                .services
-                .contains_key(it.trim_start_matches("Service "))
-    });
-    if let Some(conflict) = object_conflict(ensemble, &existing) {
-        return Ok(Some(conflict.to_string()));
+    let (cluster, name) = (context.cluster, &ensemble.name);
+    let found = cluster.preflight(name, |_| ensemble.clone()).await?;
+    if let Some(conflict) = naming::conflict(ensemble, found.existing) {
+        return Ok(Some(conflict));
     }
     let is_taken = !cluster.owned_objects(name).await?.is_empty()
         || cluster.get::<ConfigMap>(&name.adoption()).await?.is_some()
