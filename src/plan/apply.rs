@@ -1,5 +1,6 @@
 //! Orders the workflows that take an ensemble to the state of its file.
 
+pub(crate) mod consent;
 pub(crate) mod ownership;
 pub(crate) mod weakening;
 

@@ -13,6 +13,7 @@ use crate::ensemble::Size;
 use crate::flags::apply_to_intent::disk_size;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers::duration;
+use crate::plan::apply::consent::Consent;
 use crate::plan::members::scale::Goal;
 use crate::ui::Format;
 use crate::workflow::create::options::CreateOptions;
@@ -55,6 +56,15 @@ pub(crate) struct ApplyFlags {
 impl ApplyFlags {
     pub(crate) fn is_dry_run(&self) -> bool {
         self.dry_run != DryRun::None
+    }
+
+    pub(super) fn consent(&self) -> Consent {
+        Consent {
+            delete_users: self.delete_users,
+            replace_disks: self.replace_disks,
+            weaken_security: self.weaken_security,
+            scheduled: self.scheduled,
+        }
     }
 
     /// Retained disks start with their own settings, so that the guard of the update sees the servers.

@@ -8,15 +8,15 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
-use crate::ensemble::declaration::Action;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers::check_release;
 use crate::plan::apply::Stage;
+use crate::plan::apply::consent::Objection;
+use crate::plan::apply::consent::Risks;
 use crate::plan::apply::ownership::foreign_change;
 use crate::plan::apply::ownership::is_own;
-use crate::plan::apply::weakening::weakenings;
 use crate::workflow::apply::options::ApplyFlags;
 use crate::workflow::apply::schedule;
 use crate::workflow::apply::survey::Survey;
@@ -59,55 +59,32 @@ pub(super) async fn check_flags(
 ) -> Result<bool, Error> {
     let (current, desired) = (survey.origin(), &survey.declaration.ensemble);
     let (cluster, seen) = (context.cluster, survey.seen.as_ref());
-    let mut weakened = weakenings(current, desired);
-    let mut deleted = survey.users.clone();
-    deleted.retain(|it| it.action == Action::Delete);
-    // Reverting its own unfinished update needs no flag for what that update has added.
-    if seen.is_some_and(|it| it.updating && is_own(it))
-        && let Some(previous) = cluster.previous_intent(&desired.name).await?
-    {
-        weakened = &weakened & &weakenings(&previous, desired);
-        // The update only unloads such a user. Its deletion still needs the flag afterwards.
-        let before = &previous.security.sasl_users;
-        if !before.is_empty() || !desired.security.has_sasl() {
-            deleted.retain(|it| before.contains_key(it.subject.trim_start_matches("user/")));
-        }
-    }
-    weakened.extend(schedule::weakening(&survey.schedule));
+    let previous = if seen.is_some_and(|it| it.updating && is_own(it)) {
+        cluster.previous_intent(&desired.name).await?
+    } else {
+        None
+    };
     let moves_disks = seen.is_some_and(Observed::is_moving_disks)
         || current.storage != desired.storage
             && !Box::pin(cluster.disks_to_replace(desired))
                 .await?
                 .is_empty();
-    let deleted: Vec<String> = deleted
-        .iter()
-        .map(|it| format!("deletes {}", it.subject))
-        .collect();
-    let is_destructive = moves_disks || !deleted.is_empty();
-    let is_same_file = seen
-        .and_then(Observed::applied_record)
-        .is_some_and(|it| it.file == survey.record.file);
-    if flags.scheduled && moves_disks && is_same_file && !seen.is_some_and(is_own) {
-        let why = "its disks have changed since the file was applied, and a scheduled run does not replace them";
-        return Err(refusal(&desired.name, why).hint("put their class and size into the file, or apply it with --replace-disks and without --scheduled"));
-    }
-    // The run that began the step had the flags, and the next step is checked again.
-    let is_begun = |it: &Observed| is_same_file && it.change.is_some() && is_own(it);
-    if flags.scheduled && seen.is_some_and(is_begun) && (flags.replace_disks || !moves_disks) {
-        return Ok(is_destructive);
-    }
-    let all = [
-        (!deleted.is_empty() && !flags.delete_users)
-            .then(|| ("--delete-users", deleted.join(", "))),
-        (moves_disks && !flags.replace_disks)
-            .then(|| ("--replace-disks", "needs new disks".to_owned())),
-        (!weakened.is_empty() && !flags.weaken_security)
-            .then(|| ("--weaken-security", Vec::from_iter(weakened).join(", "))),
-    ];
-    let (missing, effects): (Vec<&str>, Vec<String>) = all.into_iter().flatten().unzip();
-    if missing.is_empty() {
-        return Ok(is_destructive);
-    }
+    let mut risks = Risks::of(
+        previous.as_ref(),
+        current,
+        desired,
+        &survey.users,
+        moves_disks,
+    );
+    risks.weakened.extend(schedule::weakening(&survey.schedule));
+    let (missing, effects) = match risks.objection(flags.consent(), seen, &survey.record) {
+        None => return Ok(risks.is_destructive()),
+        Some(Objection::MissingFlags(missing, effects)) => (missing, effects),
+        Some(Objection::ChangedDisks) => {
+            let why = "its disks have changed since the file was applied, and a scheduled run does not replace them";
+            return Err(refusal(&desired.name, why).hint("put their class and size into the file, or apply it with --replace-disks and without --scheduled"));
+        }
+    };
     let export = context.in_namespace(&format!("kubectl zk export {}", desired.name));
     let error = refusal(&desired.name, &format!("the file {}", effects.join(", ")))
         .hint(format!("if that is intended, add {}", missing.join(" ")));
