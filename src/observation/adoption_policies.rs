@@ -6,7 +6,6 @@ use k8s_openapi::api::networking::v1::NetworkPolicyPeer;
 use k8s_openapi::api::networking::v1::NetworkPolicySpec;
 
 use crate::ensemble::Ensemble;
-use crate::ensemble::adoption::source::Source;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::object_fields::object_name;
 use crate::ensemble::security::CLIENT;
@@ -204,6 +203,7 @@ fn rules_towards(policy: &NetworkPolicy, namespace: &Labels) -> Vec<NetworkPolic
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ensemble::adoption::source::Source;
     use crate::ensemble::adoption::tests::fixture::new_ensemble;
     use crate::ensemble::intent::network_policy::PolicyMode;
     use serde_json::Value;
