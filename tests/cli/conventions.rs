@@ -3,6 +3,7 @@
 
 mod fixture;
 mod hints;
+mod output;
 mod spellings;
 
 use kubectl_zk::cli::Cli;
