@@ -122,7 +122,7 @@ async fn waiting_until_it_is_there() {
         world.api.await_requests(5).await;
         ingress(&world, &json!([{"ip": "192.0.2.7"}]));
     };
-    let wait = world.zk("connection-string zk --external --wait");
+    let wait = world.zk("connection-string zk --external --wait -v 1");
     let (outcome, ()) = futures::join!(wait, give);
     assert_eq!(outcome.succeeded().stdout, "192.0.2.7:2181\n");
     assert!(
