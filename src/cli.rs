@@ -120,7 +120,7 @@ impl Cli {
                 .map_err(Error::from),
         };
         let exit = result.unwrap_or_else(|error| report_error(ui, &error));
-        ui.print_final_warning();
+        ui.print_final_advice();
         exit
     }
 }

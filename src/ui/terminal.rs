@@ -50,6 +50,8 @@ pub struct Ui {
     last_message: Mutex<Instant>,
     /// Whether a pipe gets every change of progress.
     is_verbose: AtomicBool,
+    /// What the user must still do after the command.
+    final_hints: Mutex<Vec<String>>,
     /// The warning and the hint with which the command ends.
     final_warning: Mutex<Option<(String, String)>>,
     /// The warnings so far, if repeated ones are skipped.
@@ -109,6 +111,7 @@ impl Ui {
             screen,
             last_message: Mutex::new(Instant::now()),
             is_verbose: AtomicBool::default(),
+            final_hints: Mutex::default(),
             final_warning: Mutex::default(),
             warned: Mutex::default(),
             assumes_yes: AtomicBool::default(),
@@ -207,8 +210,20 @@ impl Ui {
         }
     }
 
-    /// Prints what `warn_at_end` kept.
-    pub(crate) fn print_final_warning(&self) {
+    /// Keeps a hint for the end of the command.
+    pub(crate) fn hint_at_end(&self, hint: String) {
+        if let Ok(mut kept) = self.final_hints.lock() {
+            kept.push(hint);
+        }
+    }
+
+    /// Prints what `hint_at_end` and `warn_at_end` kept.
+    pub(crate) fn print_final_advice(&self) {
+        if let Ok(mut kept) = self.final_hints.lock() {
+            for hint in kept.drain(..) {
+                self.hint(&hint);
+            }
+        }
         if let Ok(Some((warning, hint))) = self.final_warning.lock().map(|mut it| it.take()) {
             self.warning(&warning);
             self.hint(&hint);

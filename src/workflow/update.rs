@@ -5,7 +5,7 @@ mod completion_record;
 mod differences;
 mod disk_move;
 mod disk_trial;
-mod follow_up;
+pub(crate) mod follow_up;
 pub(crate) mod options;
 mod preflight;
 
@@ -67,7 +67,7 @@ pub(crate) async fn run(
 ) -> Result<Exit, Error> {
     if let Some(result) = Box::pin(run_without_output(context, options, first, desired)).await? {
         print_result(context, &options.how.output, &result, result_word(options))?;
-        follow_up::print(context, first, desired);
+        follow_up::advise(context, first, desired);
     }
     Ok(Exit::Success)
 }

@@ -425,6 +425,7 @@ impl Run<'_> {
                 context, &options, seen, &desired,
             ))
             .await?;
+            update::follow_up::advise(context, seen, &desired);
         }
         self.done.push(survey.describe(stage));
         Ok(())

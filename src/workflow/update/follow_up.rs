@@ -7,10 +7,10 @@ use crate::ensemble::intent::security_settings::TlsStage;
 use crate::plan::guard::running;
 
 /// Compares with what the servers ran `before`, because an interrupted run has saved the intent.
-pub(super) fn print(context: &Context<'_>, before: &Observed, desired: &Ensemble) {
+pub(crate) fn advise(context: &Context<'_>, before: &Observed, desired: &Ensemble) {
     let (name, wanted) = (&desired.name, &desired.security);
     let servers = running::servers(before);
-    let hint = |text: String| context.ui.hint(&context.in_namespace(&text));
+    let hint = |text: String| context.ui.hint_at_end(context.in_namespace(&text));
     if servers.values().any(|it| it.security.tls < wanted.tls) {
         let task = match wanted.tls {
             TlsStage::Only => {

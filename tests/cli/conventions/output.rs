@@ -6,6 +6,8 @@ use std::time::Duration;
 use kubectl_zk::ui::format::units::size;
 use tempfile::NamedTempFile;
 
+use crate::apply::applied;
+use crate::apply::apply;
 use crate::fake::World;
 use crate::fake::ensemble::Behaviour;
 use crate::fake::leader_sync::SnapshotSupport;
@@ -47,6 +49,14 @@ async fn a_tls_update_prints_its_steps_and_ends_with_what_is_left_to_do() {
         world.zk("update zk --tls").await.stderr,
         "ensemble/zk unchanged\n"
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_apply_that_turns_on_tls_ends_with_the_same_advice() {
+    let world = applied("").await;
+    let changed = apply(&world, "tls: both", "--yes").await;
+    let settings = run_last_hint(&world, &changed.succeeded().stderr).await;
+    assert!(settings.contains("secure=true"), "{settings}");
 }
 
 #[tokio::test(start_paused = true)]
