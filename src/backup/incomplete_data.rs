@@ -74,7 +74,7 @@ pub(crate) fn remedy(flaws: &[Flaw]) -> &'static str {
             "give the server's files their original names, and name a folder that has only them"
         }
         _ if flaws.iter().all(Flaw::follows_from_crash) => {
-            "copy it again; if the server's own disk is the same, a crash probably left it so, and --allow-inexact restores it"
+            "copy it again; if the server's own disk is the same, a crash probably left it so, and restore --allow-inexact accepts it"
         }
         Some(Flaw::Link(..)) => "copy the data again and follow links: tar -h, or cp -L",
         Some(Flaw::Unverified | Flaw::MissingAcl(_)) => {

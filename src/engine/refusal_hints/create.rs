@@ -47,7 +47,7 @@ pub(crate) fn create_refusal_error(
         return error.hint(if exists {
             format!("or delete all data, permanently: {delete}")
         } else {
-            "or start over with --discard-data: all data is lost permanently".to_owned()
+            "or start over with create --discard-data: all data is lost permanently".to_owned()
         });
     }
     let may_be_ours = exists && matches!(refusal, Refusal::Strangers(_));

@@ -109,7 +109,7 @@ pub(super) async fn newest_survivor(
         let text = format!(
             "server {id} may have had the newest data, but its logs are missing or damaged"
         );
-        let partial = "a copy that may lack data needs --allow-inexact";
+        let partial = "for a copy that may lack data, restore needs --allow-inexact";
         return Err(with_ways_on(
             manual_choice_error(helper.context, &helper.ensemble.name, &text).hint(partial),
             id,

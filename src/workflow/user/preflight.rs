@@ -206,7 +206,7 @@ pub(super) async fn warn_of_other_passwords(account: &Account<'_>) -> Result<(),
             labels::is_namespace(user) && !matches!(path.split('/').nth(1), Some("" | "zookeeper"));
         let how = match path.parse::<Chroot>() {
             Ok(path) if is_accepted => account.command(UserAction::Create(Some(path))),
-            _ => format!("set the ACL of {path:?} again with --superuser"),
+            _ => format!("set the ACL of {path:?} again with znode acl set --superuser"),
         };
         ui.hint(&format!("to replace it once no client uses it: {how}"));
     }

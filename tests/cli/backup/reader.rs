@@ -115,7 +115,7 @@ async fn what_is_wrong_with_a_disk_is_named() {
     exit 1
     $ : >in/version-2/log.100000011
     error: out may lack data: version-2/log.100000011 is empty
-    hint: copy it again; if the server's own disk is the same, a crash probably left it so, and --allow-inexact restores it
+    hint: copy it again; if the server's own disk is the same, a crash probably left it so, and restore --allow-inexact accepts it
     exit 1
     $ head -c 65552 /dev/zero >in/version-2/log.100000012
     error: out may lack data: version-2/log.100000012 has only zeros
@@ -123,7 +123,7 @@ async fn what_is_wrong_with_a_disk_is_named() {
     exit 1
     $ truncate -s 7 in/*/log.100000011
     error: out may lack data: version-2/log.100000011 is cut short in its header
-    hint: copy it again; if the server's own disk is the same, a crash probably left it so, and --allow-inexact restores it
+    hint: copy it again; if the server's own disk is the same, a crash probably left it so, and restore --allow-inexact accepts it
     exit 1
     $ truncate -s 40 in/*/log.100000011
     error: out may lack data: version-2/log.100000011 is cut short within a transaction
@@ -179,7 +179,7 @@ async fn a_damaged_snapshot_shows_how_far_the_logs_must_reach() {
     $ truncate -s 99 in/*/snapshot.100000010; rm in/*/log.100000008
     Warning: out: skipped version-2/snapshot.100000010: it is cut short
     error: out may lack data: the logs do not lead up to version-2/snapshot.100000010, which cannot be read
-    hint: copy it again; if the server's own disk is the same, a crash probably left it so, and --allow-inexact restores it
+    hint: copy it again; if the server's own disk is the same, a crash probably left it so, and restore --allow-inexact accepts it
     exit 1
     ");
 }

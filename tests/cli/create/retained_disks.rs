@@ -69,7 +69,7 @@ async fn less_than_a_majority_is_refused() {
     --- stderr
     error: cannot create ensemble zk: of the disks of servers 1, 2 and 3, only that of server 2 is left: fewer than a majority, so the last writes are unknown
     hint: bring the other disks back, if possible
-    hint: or start over with --discard-data: all data is lost permanently
+    hint: or start over with create --discard-data: all data is lost permanently
     ");
     assert_eq!(world.api.applied_changes(), "");
 }
@@ -80,7 +80,7 @@ async fn another_size_is_refused() {
     insta::assert_snapshot!(world.zk("create zk --replicas 5").await.failed().stderr, @"
     error: cannot create ensemble zk: the kept disks belong to an ensemble of servers 1, 2 and 3, not of 5
     hint: reuse them as they are: kubectl zk create zk -n default
-    hint: or start over with --discard-data: all data is lost permanently
+    hint: or start over with create --discard-data: all data is lost permanently
     ");
     assert_eq!(world.api.applied_changes(), "");
 }
@@ -179,10 +179,10 @@ async fn what_is_not_lost_yet_is_kept_first() {
     Warning: --ephemeral keeps the data in the pods: if all of them are lost at once, the data is gone, and only a new ensemble can take its place
     error: cannot create ensemble zk: the disks of servers 1, 2 and 3 were kept, but an ephemeral ensemble would not use them
     hint: to reuse them with their data, omit --ephemeral
-    hint: or start over with --discard-data: all data is lost permanently
+    hint: or start over with create --discard-data: all data is lost permanently
     error: cannot create ensemble zk: the kept disks belong to different ensembles: a, b
     hint: see which ensemble each belongs to, and keep them apart: kubectl get pvc -o custom-columns='NAME:.metadata.name,ENSEMBLE:.metadata.annotations.kubectl-zk/founded' -n default
-    hint: or start over with --discard-data: all data is lost permanently
+    hint: or start over with create --discard-data: all data is lost permanently
     error: cannot create ensemble zk: of the disks of servers 1, 2 and 3, only that of server 3 is left: fewer than a majority, so the last writes are unknown
     hint: bring the other disks back, if possible
     hint: or continue with the data that is left: kubectl zk repair zk --quorum --lost 1,2 -n default
