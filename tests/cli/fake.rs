@@ -137,15 +137,7 @@ impl World {
             .await;
         let outcome = Outcome::new(exit, &capture);
         let problems = command_lines::invalid_advice(command, &outcome.stdout, &outcome.stderr);
-        if !problems.is_empty() {
-            let log = std::env::temp_dir().join("kubectl-zk-hints.log");
-            let mut log = std::fs::File::options()
-                .create(true)
-                .append(true)
-                .open(log)
-                .unwrap();
-            std::io::Write::write_all(&mut log, format!("{problems:?}\n").as_bytes()).unwrap();
-        }
+        assert!(problems.is_empty(), "invalid advice: {problems:?}");
         outcome
     }
 

@@ -144,8 +144,8 @@ impl Fixture {
         }
     }
 
-    /// Checks that another spelling of a placeholder gives the same output, apart from numbers,
-    /// which may depend on the time.
+    /// Checks that another spelling of a placeholder gives the same output, apart from long
+    /// numbers, which may depend on the time.
     pub(super) fn same_output(
         &self,
         line: &str,
@@ -155,11 +155,15 @@ impl Fixture {
         if !line.contains(placeholder) {
             return Ok(());
         }
-        let numbers = Regex::new("[0-9]+| +").unwrap();
+        let numbers = Regex::new("[0-9]{2,}| +").unwrap();
         let (expected, actual) = (
-            self.ok(line)?,
-            self.ok(&line.replace(placeholder, spelling))?,
+            self.run(line),
+            self.run(&line.replace(placeholder, spelling)),
         );
+        if expected.exit != Exit::Success {
+            return Err(expected.to_string());
+        }
+        let (expected, actual) = (expected.to_string(), actual.to_string());
         if numbers.replace_all(&expected, "") == numbers.replace_all(&actual, "") {
             return Ok(());
         }

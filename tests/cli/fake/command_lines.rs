@@ -162,7 +162,9 @@ fn problem(mut words: Vec<String>, may_be_partial: bool) -> Option<String> {
 /// Returns what cannot be typed of the advice that `ran` printed: commands that do not parse, and
 /// flags that belong neither to `ran` nor to a verb that the hint names.
 pub(crate) fn invalid_advice(ran: &Command, stdout: &str, stderr: &str) -> Vec<String> {
-    let mut problems = invalid_commands(stderr);
+    // On a terminal, a wrapped message has each command on its own line, without any backticks.
+    let stderr = stderr.replace("\n    kubectl zk ", " `kubectl zk ");
+    let mut problems = invalid_commands(&stderr);
     if stdout.contains("kubectl zk ") {
         let stdout = stdout.replace("\\\n", "");
         let fixes = stdout
@@ -170,14 +172,17 @@ pub(crate) fn invalid_advice(ran: &Command, stdout: &str, stderr: &str) -> Vec<S
             .filter(|it| it.trim_start().starts_with("kubectl zk "));
         problems.extend(fixes.flat_map(invalid_commands));
     }
+    let stderr = stderr.replace("\n  ", " ");
     let hints = stderr.lines().filter(|it| it.starts_with("hint: "));
     for hint in hints.filter(|it| !it.contains("kubectl ") && !it.contains("helm ")) {
-        let named = command_of(hint.split([' ', '`', ',']));
+        // The fields of an ensemble file are the equivalents of the flags of `update`.
+        let text = hint.replace("equivalent", "update");
+        let words: Vec<&str> = text.split([' ', '`', ',']).collect();
+        let named = (0..words.len()).map(|at| command_of(words[at..].iter().copied()));
+        let commands: Vec<&Command> = named.collect();
         for flag in FLAG.captures_iter(hint) {
-            if ![program(), ran, named]
-                .iter()
-                .any(|it| has_flag(it, &flag[1]))
-            {
+            let has = |command: &Command| has_flag(command, &flag[1]);
+            if !has(program()) && !has(ran) && !commands.iter().copied().any(has) {
                 problems.push(format!("{} has no --{}: {hint}", ran.get_name(), &flag[1]));
             }
         }
