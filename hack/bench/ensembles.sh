@@ -46,10 +46,12 @@ client() {
 }
 
 # plain_manifest SERVERS: prints the test bed's example, with the plugin's default image, resources and anti-affinity.
+# The transaction log moves onto the volume, because the image's default directory is lost with the pod.
 plain_manifest() {
     sed "s/image: zookeeper:.*/image: $image/; s/cpu: 50m/cpu: 250m/; s/memory: [0-9]*Mi/memory: 1Gi/
         /ZK_SERVER_HEAP/s/128/614/; s|name: SERVER_JVMFLAGS, value: \"|&$jvm_flags |
         s/for i in 0 1 2;/for i in $(seq --separator ' ' 0 $(($1 - 1)));/; s/replicas: 3/replicas: $1/
+        s|^\( *\)env:|&\n\1- {name: ZOO_DATA_LOG_DIR, value: /data}|
         s/requiredDuringScheduling/preferredDuringScheduling/; s/topologyKey/  &/
         s/- labelSelector:/- weight: 100\n            podAffinityTerm:\n              labelSelector:/" testbed/examples/zookeeper.yaml
 }
