@@ -9,6 +9,7 @@ pub(crate) mod cron;
 pub(crate) mod disks;
 pub mod dry_run;
 pub(crate) mod ensemble_file;
+pub(crate) mod exclusion;
 pub mod fail_on;
 pub(crate) mod file_argument;
 pub(crate) mod network_policy;
@@ -20,6 +21,7 @@ pub(crate) mod selector;
 pub(crate) mod unset;
 pub(crate) mod update;
 pub mod value_parsers;
+pub(crate) mod znode;
 
 pub use self::ensemble_file::schema::ensemble_file_schema;
 

@@ -14,3 +14,4 @@ pub(crate) mod security;
 pub(crate) mod update;
 pub(crate) mod user;
 pub(crate) mod write_limits;
+pub(crate) mod znode;

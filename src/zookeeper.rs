@@ -16,6 +16,7 @@ pub(crate) mod acl_audit;
 pub(crate) mod acl_edit;
 pub(crate) mod acl_text;
 pub mod admin;
+pub(crate) mod directory_format;
 pub mod error;
 pub mod four_letter;
 pub mod http_response_parser;

@@ -14,11 +14,11 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file_argument;
 use crate::verbs::znode::args::PathArgs;
-use crate::verbs::znode::client::ZnodeClient;
-use crate::verbs::znode::errors::Action;
-use crate::verbs::znode::guards;
-use crate::verbs::znode::local_files;
 use crate::verbs::znode::write;
+use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::errors::Action;
+use crate::workflow::znode::guards;
+use crate::workflow::znode::local_files;
 use crate::zookeeper::error::Code;
 
 pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &PathArgs) -> Result<(), Error> {

@@ -10,12 +10,12 @@ use crate::ui::format::units;
 use crate::ui::terminal::escape;
 use crate::verbs::znode::args::ListArgs;
 use crate::verbs::znode::args::TreeArgs;
-use crate::verbs::znode::client::ZnodeClient;
-use crate::verbs::znode::owners;
-use crate::verbs::znode::subtree_reader::WalkOptions;
-use crate::verbs::znode::subtree_reader::note_not_atomic;
-use crate::verbs::znode::subtree_reader::read_subtree;
 use crate::view::znode::list::ZnodeList;
+use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::owners;
+use crate::workflow::znode::subtree_reader::WalkOptions;
+use crate::workflow::znode::subtree_reader::note_not_atomic;
+use crate::workflow::znode::subtree_reader::read_subtree;
 use crate::zookeeper::message::stat_and_acl::Stat;
 
 /// Prints lines as they come. Only a pipe is buffered, because it may get millions.

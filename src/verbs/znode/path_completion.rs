@@ -10,11 +10,11 @@ use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::flags::value_parsers;
+use crate::flags::znode::PasswordScheme;
+use crate::flags::znode::SessionFlags;
 use crate::ui::Ui;
-use crate::verbs::znode::args::PasswordScheme;
-use crate::verbs::znode::args::SessionFlags;
-use crate::verbs::znode::client::ZnodeClient;
-use crate::verbs::znode::server_choice::Workload;
+use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::server_choice::Workload;
 use crate::zookeeper::message::Request;
 use crate::zookeeper::message::reply;
 

@@ -6,10 +6,10 @@ use crate::error::Error;
 use crate::ui::Format;
 use crate::ui::terminal::escape;
 use crate::verbs::znode::args::ReadArgs;
-use crate::verbs::znode::client::ZnodeClient;
-use crate::verbs::znode::owners;
 use crate::view::znode::detail::ZnodeView;
 use crate::view::znode::owner::describe_owner;
+use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::owners;
 
 pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &ReadArgs) -> Result<(), Error> {
     if !args.output.is_human_readable() {

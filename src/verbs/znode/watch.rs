@@ -11,9 +11,9 @@ use crate::error::Kind;
 use crate::ui::Format;
 use crate::ui::format::serialize;
 use crate::verbs::znode::args::WatchArgs;
-use crate::verbs::znode::client::ZnodeClient;
-use crate::verbs::znode::errors::Action;
 use crate::view::znode::event::EventView;
+use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::errors::Action;
 
 const RECONNECT_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 const RECONNECT_INTERVAL: Duration = Duration::from_secs(1);

@@ -20,9 +20,9 @@ use crate::ensemble::security::SUPERUSER;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file_argument;
+use crate::flags::znode::PasswordScheme;
+use crate::flags::znode::SessionFlags;
 use crate::manifest::identity_secret;
-use crate::verbs::znode::args::PasswordScheme;
-use crate::verbs::znode::args::SessionFlags;
 use crate::zookeeper::acl_edit::names_user;
 use crate::zookeeper::acl_edit::x509_id;
 use crate::zookeeper::acl_text;
@@ -36,7 +36,7 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 
 #[derive(Default)]
-pub(super) struct SessionCredentials {
+pub(crate) struct SessionCredentials {
     /// The superuser's passwords and the client certificate.
     login: Login,
     /// The user and its passwords, the current one first.
@@ -47,7 +47,7 @@ pub(super) struct SessionCredentials {
 }
 
 impl SessionCredentials {
-    pub(super) async fn read(
+    pub(crate) async fn read(
         context: &Context<'_>,
         seen: &Observed,
         flags: &SessionFlags,
@@ -84,7 +84,7 @@ impl SessionCredentials {
     }
 
     /// Returns the superuser's credentials if the user may read them.
-    pub(super) async fn superuser(context: &Context<'_>, name: &EnsembleName) -> Option<Self> {
+    pub(crate) async fn superuser(context: &Context<'_>, name: &EnsembleName) -> Option<Self> {
         let login = context
             .cluster
             .superuser_login(name, LoginPolicy::Required)
@@ -97,7 +97,7 @@ impl SessionCredentials {
     }
 
     /// Returns the schemes and ids that these credentials match at a managed server.
-    pub(super) fn identities(
+    pub(crate) fn identities(
         &self,
         flags: &SessionFlags,
         pod: &Pod,
@@ -127,7 +127,7 @@ impl SessionCredentials {
     }
 
     /// Whether a server would match an ACL entry with these credentials of `user`.
-    pub(super) fn matches(&self, user: &str, pod: &Pod, entry: &Acl) -> bool {
+    pub(crate) fn matches(&self, user: &str, pod: &Pod, entry: &Acl) -> bool {
         // A hash of another length is hidden or of another algorithm, and cannot be compared.
         let may_match = |password: &SecretString| {
             let id = identity_secret::digest_id(user, password.expose_secret());
@@ -155,7 +155,7 @@ impl SessionCredentials {
     }
 
     /// Opens a session that sees every acknowledged write. After an inner error, another server is worth trying.
-    pub(super) async fn open(
+    pub(crate) async fn open(
         &self,
         context: &Context<'_>,
         pod: &Pod,

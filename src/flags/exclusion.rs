@@ -9,7 +9,7 @@ use glob::PatternError;
 
 /// As in `.gitignore`, a pattern with a slash before its end matches a path from the source, and any other matches a name.
 #[derive(Clone, Debug)]
-pub(super) struct Exclusion {
+pub(crate) struct Exclusion {
     pattern: Pattern,
     is_path: bool,
 }
@@ -31,7 +31,7 @@ impl FromStr for Exclusion {
 
 impl Exclusion {
     /// `path` is relative to the source.
-    pub(super) fn matches(&self, path: &str) -> bool {
+    pub(crate) fn matches(&self, path: &str) -> bool {
         let options = MatchOptions {
             require_literal_separator: true,
             ..MatchOptions::new()

@@ -14,14 +14,14 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::znode::SessionFlags;
 use crate::ui::terminal::escape;
-use crate::verbs::znode::args::SessionFlags;
-use crate::verbs::znode::errors;
-use crate::verbs::znode::errors::Action;
-use crate::verbs::znode::login::SessionCredentials;
-use crate::verbs::znode::server_choice;
-use crate::verbs::znode::server_choice::Workload;
-use crate::verbs::znode::stale_hashes;
+use crate::workflow::znode::errors;
+use crate::workflow::znode::errors::Action;
+use crate::workflow::znode::login::SessionCredentials;
+use crate::workflow::znode::server_choice;
+use crate::workflow::znode::server_choice::Workload;
+use crate::workflow::znode::stale_hashes;
 use crate::zookeeper::acl_text;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
@@ -32,19 +32,19 @@ use crate::zookeeper::message::watch_event::WatchEvent;
 
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 
-pub(super) struct ZnodeClient<'a> {
-    pub(super) context: &'a Context<'a>,
-    pub(super) seen: Observed,
-    pub(super) flags: &'a SessionFlags,
+pub(crate) struct ZnodeClient<'a> {
+    pub(crate) context: &'a Context<'a>,
+    pub(crate) seen: Observed,
+    pub(crate) flags: &'a SessionFlags,
     workload: Workload,
     credentials: Option<SessionCredentials>,
     /// The server of the last session.
-    pub(super) pod: Pod,
+    pub(crate) pod: Pod,
     session: Option<ServerSession>,
 }
 
 impl<'a> ZnodeClient<'a> {
-    pub(super) fn new(
+    pub(crate) fn new(
         context: &'a Context<'a>,
         seen: Observed,
         flags: &'a SessionFlags,
@@ -61,12 +61,12 @@ impl<'a> ZnodeClient<'a> {
         }
     }
 
-    pub(super) fn is_anonymous(&self) -> bool {
+    pub(crate) fn is_anonymous(&self) -> bool {
         !self.flags.superuser && self.flags.login.is_none()
     }
 
     /// Returns the flags that a hint offers to a session that lacks permissions.
-    pub(super) fn privileged_flags(&self) -> &'static str {
+    pub(crate) fn privileged_flags(&self) -> &'static str {
         if self.seen.is_third_party() {
             errors::THIRD_PARTY_LOGIN
         } else {
@@ -75,12 +75,12 @@ impl<'a> ZnodeClient<'a> {
     }
 
     /// Whether an ACL entry matches the credentials of `--login`. They are known once a session was opened.
-    pub(super) fn is_named_by(&self, entry: &Acl) -> bool {
+    pub(crate) fn is_named_by(&self, entry: &Acl) -> bool {
         let login = self.credentials.as_ref().zip(self.flags.login.as_ref());
         login.is_some_and(|(credentials, user)| credentials.matches(user, &self.pod, entry))
     }
 
-    pub(super) async fn session(&mut self) -> Result<&mut ServerSession, Error> {
+    pub(crate) async fn session(&mut self) -> Result<&mut ServerSession, Error> {
         let session = match self.session.take_if(|it| it.is_fresh()) {
             Some(session) => session,
             None => self.connect().boxed_local().await?,
@@ -118,14 +118,14 @@ impl<'a> ZnodeClient<'a> {
     }
 
     /// Closes the session. If that fails, the session expires.
-    pub(super) async fn close(&mut self) {
+    pub(crate) async fn close(&mut self) {
         if let Some(session) = self.session.take() {
             drop(tokio::time::timeout(CLOSE_TIMEOUT, session.close()).await);
         }
     }
 
     /// Waits for an event. It opens no new session, because that would have no watch.
-    pub(super) async fn next_event(&mut self) -> Result<WatchEvent, SessionError> {
+    pub(crate) async fn next_event(&mut self) -> Result<WatchEvent, SessionError> {
         self.session
             .as_mut()
             .ok_or(SessionError::Unusable)?
@@ -134,7 +134,7 @@ impl<'a> ZnodeClient<'a> {
     }
 
     /// Runs requests for one znode, and explains their failure.
-    pub(super) async fn request<T>(
+    pub(crate) async fn request<T>(
         &mut self,
         action: Action,
         path: &ZnodePath,
@@ -147,14 +147,14 @@ impl<'a> ZnodeClient<'a> {
     }
 
     /// Returns the `Stat` of a znode, which must exist.
-    pub(super) async fn stat(&mut self, path: &ZnodePath) -> Result<Stat, Error> {
+    pub(crate) async fn stat(&mut self, path: &ZnodePath) -> Result<Stat, Error> {
         self.request(Action::Read, path, async |it, path| {
             it.exists(path).await?.ok_or(Code::NoNode.into())
         })
         .await
     }
 
-    pub(super) async fn data(
+    pub(crate) async fn data(
         &mut self,
         path: &ZnodePath,
     ) -> Result<(Option<Vec<u8>>, Stat), Error> {
@@ -164,13 +164,13 @@ impl<'a> ZnodeClient<'a> {
         .await
     }
 
-    pub(super) async fn acl(&mut self, path: &ZnodePath) -> Result<(Vec<Acl>, Stat), Error> {
+    pub(crate) async fn acl(&mut self, path: &ZnodePath) -> Result<(Vec<Acl>, Stat), Error> {
         self.request(Action::Read, path, async |it, path| it.get_acl(path).await)
             .await
     }
 
     /// Creates the znode and its ancestors where they are missing.
-    pub(super) async fn ensure_path(&mut self, path: &ZnodePath, acl: &[Acl]) -> Result<(), Error> {
+    pub(crate) async fn ensure_path(&mut self, path: &ZnodePath, acl: &[Acl]) -> Result<(), Error> {
         for path in path.with_ancestors().map(ZnodePath::from_server) {
             // A server checks the permission to create before it checks whether the znode exists.
             self.request(Action::Create, &path, async |session, path| {
@@ -192,7 +192,7 @@ impl<'a> ZnodeClient<'a> {
     }
 
     /// Returns the ACL entries that give `perms` to the user who logged in.
-    pub(super) async fn own_acl(&mut self, perms: i32) -> Result<Vec<Acl>, Error> {
+    pub(crate) async fn own_acl(&mut self, perms: i32) -> Result<Vec<Acl>, Error> {
         if self.is_anonymous() {
             return Err(Error::new(
                 Kind::Usage,
@@ -223,7 +223,7 @@ impl<'a> ZnodeClient<'a> {
     }
 
     /// Asks before a change. `action` is the beginning of the question.
-    pub(super) async fn confirm(&mut self, action: &str) -> Result<(), Error> {
+    pub(crate) async fn confirm(&mut self, action: &str) -> Result<(), Error> {
         let Context { ui, cluster } = self.context;
         if !ui.options.yes {
             // The session would expire while the user considers the prompt.
@@ -239,15 +239,15 @@ impl<'a> ZnodeClient<'a> {
     }
 
     /// Prints the outcome of a change, as kubectl does.
-    pub(super) fn report(&self, text: &str) -> Result<(), Error> {
+    pub(crate) fn report(&self, text: &str) -> Result<(), Error> {
         Ok(self.context.ui.data(&(escape::name(text) + "\n"))?)
     }
 
-    pub(super) fn command(&self, verb: &str, path: &ZnodePath) -> String {
+    pub(crate) fn command(&self, verb: &str, path: &ZnodePath) -> String {
         errors::command(self.context, self.flags, verb, path)
     }
 
-    pub(super) async fn error(
+    pub(crate) async fn error(
         &mut self,
         action: Action,
         path: &ZnodePath,
@@ -264,7 +264,7 @@ impl<'a> ZnodeClient<'a> {
         }
     }
 
-    pub(super) async fn with_access_hints(&mut self, error: Error, guard: &ZnodePath) -> Error {
+    pub(crate) async fn with_access_hints(&mut self, error: Error, guard: &ZnodePath) -> Error {
         let Ok(session) = self.session().await else {
             return error;
         };
@@ -306,7 +306,7 @@ impl<'a> ZnodeClient<'a> {
     }
 
     /// Queries the AdminServer of the session's server.
-    pub(super) async fn ask_admin_server<T>(
+    pub(crate) async fn ask_admin_server<T>(
         &mut self,
         query: impl AsyncFnOnce(&Access<'_>) -> Option<T>,
     ) -> Result<Option<T>, Error> {

@@ -10,7 +10,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::security::existing_user_name;
 use crate::manifest::identity_secret;
-use crate::verbs::znode::client::ZnodeClient;
+use crate::workflow::znode::client::ZnodeClient;
 use crate::zookeeper::acl_audit::allows_anyone;
 use crate::zookeeper::acl_edit::names_user;
 use crate::zookeeper::acl_text;
@@ -20,9 +20,9 @@ use crate::zookeeper::message::stat_and_acl::Acl;
 const OVERHEAD: usize = 128;
 
 /// The number of znodes that are named before a prompt.
-pub(super) const SHOWN_PATHS: usize = 20;
+pub(crate) const SHOWN_PATHS: usize = 20;
 
-pub(super) fn refuse_reserved(path: &ZnodePath) -> Result<(), Error> {
+pub(crate) fn refuse_reserved(path: &ZnodePath) -> Result<(), Error> {
     if path.is_reserved() {
         return Err(Error::new(
             Kind::Refused,
@@ -34,7 +34,7 @@ pub(super) fn refuse_reserved(path: &ZnodePath) -> Result<(), Error> {
 }
 
 /// Refuses data over the server's `jute.maxbuffer`, at which it would close the connection without a reason.
-pub(super) async fn require_fit(
+pub(crate) async fn require_fit(
     client: &mut ZnodeClient<'_>,
     path: &str,
     size: usize,
@@ -55,7 +55,7 @@ None => client.context.ui.warning("the data exceeds the default jute.maxbuffer; 
 }
 
 /// Parses an ACL argument. It replaces each `x` with that user's hashes in `existing`, or else with those of its Secret.
-pub(super) async fn resolve_acl(
+pub(crate) async fn resolve_acl(
     client: &mut ZnodeClient<'_>,
     text: &str,
     existing: &[Acl],
@@ -122,7 +122,7 @@ pub(super) async fn resolve_acl(
 }
 
 /// A user who logged in probably expects a new znode to be as protected as its parent.
-pub(super) fn warn_of_open_acl(client: &ZnodeClient<'_>) {
+pub(crate) fn warn_of_open_acl(client: &ZnodeClient<'_>) {
     if !client.is_anonymous() {
         client
             .context
@@ -131,12 +131,12 @@ pub(super) fn warn_of_open_acl(client: &ZnodeClient<'_>) {
     }
 }
 
-pub(super) fn parse_acl(text: &str) -> Result<Vec<Acl>, Error> {
+pub(crate) fn parse_acl(text: &str) -> Result<Vec<Acl>, Error> {
     acl_text::parse(text).map_err(|why| Error::new(Kind::Usage, "invalid ACL").caused_by(why))
 }
 
 /// Whether an ACL gives a permission to everyone or to the user who logged in. The superuser has all.
-pub(super) fn is_granted(client: &ZnodeClient<'_>, acl: &[Acl], permission: i32) -> bool {
+pub(crate) fn is_granted(client: &ZnodeClient<'_>, acl: &[Acl], permission: i32) -> bool {
     client.flags.superuser
         || allows_anyone(acl, permission)
         || acl
@@ -145,7 +145,7 @@ pub(super) fn is_granted(client: &ZnodeClient<'_>, acl: &[Acl], permission: i32)
 }
 
 /// Like `is_granted`, but assumes that the session matches every address.
-pub(super) fn may_be_granted(client: &ZnodeClient<'_>, acl: &[Acl], permission: i32) -> bool {
+pub(crate) fn may_be_granted(client: &ZnodeClient<'_>, acl: &[Acl], permission: i32) -> bool {
     is_granted(client, acl, permission)
         || acl
             .iter()
@@ -153,7 +153,7 @@ pub(super) fn may_be_granted(client: &ZnodeClient<'_>, acl: &[Acl], permission: 
 }
 
 /// Refuses the ACL of a new parent if the session could not create its children.
-pub(super) fn require_children_allowed(client: &ZnodeClient<'_>, acl: &[Acl]) -> Result<(), Error> {
+pub(crate) fn require_children_allowed(client: &ZnodeClient<'_>, acl: &[Acl]) -> Result<(), Error> {
     if may_be_granted(client, acl, Acl::CREATE) {
         return Ok(());
     }

@@ -7,8 +7,8 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::Progress;
 use crate::ui::Ui;
-use crate::verbs::znode::client::ZnodeClient;
-use crate::verbs::znode::errors::Action;
+use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::errors::Action;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
@@ -19,20 +19,20 @@ use crate::zookeeper::walk::Walk;
 use crate::zookeeper::walk::WalkedZnode;
 
 /// What to read of a subtree.
-pub(super) struct WalkOptions<'a> {
-    pub(super) ui: &'a Ui,
-    pub(super) max_depth: usize,
+pub(crate) struct WalkOptions<'a> {
+    pub(crate) ui: &'a Ui,
+    pub(crate) max_depth: usize,
     /// Whether the names suffice for the znodes at `max_depth`.
-    pub(super) names_suffice: bool,
+    pub(crate) names_suffice: bool,
     /// Whether to visit only a znode's path, and none of its descendants.
-    pub(super) skips: &'a dyn Fn(&ZnodePath) -> bool,
-    pub(super) needs_acl: fn(&Stat) -> bool,
-    pub(super) needs_data: &'a dyn Fn(&ZnodePath, &Stat) -> bool,
+    pub(crate) skips: &'a dyn Fn(&ZnodePath) -> bool,
+    pub(crate) needs_acl: fn(&Stat) -> bool,
+    pub(crate) needs_data: &'a dyn Fn(&ZnodePath, &Stat) -> bool,
 }
 
 impl<'a> WalkOptions<'a> {
     /// Reads the `Stat` of every descendant.
-    pub(super) fn new(ui: &'a Ui) -> Self {
+    pub(crate) fn new(ui: &'a Ui) -> Self {
         Self {
             ui,
             max_depth: usize::MAX,
@@ -43,7 +43,7 @@ impl<'a> WalkOptions<'a> {
         }
     }
 
-    pub(super) fn recursive_if(ui: &'a Ui, recursive: bool) -> Self {
+    pub(crate) fn recursive_if(ui: &'a Ui, recursive: bool) -> Self {
         Self {
             max_depth: if recursive { usize::MAX } else { 0 },
             ..Self::new(ui)
@@ -72,23 +72,23 @@ impl Selection for WalkOptions<'_> {
 /// The znodes that a session may not read.
 #[derive(Default)]
 #[must_use]
-pub(super) struct Refusals {
-    pub(super) count: u64,
+pub(crate) struct Refusals {
+    pub(crate) count: u64,
     first: Option<ZnodePath>,
 }
 
 impl Refusals {
-    pub(super) fn add(&mut self, path: &ZnodePath) {
+    pub(crate) fn add(&mut self, path: &ZnodePath) {
         self.count += 1;
         self.first.get_or_insert_with(|| path.clone());
     }
 
     /// Fails after the output of a reading command, if that is incomplete.
-    pub(super) async fn report(self, client: &mut ZnodeClient<'_>) -> Result<(), Error> {
+    pub(crate) async fn report(self, client: &mut ZnodeClient<'_>) -> Result<(), Error> {
         self.fail(client, "the output is incomplete").await
     }
 
-    pub(super) async fn fail(
+    pub(crate) async fn fail(
         self,
         client: &mut ZnodeClient<'_>,
         consequence: &str,
@@ -105,7 +105,7 @@ impl Refusals {
 }
 
 /// Visits the root, which must be readable, and its descendants.
-pub(super) async fn read_subtree(
+pub(crate) async fn read_subtree(
     client: &mut ZnodeClient<'_>,
     root: &ZnodePath,
     options: &WalkOptions<'_>,
@@ -134,7 +134,7 @@ pub(super) async fn read_subtree(
 }
 
 /// Visits the readable ACLs. A single ACL is read directly, because the permission `a` allows that but no walk.
-pub(super) async fn read_acls(
+pub(crate) async fn read_acls(
     client: &mut ZnodeClient<'_>,
     root: &ZnodePath,
     recursive: bool,
@@ -158,6 +158,6 @@ pub(super) async fn read_acls(
     .await
 }
 
-pub(super) fn note_not_atomic(ui: &Ui) {
+pub(crate) fn note_not_atomic(ui: &Ui) {
     ui.status("the znodes were read one after another, so this is not a picture of one moment");
 }

@@ -25,7 +25,7 @@ use crate::zookeeper::four_letter::word::Word;
 const GRACE: Duration = Duration::from_millis(200);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Workload {
+pub(crate) enum Workload {
     /// It costs a server less than finding the leader would.
     OneRead,
     ManyReads,
@@ -33,7 +33,7 @@ pub(super) enum Workload {
 }
 
 /// Returns the servers to try, best first.
-pub(super) async fn candidates(
+pub(crate) async fn candidates(
     context: &Context<'_>,
     seen: &Observed,
     only: Option<ServerId>,

@@ -5,13 +5,13 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::security::SUPERUSER;
 use crate::ensemble::shell::quote;
 use crate::ensemble::znode_path::ZnodePath;
-use crate::verbs::znode::args::SessionFlags;
+use crate::flags::znode::SessionFlags;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::user_acls::KnownUsers;
 use crate::zookeeper::user_acls::Mismatch;
 
 /// Returns the users, and a warning if not all of their Secrets could be read.
-pub(super) async fn read_users(
+pub(crate) async fn read_users(
     context: &Context<'_>,
     name: &EnsembleName,
 ) -> (KnownUsers, Option<String>) {
@@ -33,7 +33,7 @@ pub(super) async fn read_users(
     )
 }
 
-pub(super) fn describe(path: &ZnodePath, user: &str, mismatch: Mismatch) -> String {
+pub(crate) fn describe(path: &ZnodePath, user: &str, mismatch: Mismatch) -> String {
     let path = path.as_str();
     match mismatch {
         Mismatch::OtherPassword => format!(
@@ -44,7 +44,7 @@ pub(super) fn describe(path: &ZnodePath, user: &str, mismatch: Mismatch) -> Stri
 }
 
 /// Says how to move a user's entries in a subtree to its current password.
-pub(super) fn repair_hint(
+pub(crate) fn repair_hint(
     context: &Context<'_>,
     name: &EnsembleName,
     user: &str,
@@ -64,7 +64,7 @@ pub(super) fn repair_hint(
 }
 
 /// Returns the hints for a `NoAuth` error whose ACL lacks the current password of the session's user, or of any user for an anonymous session.
-pub(super) async fn explain_refusal(
+pub(crate) async fn explain_refusal(
     context: &Context<'_>,
     flags: &SessionFlags,
     path: &ZnodePath,

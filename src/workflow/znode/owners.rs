@@ -11,10 +11,10 @@ use crate::cluster::observe::connected_clients::ClientConnection;
 use crate::engine::Context;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::verbs::znode::args::OwnerFilter;
-use crate::verbs::znode::client::ZnodeClient;
+use crate::flags::znode::OwnerFilter;
 use crate::view::znode::owner::OwnerView;
 use crate::view::znode::owner::Owners;
+use crate::workflow::znode::client::ZnodeClient;
 
 /// The number of pod lookups at a time.
 const CONCURRENCY: usize = 8;
@@ -32,7 +32,7 @@ async fn connections(client: &ZnodeClient<'_>) -> (Vec<ClientConnection>, bool) 
     (lists.into_iter().flatten().flatten().collect(), is_complete)
 }
 
-pub(super) async fn look_up(client: &ZnodeClient<'_>, sessions: BTreeSet<u64>) -> Owners {
+pub(crate) async fn look_up(client: &ZnodeClient<'_>, sessions: BTreeSet<u64>) -> Owners {
     if sessions.is_empty() {
         return Owners::new();
     }
@@ -64,7 +64,7 @@ pub(super) async fn look_up(client: &ZnodeClient<'_>, sessions: BTreeSet<u64>) -
         .collect()
 }
 
-pub(super) async fn sessions_of(
+pub(crate) async fn sessions_of(
     client: &ZnodeClient<'_>,
     owner: &OwnerFilter,
 ) -> Result<BTreeSet<u64>, Error> {

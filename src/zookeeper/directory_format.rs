@@ -36,15 +36,15 @@ const OWN_KEY: &str = ".";
 const MAX_NAME_BYTES: usize = 255;
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct LocalEntry {
-    pub(super) path: PathBuf,
-    pub(super) content: LocalContent,
+pub(crate) struct LocalEntry {
+    pub(crate) path: PathBuf,
+    pub(crate) content: LocalContent,
     /// Whether only the owner may read it.
-    pub(super) is_private: bool,
+    pub(crate) is_private: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum LocalContent {
+pub(crate) enum LocalContent {
     Directory,
     File(ZnodeData),
     /// A data or metadata file that must not exist.
@@ -53,22 +53,22 @@ pub(super) enum LocalContent {
 
 impl LocalEntry {
     /// Whether the entry stands for a znode, and not for a part of one.
-    pub(super) fn is_znode(&self) -> bool {
+    pub(crate) fn is_znode(&self) -> bool {
         !is_part_of_directory(&self.path)
     }
 
-    pub(super) fn is_metadata(&self) -> bool {
+    pub(crate) fn is_metadata(&self) -> bool {
         self.path.ends_with(METADATA_FILE)
     }
 }
 
 /// Whether a file holds the data or the metadata of its directory.
-pub(super) fn is_part_of_directory(path: &Path) -> bool {
+pub(crate) fn is_part_of_directory(path: &Path) -> bool {
     path.ends_with(DATA_FILE) || path.ends_with(METADATA_FILE)
 }
 
 /// Returns the names of the files whose ACL or original name is in a metadata file.
-pub(super) fn described_files(json: &[u8]) -> impl Iterator<Item = String> + use<> {
+pub(crate) fn described_files(json: &[u8]) -> impl Iterator<Item = String> + use<> {
     without_counters(json)
         .unwrap_or_default()
         .into_keys()
@@ -76,7 +76,7 @@ pub(super) fn described_files(json: &[u8]) -> impl Iterator<Item = String> + use
 }
 
 /// Whether two metadata files differ only in their counters, which every lock of a client advances.
-pub(super) fn differ_only_in_counters(old: &[u8], new: &[u8]) -> bool {
+pub(crate) fn differ_only_in_counters(old: &[u8], new: &[u8]) -> bool {
     without_counters(old).is_some_and(|it| Some(it) == without_counters(new))
 }
 
@@ -110,7 +110,7 @@ struct Directory {
 }
 
 /// Parents must precede their children, and do so in the result.
-pub(super) fn to_files(znodes: Vec<DesiredZnode>) -> Result<Vec<LocalEntry>, serde_json::Error> {
+pub(crate) fn to_files(znodes: Vec<DesiredZnode>) -> Result<Vec<LocalEntry>, serde_json::Error> {
     let parents: HashSet<String> = znodes
         .iter()
         .filter_map(|it| parent(&it.path))
@@ -209,7 +209,7 @@ impl Directory {
 }
 
 /// Whether a znode's name denotes an ordinary file directly inside a directory.
-pub(super) fn is_safe_file_name(name: &str) -> bool {
+pub(crate) fn is_safe_file_name(name: &str) -> bool {
     let lower = name.to_lowercase();
     let stem = lower
         .split('.')
@@ -230,7 +230,7 @@ pub(super) fn is_safe_file_name(name: &str) -> bool {
 }
 
 /// The inverse of `to_files`. An error has the path of the file at fault.
-pub(super) fn to_znodes(entries: Vec<LocalEntry>) -> Result<Vec<DesiredZnode>, (PathBuf, String)> {
+pub(crate) fn to_znodes(entries: Vec<LocalEntry>) -> Result<Vec<DesiredZnode>, (PathBuf, String)> {
     let mut metadata: HashMap<PathBuf, BTreeMap<String, Metadata>> = HashMap::new();
     let mut data_files: HashMap<PathBuf, ZnodeData> = HashMap::new();
     let mut ordinary: Vec<(PathBuf, Option<ZnodeData>)> = Vec::new();

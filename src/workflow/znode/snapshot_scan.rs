@@ -13,11 +13,11 @@ use crate::ensemble::formatting::count;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::znode::TreeSource;
 use crate::ui::Progress;
-use crate::verbs::znode::args::TreeSource;
-use crate::verbs::znode::client::ZnodeClient;
-use crate::verbs::znode::subtree_reader::Refusals;
-use crate::verbs::znode::subtree_reader::note_not_atomic;
+use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::subtree_reader::Refusals;
+use crate::workflow::znode::subtree_reader::note_not_atomic;
 use crate::zookeeper::acl_audit::allows_anyone;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
@@ -30,7 +30,7 @@ const MIN_ZNODES: i32 = 100_000;
 const TIMEOUT: Duration = Duration::from_secs(30 * 60);
 
 /// Returns a snapshot, or `None` if the subtree should be walked.
-pub(super) async fn take(
+pub(crate) async fn take(
     client: &mut ZnodeClient<'_>,
     root: &ZnodePath,
     source: TreeSource,
@@ -102,7 +102,7 @@ async fn is_large(session: &mut ServerSession, root: &ZnodePath) -> Result<bool,
 }
 
 /// Visits a subtree, parents first, with whether each znode is readable. Like a walk, it skips the descendants of the others.
-pub(super) fn scan(
+pub(crate) fn scan(
     client: &ZnodeClient<'_>,
     snapshot: &BackupSource,
     root: &ZnodePath,

@@ -7,9 +7,9 @@ use crate::ensemble::formatting::count;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::ui::Ui;
-use crate::verbs::znode::client::ZnodeClient;
-use crate::verbs::znode::errors::Action;
-use crate::verbs::znode::guards;
+use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::errors::Action;
+use crate::workflow::znode::guards;
 use crate::zookeeper::message::Request;
 use crate::zookeeper::message::reply;
 use crate::zookeeper::message::stat_and_acl::Acl;
@@ -25,7 +25,7 @@ const MAX_TOTAL_GAP: u32 = 1_000_000;
 
 /// Clears the counters that creating the children restores, so that an ordinary directory needs no metadata file.
 /// Sequential children do not count, because their order must survive the deletion of some of their files.
-pub(super) fn omit_implied(znodes: &mut [DesiredZnode]) {
+pub(crate) fn omit_implied(znodes: &mut [DesiredZnode]) {
     let mut children: HashMap<String, i32> = HashMap::new();
     for znode in znodes.iter_mut().rev() {
         if znode.children <= children.remove(&znode.path).unwrap_or(0) {
@@ -41,7 +41,7 @@ pub(super) fn omit_implied(znodes: &mut [DesiredZnode]) {
 }
 
 /// Drops, with a warning, the counters of znodes in which the session may not create and delete a child.
-pub(super) async fn skip_forbidden(
+pub(crate) async fn skip_forbidden(
     client: &mut ZnodeClient<'_>,
     root: &ZnodePath,
     ops: &mut Vec<Op<'_>>,
@@ -94,7 +94,7 @@ pub(super) async fn skip_forbidden(
 }
 
 /// Drops, with a warning, the largest gaps until the others take an acceptable time together.
-pub(super) fn limit_total(ui: &Ui, ops: &mut Vec<Op<'_>>) {
+pub(crate) fn limit_total(ui: &Ui, ops: &mut Vec<Op<'_>>) {
     let mut gaps: Vec<(u32, &str)> = ops
         .iter()
         .filter(|it| matches!(it, Op::AdvanceCounter(..)))

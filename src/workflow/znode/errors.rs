@@ -8,20 +8,20 @@ use crate::ensemble::shell::quote;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::znode::SessionFlags;
 use crate::ui::terminal::escape;
-use crate::verbs::znode::args::SessionFlags;
 use crate::zookeeper::acl_text;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
 
-pub(super) const CONTINUE_HINT: &str = "run the same command again to continue";
+pub(crate) const CONTINUE_HINT: &str = "run the same command again to continue";
 
 /// The plugin has no passwords for a third-party ensemble.
-pub(super) const THIRD_PARTY_LOGIN: &str = "--login USER --password-file FILE";
+pub(crate) const THIRD_PARTY_LOGIN: &str = "--login USER --password-file FILE";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Action {
+pub(crate) enum Action {
     Read,
     Create,
     Write,
@@ -43,7 +43,7 @@ impl Action {
     }
 
     /// Returns the znode whose ACL decides.
-    pub(super) fn guarded_by(self, path: &ZnodePath) -> ZnodePath {
+    pub(crate) fn guarded_by(self, path: &ZnodePath) -> ZnodePath {
         match self {
             Self::Create | Self::Delete => path.parent().unwrap_or_default(),
             _ => path.clone(),
@@ -52,7 +52,7 @@ impl Action {
 }
 
 /// Builds a `znode` command for a hint, with the login of the current one.
-pub(super) fn command(
+pub(crate) fn command(
     context: &Context<'_>,
     flags: &SessionFlags,
     verb: &str,
@@ -80,7 +80,7 @@ pub(super) fn command(
     context.in_namespace(&words.join(" "))
 }
 
-pub(super) fn request_error(
+pub(crate) fn request_error(
     context: &Context<'_>,
     flags: &SessionFlags,
     action: Action,
@@ -121,7 +121,7 @@ _ => None };
 }
 
 /// Adds the deciding ACL, the session's identities and the flag to add to a `NoAuth` error.
-pub(super) fn with_access_hints(
+pub(crate) fn with_access_hints(
     error: Error,
     flags: &SessionFlags,
     guard: &ZnodePath,

@@ -14,13 +14,13 @@ use crate::ensemble::formatting::count;
 use crate::ensemble::text_input;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::exclusion::Exclusion;
 use crate::flags::file_argument;
 use crate::ui::Progress;
 use crate::ui::Ui;
-use crate::verbs::znode::directory_format;
-use crate::verbs::znode::directory_format::LocalContent;
-use crate::verbs::znode::directory_format::LocalEntry;
-use crate::verbs::znode::exclusion::Exclusion;
+use crate::zookeeper::directory_format;
+use crate::zookeeper::directory_format::LocalContent;
+use crate::zookeeper::directory_format::LocalEntry;
 use crate::zookeeper::znode_data::DataStore;
 use crate::zookeeper::znode_data::ZnodeData;
 
@@ -28,7 +28,7 @@ use crate::zookeeper::znode_data::ZnodeData;
 const MAX_FILE_MIB: u64 = 256;
 
 /// Reads a file, or standard input for `-`.
-pub(super) fn read(path: &Path) -> Result<Vec<u8>, Error> {
+pub(crate) fn read(path: &Path) -> Result<Vec<u8>, Error> {
     let bytes = if file_argument::is_standard_input(path) {
         text_input::read_at_most(io::stdin(), MAX_FILE_MIB)
     } else {
@@ -37,7 +37,7 @@ pub(super) fn read(path: &Path) -> Result<Vec<u8>, Error> {
     bytes.map_err(|why| read_error(path, &why))
 }
 
-pub(super) fn read_error(path: &Path, why: &dyn Display) -> Error {
+pub(crate) fn read_error(path: &Path, why: &dyn Display) -> Error {
     Error::new(
         Kind::Usage,
         format!("cannot read {}", file_argument::display_name(path)),
@@ -46,7 +46,7 @@ pub(super) fn read_error(path: &Path, why: &dyn Display) -> Error {
 }
 
 /// Reads a file, or a directory with all in it that is not excluded.
-pub(super) fn read_all(
+pub(crate) fn read_all(
     ui: &Ui,
     root: &Path,
     exclusions: &[Exclusion],
@@ -122,7 +122,7 @@ fn file_data(path: &Path, store: &mut DataStore) -> Result<ZnodeData, Error> {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum FileState {
+pub(crate) enum FileState {
     Missing,
     Same,
     Differs,
@@ -130,12 +130,12 @@ pub(super) enum FileState {
     OtherCounters,
 }
 
-pub(super) fn location(root: &Path, entry: &LocalEntry) -> PathBuf {
+pub(crate) fn location(root: &Path, entry: &LocalEntry) -> PathBuf {
     root.components().chain(entry.path.components()).collect()
 }
 
 /// Compares an entry with what exists. Only the root may be a symbolic link, because another could lead out of it.
-pub(super) fn compare(root: &Path, entry: &LocalEntry) -> Result<FileState, Error> {
+pub(crate) fn compare(root: &Path, entry: &LocalEntry) -> Result<FileState, Error> {
     let path = location(root, entry);
     let existing = if path == root {
         fs::metadata(&path)
@@ -184,7 +184,7 @@ pub(super) fn compare(root: &Path, entry: &LocalEntry) -> Result<FileState, Erro
 
 /// Refuses to replace a metadata file that has the ACL or the name of a file which is not among `copied`. A later upload
 /// would open that file to everyone.
-pub(super) fn refuse_orphans(
+pub(crate) fn refuse_orphans(
     root: &Path,
     entry: &LocalEntry,
     copied: &HashSet<&Path>,
@@ -208,7 +208,7 @@ pub(super) fn refuse_orphans(
     Err(Error::new(Kind::Refused, text).hint("delete it, or copy to a new directory"))
 }
 
-pub(super) fn write(root: &Path, entry: &LocalEntry, state: FileState) -> Result<(), Error> {
+pub(crate) fn write(root: &Path, entry: &LocalEntry, state: FileState) -> Result<(), Error> {
     let path = location(root, entry);
     let written = match &entry.content {
         _ if state == FileState::Same => Ok(()),
