@@ -23,6 +23,7 @@ pub mod http_response_parser;
 pub mod jute;
 pub mod message;
 pub(crate) mod quota;
+pub(crate) mod sequence_gaps;
 pub mod session;
 pub mod snapshot;
 pub(crate) mod user_acls;

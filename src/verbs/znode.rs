@@ -1,20 +1,14 @@
 //! `znode`: reads and changes the znodes of a running ensemble.
 
 mod acl;
-mod acl_set;
 mod args;
-mod copy;
-mod edit;
-mod find;
+mod change;
 mod list;
 pub(crate) mod path_completion;
-mod quotas;
+mod quota;
 mod read;
-mod remove;
 mod usage;
 mod version_flag;
-mod watch;
-mod write;
 
 use clap::Args;
 use clap::Subcommand;
@@ -34,7 +28,6 @@ use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 use crate::verbs::znode::args::CopyArgs;
-use crate::verbs::znode::args::CopyLocation;
 use crate::verbs::znode::args::CreateArgs;
 use crate::verbs::znode::args::FindArgs;
 use crate::verbs::znode::args::GetAclArgs;
@@ -50,6 +43,7 @@ use crate::verbs::znode::args::TreeArgs;
 use crate::verbs::znode::args::UsageArgs;
 use crate::verbs::znode::args::WatchArgs;
 use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::copy::CopyLocation;
 use crate::workflow::znode::server_choice::Workload;
 
 const WHY_CONNECT: &str = "opens a session over a port-forward";
@@ -240,25 +234,26 @@ pub(crate) async fn run(context: &Context<'_>, args: ZnodeArgs) -> Result<Exit, 
         return Err(not_found_for_verb(context, &flags.name, NEEDS).await);
     };
     let client = &mut ZnodeClient::new(context, seen, flags, workload);
+    client.is_dry_run = args.command.is_dry_run();
     let work = match &args.command {
         ZnodeCommand::Ls(it) => list::ls(client, it).boxed_local(),
         ZnodeCommand::Tree(it) => list::tree(client, it).boxed_local(),
         ZnodeCommand::Get(it) => read::get(client, it).boxed_local(),
         ZnodeCommand::Stat(it) => read::stat(client, it).boxed_local(),
-        ZnodeCommand::Create(it) => write::create(client, it).boxed_local(),
-        ZnodeCommand::Set(it) => write::set(client, it).boxed_local(),
-        ZnodeCommand::Edit(it) => edit::run(client, it).boxed_local(),
-        ZnodeCommand::Rm(it) => remove::run(client, it).boxed_local(),
-        ZnodeCommand::Cp(it) => copy::run(client, it).boxed_local(),
-        ZnodeCommand::Find(it) => find::run(client, it).boxed_local(),
+        ZnodeCommand::Create(it) => change::create(client, it).boxed_local(),
+        ZnodeCommand::Set(it) => change::set(client, it).boxed_local(),
+        ZnodeCommand::Edit(it) => change::edit_data(client, it).boxed_local(),
+        ZnodeCommand::Rm(it) => change::rm(client, it).boxed_local(),
+        ZnodeCommand::Cp(it) => change::cp(client, it).boxed_local(),
+        ZnodeCommand::Find(it) => list::find(client, it).boxed_local(),
         ZnodeCommand::Du(it) => usage::run(client, it).boxed_local(),
-        ZnodeCommand::Watch(it) => watch::run(client, it).boxed_local(),
+        ZnodeCommand::Watch(it) => read::watch(client, it).boxed_local(),
         ZnodeCommand::Acl(AclCommand::Get(it)) => acl::get(client, it).boxed_local(),
-        ZnodeCommand::Acl(AclCommand::Set(it)) => acl_set::run(client, it).boxed_local(),
+        ZnodeCommand::Acl(AclCommand::Set(it)) => change::set_acl(client, it).boxed_local(),
         ZnodeCommand::Acl(AclCommand::Audit(it)) => acl::audit(client, it).boxed_local(),
-        ZnodeCommand::Quota(QuotaCommand::Get(it)) => quotas::get(client, it).boxed_local(),
-        ZnodeCommand::Quota(QuotaCommand::Set(it)) => quotas::set(client, it).boxed_local(),
-        ZnodeCommand::Quota(QuotaCommand::Rm(it)) => quotas::remove(client, it).boxed_local(),
+        ZnodeCommand::Quota(QuotaCommand::Get(it)) => quota::get(client, it).boxed_local(),
+        ZnodeCommand::Quota(QuotaCommand::Set(it)) => quota::set(client, it).boxed_local(),
+        ZnodeCommand::Quota(QuotaCommand::Rm(it)) => quota::rm(client, it).boxed_local(),
     };
     // A prompt or an editor could not be interrupted once signals are handled, so such commands handle them later.
     let may_prompt = workload == Workload::Writes || matches!(args.command, ZnodeCommand::Cp(_));

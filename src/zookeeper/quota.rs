@@ -4,6 +4,8 @@ pub(crate) mod stored;
 
 use std::fmt;
 
+use crate::ensemble::znode_path::ZnodePath;
+
 /// The quota of `/a` is in the two children of `/zookeeper/quota/a` with the names below.
 pub(crate) const ROOT: &str = "/zookeeper/quota";
 pub(crate) const LIMITS: &str = "zookeeper_limits";
@@ -55,6 +57,45 @@ impl fmt::Display for Quota {
         }
         Ok(())
     }
+}
+
+/// New limits. One that is `None` stays as it is.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct QuotaChange {
+    pub(crate) count: Option<u64>,
+    pub(crate) bytes: Option<u64>,
+    pub(crate) is_hard: bool,
+}
+
+impl QuotaChange {
+    /// A hard limit would hide a new soft one, so each replaces the other.
+    pub(crate) fn applied_to(self, mut limits: Quota) -> Quota {
+        let soft_and_hard = |limit: u64| {
+            if self.is_hard {
+                (None, Some(limit))
+            } else {
+                (Some(limit), None)
+            }
+        };
+        if let Some(limit) = self.count {
+            (limits.count, limits.hard_count) = soft_and_hard(limit);
+        }
+        if let Some(limit) = self.bytes {
+            (limits.bytes, limits.hard_bytes) = soft_and_hard(limit);
+        }
+        limits
+    }
+
+    pub(crate) fn is_exceeded_by(self, usage: Quota) -> bool {
+        self.count.is_some_and(|it| Some(it) < usage.count)
+            || self.bytes.is_some_and(|it| Some(it) < usage.bytes)
+    }
+}
+
+/// Whether ZooKeeper can keep a quota for a znode.
+pub(crate) fn is_possible_at(path: &ZnodePath) -> bool {
+    let mut names = path.as_str().split('/');
+    !path.is_root() && !path.is_reserved() && !names.any(|it| matches!(it, LIMITS | USAGE))
 }
 
 #[cfg(test)]

@@ -15,6 +15,7 @@ use crate::flags::znode::SessionFlags;
 use crate::flags::znode::TreeSource;
 use crate::flags::znode::byte_size;
 use crate::ui::Format;
+use crate::workflow::znode::copy::CopyLocation;
 
 #[derive(Args, Debug)]
 pub(super) struct DryRunFlags {
@@ -24,17 +25,9 @@ pub(super) struct DryRunFlags {
 }
 
 impl DryRunFlags {
+    /// ZooKeeper has no dry run, so both modes only read.
     pub(super) fn is_dry_run(&self) -> bool {
         self.dry_run != DryRun::None
-    }
-
-    /// ZooKeeper has no dry run, so both modes only read.
-    pub(super) fn suffix(&self) -> &'static str {
-        if self.is_dry_run() {
-            DryRun::Client.suffix()
-        } else {
-            ""
-        }
     }
 }
 
@@ -234,13 +227,6 @@ pub(super) struct CopyArgs {
     pub(super) acl: Option<String>,
     #[command(flatten)]
     pub(super) preview: DryRunFlags,
-}
-
-#[derive(Clone, Debug)]
-pub(super) enum CopyLocation {
-    /// A znode, and whether its path ended with a slash.
-    Znode(ZnodePath, bool),
-    Local(PathBuf),
 }
 
 #[derive(Args, Debug)]

@@ -1,4 +1,4 @@
-//! `znode ls` and `znode tree`, and the output of `znode find`.
+//! `znode ls`, `tree` and `find`: print the znodes of a subtree.
 
 use crate::engine::plan_output::print_view;
 use crate::ensemble::znode_path::ZnodePath;
@@ -8,10 +8,13 @@ use crate::ui::Ui;
 use crate::ui::format::json_stream;
 use crate::ui::format::units;
 use crate::ui::terminal::escape;
+use crate::verbs::znode::args::FindArgs;
 use crate::verbs::znode::args::ListArgs;
 use crate::verbs::znode::args::TreeArgs;
 use crate::view::znode::list::ZnodeList;
 use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::find::Search;
+use crate::workflow::znode::find::search;
 use crate::workflow::znode::owners;
 use crate::workflow::znode::subtree_reader::WalkOptions;
 use crate::workflow::znode::subtree_reader::note_not_atomic;
@@ -19,14 +22,14 @@ use crate::workflow::znode::subtree_reader::read_subtree;
 use crate::zookeeper::message::stat_and_acl::Stat;
 
 /// Prints lines as they come. Only a pipe is buffered, because it may get millions.
-pub(super) struct LinePrinter<'a> {
+struct LinePrinter<'a> {
     ui: &'a Ui,
     buffer: String,
     capacity: usize,
 }
 
 impl<'a> LinePrinter<'a> {
-    pub(super) fn new(ui: &'a Ui) -> Self {
+    fn new(ui: &'a Ui) -> Self {
         Self {
             ui,
             buffer: String::new(),
@@ -34,7 +37,7 @@ impl<'a> LinePrinter<'a> {
         }
     }
 
-    pub(super) fn print(&mut self, line: &str) -> Result<(), Error> {
+    fn print(&mut self, line: &str) -> Result<(), Error> {
         self.buffer.extend([&escape::name(line), "\n"]);
         if self.capacity < self.buffer.len() {
             self.flush()
@@ -43,12 +46,12 @@ impl<'a> LinePrinter<'a> {
         }
     }
 
-    pub(super) fn flush(&mut self) -> Result<(), Error> {
+    fn flush(&mut self) -> Result<(), Error> {
         Ok(self.ui.data(&std::mem::take(&mut self.buffer))?)
     }
 }
 
-pub(super) fn max_depth(args: &TreeArgs) -> usize {
+fn max_depth(args: &TreeArgs) -> usize {
     args.depth.map_or(usize::MAX, |it| it.get() as usize)
 }
 
@@ -95,7 +98,7 @@ async fn list(
     refusals.report(client).await
 }
 
-pub(super) async fn print_details(
+async fn print_details(
     client: &mut ZnodeClient<'_>,
     znodes: Vec<(ZnodePath, Option<Stat>)>,
     refused: u64,
@@ -153,5 +156,33 @@ pub(super) async fn tree(client: &mut ZnodeClient<'_>, args: &TreeArgs) -> Resul
     .await?;
     lines.flush()?;
     note_not_atomic(ui);
+    refusals.report(client).await
+}
+
+pub(super) async fn find(client: &mut ZnodeClient<'_>, args: &FindArgs) -> Result<(), Error> {
+    let (ui, tree) = (client.context.ui, &args.tree);
+    let paths_suffice = matches!(tree.output, Format::Table | Format::Name);
+    let (mut lines, mut details) = (LinePrinter::new(ui), Vec::new());
+    let mut found = |path: ZnodePath, stat: Stat| {
+        if paths_suffice {
+            return lines.print(path.as_str());
+        }
+        details.push((path, Some(stat)));
+        Ok(())
+    };
+    let options = Search {
+        path: &tree.path,
+        max_depth: max_depth(tree),
+        filters: &args.filters,
+        source: args.source,
+    };
+    let (refusals, was_walked) = search(client, &options, &mut found).await?;
+    lines.flush()?;
+    if !paths_suffice {
+        print_details(client, details, refusals.count, &tree.output).await?;
+    }
+    if was_walked {
+        note_not_atomic(ui);
+    }
     refusals.report(client).await
 }

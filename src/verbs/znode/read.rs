@@ -1,15 +1,19 @@
-//! `znode get` and `znode stat`.
+//! `znode get`, `stat` and `watch`: print a znode or its changes.
 
 use crate::engine::plan_output::print_view;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::ui::Format;
+use crate::ui::format::serialize;
 use crate::ui::terminal::escape;
 use crate::verbs::znode::args::ReadArgs;
+use crate::verbs::znode::args::WatchArgs;
 use crate::view::znode::detail::ZnodeView;
+use crate::view::znode::event::EventView;
 use crate::view::znode::owner::describe_owner;
 use crate::workflow::znode::client::ZnodeClient;
 use crate::workflow::znode::owners;
+use crate::workflow::znode::watch::follow;
 
 pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &ReadArgs) -> Result<(), Error> {
     if !args.output.is_human_readable() {
@@ -55,4 +59,18 @@ pub(super) async fn print(
         format,
         &ZnodeView::new(path, data, &stat, acl, &owners),
     )
+}
+
+pub(super) async fn watch(client: &mut ZnodeClient<'_>, args: &WatchArgs) -> Result<(), Error> {
+    if !matches!(args.output, Format::Table | Format::Json) {
+        return Err(args.output.unsupported_error("json").into());
+    }
+    let (ui, path) = (client.context.ui, &args.path);
+    let print = |event: EventView| -> Result<(), Error> {
+        Ok(ui.data(&match args.output {
+            Format::Json => serialize::json_line(&event)?,
+            _ => event.line(),
+        })?)
+    };
+    follow(client, path, args.recursive, &print).await
 }

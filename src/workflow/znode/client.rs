@@ -15,7 +15,6 @@ use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::znode::SessionFlags;
-use crate::ui::terminal::escape;
 use crate::workflow::znode::errors;
 use crate::workflow::znode::errors::Action;
 use crate::workflow::znode::login::SessionCredentials;
@@ -36,6 +35,8 @@ pub(crate) struct ZnodeClient<'a> {
     pub(crate) context: &'a Context<'a>,
     pub(crate) seen: Observed,
     pub(crate) flags: &'a SessionFlags,
+    /// Whether changes are only checked and described.
+    pub(crate) is_dry_run: bool,
     workload: Workload,
     credentials: Option<SessionCredentials>,
     /// The server of the last session.
@@ -55,6 +56,7 @@ impl<'a> ZnodeClient<'a> {
             seen,
             flags,
             workload,
+            is_dry_run: false,
             credentials: None,
             pod: Pod::default(),
             session: None,
@@ -236,11 +238,6 @@ impl<'a> ZnodeClient<'a> {
         ui.confirm(&question)?
             .then_some(())
             .ok_or_else(|| Error::new(Kind::Refused, "nothing was changed"))
-    }
-
-    /// Prints the outcome of a change, as kubectl does.
-    pub(crate) fn report(&self, text: &str) -> Result<(), Error> {
-        Ok(self.context.ui.data(&(escape::name(text) + "\n"))?)
     }
 
     pub(crate) fn command(&self, verb: &str, path: &ZnodePath) -> String {

@@ -1,4 +1,4 @@
-//! Decides which sequence counters a copy must record, and which its session may advance.
+//! Drops the sequence counters that a copy cannot keep, and warns of them.
 
 use std::collections::HashMap;
 use std::collections::HashSet;
@@ -13,32 +13,10 @@ use crate::workflow::znode::guards;
 use crate::zookeeper::message::Request;
 use crate::zookeeper::message::reply;
 use crate::zookeeper::message::stat_and_acl::Acl;
-use crate::zookeeper::snapshot::subtree_requests::DesiredZnode;
+use crate::zookeeper::sequence_gaps;
+use crate::zookeeper::sequence_gaps::MAX_TOTAL_GAP;
 use crate::zookeeper::snapshot::subtree_requests::Op;
 use crate::zookeeper::snapshot::znode::parent;
-
-/// The length of a sequence number.
-const DIGITS: usize = 10;
-
-/// The most missing numbers that one copy fills, over all of its counters.
-const MAX_TOTAL_GAP: u32 = 1_000_000;
-
-/// Clears the counters that creating the children restores, so that an ordinary directory needs no metadata file.
-/// Sequential children do not count, because their order must survive the deletion of some of their files.
-pub(crate) fn omit_implied(znodes: &mut [DesiredZnode]) {
-    let mut children: HashMap<String, i32> = HashMap::new();
-    for znode in znodes.iter_mut().rev() {
-        if znode.children <= children.remove(&znode.path).unwrap_or(0) {
-            znode.children = 0;
-        }
-        let digits = znode.path.bytes().rev().take_while(u8::is_ascii_digit);
-        if let Some(parent) = parent(&znode.path)
-            && digits.count() < DIGITS
-        {
-            *children.entry(parent.to_owned()).or_default() += 1;
-        }
-    }
-}
 
 /// Drops, with a warning, the counters of znodes in which the session may not create and delete a child.
 pub(crate) async fn skip_forbidden(
@@ -95,17 +73,7 @@ pub(crate) async fn skip_forbidden(
 
 /// Drops, with a warning, the largest gaps until the others take an acceptable time together.
 pub(crate) fn limit_total(ui: &Ui, ops: &mut Vec<Op<'_>>) {
-    let mut gaps: Vec<(u32, &str)> = ops
-        .iter()
-        .filter(|it| matches!(it, Op::AdvanceCounter(..)))
-        .map(|it| (it.times(), it.path()))
-        .collect();
-    gaps.sort_unstable();
-    let mut total: u32 = 0;
-    gaps.retain(|(times, _)| {
-        total = total.saturating_add(*times);
-        MAX_TOTAL_GAP < total
-    });
+    let gaps = sequence_gaps::excessive(ops);
     if gaps.is_empty() {
         return;
     }

@@ -1,4 +1,4 @@
-//! `znode watch`: prints the events of a persistent watch, and marks the gaps between sessions.
+//! `znode watch`: follows the events of a persistent watch, and marks the gaps between sessions.
 
 use std::time::Duration;
 
@@ -6,11 +6,9 @@ use jiff::Timestamp;
 use tokio::time::Instant;
 
 use crate::engine::client_session::describe_session_error;
+use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::ui::Format;
-use crate::ui::format::serialize;
-use crate::verbs::znode::args::WatchArgs;
 use crate::view::znode::event::EventView;
 use crate::workflow::znode::client::ZnodeClient;
 use crate::workflow::znode::errors::Action;
@@ -21,22 +19,19 @@ const RECONNECT_INTERVAL: Duration = Duration::from_secs(1);
 /// The time after which printing a line counts as blocked.
 const BLOCKED: Duration = Duration::from_secs(2);
 
-pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &WatchArgs) -> Result<(), Error> {
-    if !matches!(args.output, Format::Table | Format::Json) {
-        return Err(args.output.unsupported_error("json").into());
-    }
-    let (ui, path) = (client.context.ui, &args.path);
-    let print = |event: EventView| -> Result<(), Error> {
-        Ok(ui.data(&match args.output {
-            Format::Json => serialize::json_line(&event)?,
-            _ => event.line(),
-        })?)
-    };
+/// Runs until no server can be reached, or `print` fails.
+pub(crate) async fn follow(
+    client: &mut ZnodeClient<'_>,
+    path: &ZnodePath,
+    recursive: bool,
+    print: &dyn Fn(EventView) -> Result<(), Error>,
+) -> Result<(), Error> {
+    let ui = client.context.ui;
     // A server accepts a watch on a protected znode, and then drops its events.
     let stat = client
         .request(Action::Watch, path, async |it, path| it.exists(path).await)
         .await?;
-    subscribe(client, args).await?;
+    subscribe(client, path, recursive).await?;
     ui.status(&format!(
         "watching {path}{}",
         stat.map_or(", which does not exist yet", |_| "")
@@ -67,7 +62,7 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &WatchArgs) -> Resul
             ui.hint("the output was blocked, which ends the session; write it to a file instead of a pager");
             last_event = time;
         }
-        resubscribe(client, args).await?;
+        resubscribe(client, path, recursive).await?;
         let now = Timestamp::now();
         print(EventView::new(now, "reconnected", path))?;
         ui.warning(&format!(
@@ -76,23 +71,30 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &WatchArgs) -> Resul
     }
 }
 
-async fn subscribe(client: &mut ZnodeClient<'_>, args: &WatchArgs) -> Result<(), Error> {
+async fn subscribe(
+    client: &mut ZnodeClient<'_>,
+    path: &ZnodePath,
+    recursive: bool,
+) -> Result<(), Error> {
     client
-        .request(Action::Watch, &args.path, async |it, path| {
-            it.add_watch(path, args.recursive).await
+        .request(Action::Watch, path, async |it, path| {
+            it.add_watch(path, recursive).await
         })
         .await
 }
 
-async fn resubscribe(client: &mut ZnodeClient<'_>, args: &WatchArgs) -> Result<(), Error> {
+async fn resubscribe(
+    client: &mut ZnodeClient<'_>,
+    path: &ZnodePath,
+    recursive: bool,
+) -> Result<(), Error> {
+    let name = client.seen.name.clone();
     let deadline = Instant::now() + RECONNECT_TIMEOUT;
     loop {
-        if let Ok(Some(seen)) =
-            Box::pin(client.context.cluster.observe_pods(&args.session.name)).await
-        {
+        if let Ok(Some(seen)) = Box::pin(client.context.cluster.observe_pods(&name)).await {
             client.seen = seen;
         }
-        match subscribe(client, args).await {
+        match subscribe(client, path, recursive).await {
             Err(error)
                 if error.lacks.is_none()
                     && error.kind != Kind::Refused

@@ -2,19 +2,18 @@
 
 use std::collections::HashSet;
 use std::path::Path;
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use crate::ensemble::formatting::count;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::exclusion::Exclusion;
 use crate::poll::cancellation::interruptible;
 use crate::ui::Progress;
-use crate::ui::Ui;
 use crate::ui::format::serialize::RenderError;
 use crate::ui::terminal::escape;
-use crate::verbs::znode::args::CopyArgs;
-use crate::verbs::znode::args::CopyLocation;
 use crate::workflow::restore::batched_writes;
 use crate::workflow::restore::existing_znodes;
 use crate::workflow::restore::subtree::skip_large_sequence_gaps;
@@ -36,6 +35,7 @@ use crate::zookeeper::directory_format::LocalContent;
 use crate::zookeeper::directory_format::LocalEntry;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::sequence_gaps;
 use crate::zookeeper::snapshot::subtree_requests;
 use crate::zookeeper::snapshot::subtree_requests::DesiredZnode;
 use crate::zookeeper::snapshot::subtree_requests::Op;
@@ -44,12 +44,35 @@ use crate::zookeeper::snapshot::znode::parent;
 use crate::zookeeper::znode_data::DataStore;
 use crate::zookeeper::znode_data::ZnodeData;
 
-struct Changes {
-    created: usize,
-    overwritten: usize,
+#[derive(Clone, Debug)]
+pub(crate) enum CopyLocation {
+    /// A znode, and whether its path ended with a slash.
+    Znode(ZnodePath, bool),
+    Local(PathBuf),
 }
 
-pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &CopyArgs) -> Result<(), Error> {
+pub(crate) struct CopyOptions {
+    pub(crate) copy_from: CopyLocation,
+    pub(crate) copy_to: CopyLocation,
+    pub(crate) recursive: bool,
+    pub(crate) exclude: Vec<Exclusion>,
+    /// The ACL of new znodes, as the user wrote it.
+    pub(crate) acl: Option<String>,
+}
+
+pub(crate) struct Copied {
+    /// The number of znodes in the source.
+    pub(crate) total: usize,
+    pub(crate) destination: CopyLocation,
+    pub(crate) changes: Changes,
+}
+
+pub(crate) struct Changes {
+    pub(crate) created: usize,
+    pub(crate) overwritten: usize,
+}
+
+pub(crate) async fn run(client: &mut ZnodeClient<'_>, args: &CopyOptions) -> Result<Copied, Error> {
     validate(args)?;
     let acl: Option<Arc<[Acl]>> = match &args.acl {
         Some(text) => Some(guards::resolve_acl(client, text, &[]).await?.into()),
@@ -75,7 +98,7 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &CopyArgs) -> Result
             znode.acl = acl.clone();
         }
     }
-    let total = count(znodes.len(), "znode");
+    let total = znodes.len();
     let (destination, changes) = match &args.copy_to {
         CopyLocation::Znode(path, has_slash) => {
             let path = if *has_slash && !args.recursive {
@@ -83,25 +106,22 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &CopyArgs) -> Result
             } else {
                 path.clone()
             };
-            (
-                format!("zk:{path}"),
-                upload(client, args, &path, znodes, acl.as_deref()).await?,
-            )
+            let changes = upload(client, &path, znodes, acl.as_deref()).await?;
+            (CopyLocation::Znode(path, false), changes)
         }
         CopyLocation::Local(path) => {
             client.close().await;
             (
-                path.display().to_string(),
-                download(client.context.ui, args, path, znodes).await?,
+                args.copy_to.clone(),
+                download(client, args, path, znodes).await?,
             )
         }
     };
-    client.report(&format!(
-        "{total} copied to {destination}: {} created, {} overwritten{}",
-        changes.created,
-        changes.overwritten,
-        args.preview.suffix()
-    ))
+    Ok(Copied {
+        total,
+        destination,
+        changes,
+    })
 }
 
 fn child_named_after(source: &CopyLocation, parent: &ZnodePath) -> Result<ZnodePath, Error> {
@@ -119,7 +139,7 @@ fn child_named_after(source: &CopyLocation, parent: &ZnodePath) -> Result<ZnodeP
     })
 }
 
-fn validate(args: &CopyArgs) -> Result<(), Error> {
+fn validate(args: &CopyOptions) -> Result<(), Error> {
     let usage = |text: &str, hint: &str| Err(Error::new(Kind::Usage, text).hint(hint));
     match (&args.copy_from, &args.copy_to) {
         (CopyLocation::Local(_), CopyLocation::Local(_)) => usage(
@@ -146,7 +166,7 @@ fn validate(args: &CopyArgs) -> Result<(), Error> {
 async fn read_znodes(
     client: &mut ZnodeClient<'_>,
     root: &ZnodePath,
-    args: &CopyArgs,
+    args: &CopyOptions,
 ) -> Result<Vec<DesiredZnode>, Error> {
     let (ui, recursive) = (client.context.ui, args.recursive);
     let is_skipped = |path: &ZnodePath| {
@@ -202,7 +222,7 @@ async fn read_znodes(
     })
     .await?;
     refusals.fail(client, "nothing was copied").await?;
-    sequence_counters::omit_implied(&mut znodes);
+    sequence_gaps::omit_implied(&mut znodes);
     if 0 < ephemerals {
         ui.status(&format!("{} skipped", count(ephemerals, "ephemeral znode")));
     }
@@ -231,7 +251,6 @@ fn has_hidden_hash(znode: &DesiredZnode) -> bool {
 
 async fn upload(
     client: &mut ZnodeClient<'_>,
-    args: &CopyArgs,
     root: &ZnodePath,
     mut znodes: Vec<DesiredZnode>,
     acl: Option<&[Acl]>,
@@ -286,10 +305,11 @@ async fn upload(
         .collect();
     let changes = Changes {
         created: created.len(),
-        overwritten: announce(context.ui, args, &all),
+        overwritten: announce(client, &all),
     };
-    write_limits::require_room(context, &args.session.name, client.session().await?, &all).await?;
-    if args.preview.is_dry_run() {
+    let name = client.seen.name.clone();
+    write_limits::require_room(context, &name, client.session().await?, &all).await?;
+    if client.is_dry_run {
         return Ok(changes);
     }
     if 0 < changes.overwritten {
@@ -355,11 +375,12 @@ async fn write_znodes(client: &mut ZnodeClient<'_>, ops: &[Op<'_>]) -> Result<()
 }
 
 async fn download(
-    ui: &Ui,
-    args: &CopyArgs,
+    client: &ZnodeClient<'_>,
+    args: &CopyOptions,
     root: &Path,
     mut znodes: Vec<DesiredZnode>,
 ) -> Result<Changes, Error> {
+    let ui = client.context.ui;
     let entries = if let Some(znode) = znodes.pop_if(|_| !args.recursive) {
         let name = match &args.copy_from {
             CopyLocation::Znode(path, _)
@@ -393,8 +414,7 @@ async fn download(
     let paths: HashSet<&Path> = entries.iter().map(|it| it.path.as_path()).collect();
     differing().try_for_each(|it| local_files::refuse_orphans(root, it, &paths))?;
     let overwritten = announce_paths(
-        ui,
-        args,
+        client,
         "overwrite",
         differing().map(|it| local_files::location(root, it).display().to_string()),
     );
@@ -403,8 +423,8 @@ async fn download(
         .zip(&states)
         .filter(|(entry, state)| **state == FileState::Missing && entry.is_znode())
         .map(|(entry, _)| local_files::location(root, entry).display().to_string());
-    let created = announce_creations(ui, args, created);
-    if args.preview.is_dry_run() {
+    let created = announce_creations(client, created);
+    if client.is_dry_run {
         return Ok(Changes {
             created,
             overwritten,
@@ -438,29 +458,29 @@ async fn download(
 }
 
 /// Names the writes, and returns the number of overwritten znodes.
-fn announce(ui: &Ui, args: &CopyArgs, ops: &[Op<'_>]) -> usize {
+fn announce(client: &ZnodeClient<'_>, ops: &[Op<'_>]) -> usize {
     let skipped: u64 = ops
         .iter()
         .filter(|it| matches!(it, Op::AdvanceCounter(..)))
         .map(|it| u64::from(it.times()))
         .sum();
     if 0 < skipped {
-        ui.status(&format!(
+        client.context.ui.status(&format!(
             "to keep the sequence counters, a child is created and deleted {}",
             count(skipped, "time")
         ));
     }
     let path = |op: &Op<'_>| ZnodePath::from_server(op.path()).to_string();
     let created = ops.iter().filter(|it| matches!(it, Op::Create(_)));
-    announce_creations(ui, args, created.map(path));
+    announce_creations(client, created.map(path));
     let overwritten = ops.iter().filter(|it| matches!(it, Op::SetData(..)));
-    announce_paths(ui, args, "overwrite", overwritten.map(path))
+    announce_paths(client, "overwrite", overwritten.map(path))
 }
 
 /// Counts new paths, and names them in a dry run.
-fn announce_creations(ui: &Ui, args: &CopyArgs, paths: impl Iterator<Item = String>) -> usize {
-    if args.preview.is_dry_run() {
-        announce_paths(ui, args, "create", paths)
+fn announce_creations(client: &ZnodeClient<'_>, paths: impl Iterator<Item = String>) -> usize {
+    if client.is_dry_run {
+        announce_paths(client, "create", paths)
     } else {
         paths.count()
     }
@@ -468,15 +488,17 @@ fn announce_creations(ui: &Ui, args: &CopyArgs, paths: impl Iterator<Item = Stri
 
 /// Counts paths and names the first ones, or all in a dry run.
 fn announce_paths(
-    ui: &Ui,
-    args: &CopyArgs,
+    client: &ZnodeClient<'_>,
     verb: &str,
     paths: impl Iterator<Item = String>,
 ) -> usize {
     let mut total: usize = 0;
     for path in paths {
-        if total < guards::SHOWN_PATHS || args.preview.is_dry_run() {
-            ui.status(&format!("to {verb}: {}", escape::name(&path)));
+        if total < guards::SHOWN_PATHS || client.is_dry_run {
+            client
+                .context
+                .ui
+                .status(&format!("to {verb}: {}", escape::name(&path)));
         }
         total += 1;
     }

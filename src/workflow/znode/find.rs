@@ -1,4 +1,4 @@
-//! `znode find`: prints the znodes of a subtree that match all filters.
+//! `znode find`: finds the znodes of a subtree that match all filters.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -10,17 +10,11 @@ use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::flags::znode::FilterFlags;
 use crate::flags::znode::TreeSource;
-use crate::ui::Format;
-use crate::verbs::znode::args::FindArgs;
-use crate::verbs::znode::args::TreeArgs;
-use crate::verbs::znode::list;
-use crate::verbs::znode::list::LinePrinter;
 use crate::workflow::znode::client::ZnodeClient;
 use crate::workflow::znode::owners;
 use crate::workflow::znode::snapshot_scan;
 use crate::workflow::znode::subtree_reader::Refusals;
 use crate::workflow::znode::subtree_reader::WalkOptions;
-use crate::workflow::znode::subtree_reader::note_not_atomic;
 use crate::workflow::znode::subtree_reader::read_subtree;
 use crate::zookeeper::message::stat_and_acl::Stat;
 use crate::zookeeper::snapshot::znode::StoredZnode;
@@ -70,35 +64,39 @@ fn is_between<T: PartialOrd>(value: &T, min: Option<T>, max: Option<T>) -> bool 
     min.is_none_or(|it| it <= *value) && max.is_none_or(|it| *value <= it)
 }
 
-pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &FindArgs) -> Result<(), Error> {
-    let (ui, tree) = (client.context.ui, &args.tree);
+pub(crate) struct Search<'a> {
+    pub(crate) path: &'a ZnodePath,
+    /// `usize::MAX` stands for the whole subtree.
+    pub(crate) max_depth: usize,
+    pub(crate) filters: &'a FilterFlags,
+    pub(crate) source: TreeSource,
+}
+
+/// Visits the matches. Returns the refused znodes, and whether the subtree was walked.
+pub(crate) async fn search(
+    client: &mut ZnodeClient<'_>,
+    args: &Search<'_>,
+    found: &mut dyn FnMut(ZnodePath, Stat) -> Result<(), Error>,
+) -> Result<(Refusals, bool), Error> {
+    let ui = client.context.ui;
     let sessions = match &args.filters.owner {
         Some(owner) => Some(owners::sessions_of(client, owner).await?),
         None => None,
     };
     let filter = Filter {
-        flags: &args.filters,
+        flags: args.filters,
         sessions,
         now: Timestamp::now(),
     };
-    let paths_suffice = matches!(tree.output, Format::Table | Format::Name);
-    let (mut lines, mut details) = (LinePrinter::new(ui), Vec::new());
-    let mut found = |path: ZnodePath, stat: Stat| {
-        if paths_suffice {
-            return lines.print(path.as_str());
-        }
-        details.push((path, Some(stat)));
-        Ok(())
-    };
     // A few levels of a large tree are quick to walk.
-    let source = if tree.depth.is_some() && args.source == TreeSource::Auto {
+    let source = if args.max_depth < usize::MAX && args.source == TreeSource::Auto {
         TreeSource::Walk
     } else {
         args.source
     };
-    let snapshot = snapshot_scan::take(client, &tree.path, source).await?;
+    let snapshot = snapshot_scan::take(client, args.path, source).await?;
     let refusals = if let Some(snapshot) = &snapshot {
-        let (matches, refusals) = search_snapshot(client, snapshot, tree, &filter)?;
+        let (matches, refusals) = search_snapshot(client, snapshot, args, &filter)?;
         matches
             .into_iter()
             .try_for_each(|(path, stat)| found(path, stat))?;
@@ -108,50 +106,38 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &FindArgs) -> Result
             args.filters.data.is_some() && filter.matches_metadata(path, stat)
         };
         let options = WalkOptions {
-            max_depth: list::max_depth(tree),
+            max_depth: args.max_depth,
             needs_data: &needs_data,
             ..WalkOptions::new(ui)
         };
-        read_subtree(
-            client,
-            &tree.path,
-            &options,
-            &mut |znode| match znode.stat {
-                Some(stat) if filter.matches(&znode.path, &stat, znode.data.as_deref()) => {
-                    found(znode.path, stat)
-                }
-                _ => Ok(()),
-            },
-        )
+        read_subtree(client, args.path, &options, &mut |znode| match znode.stat {
+            Some(stat) if filter.matches(&znode.path, &stat, znode.data.as_deref()) => {
+                found(znode.path, stat)
+            }
+            _ => Ok(()),
+        })
         .await?
     };
-    lines.flush()?;
-    if !paths_suffice {
-        list::print_details(client, details, refusals.count, &tree.output).await?;
-    }
-    if snapshot.is_none() {
-        note_not_atomic(ui);
-    }
-    refusals.report(client).await
+    Ok((refusals, snapshot.is_none()))
 }
 
 /// Returns the matches in the order of a walk. A znode is tested after its descendants, because a snapshot has no child counts.
 fn search_snapshot(
     client: &ZnodeClient<'_>,
     snapshot: &BackupSource,
-    tree: &TreeArgs,
+    args: &Search<'_>,
     filter: &Filter<'_>,
 ) -> Result<(Vec<(ZnodePath, Stat)>, Refusals), Error> {
     let mut matches: Vec<(ZnodePath, Stat)> = Vec::new();
     let mut test = |(znode, children): (StoredZnode, i32), depth: usize| {
         let stat = znode.stat.for_clients(znode.size(), children);
         let path = ZnodePath::from_server(znode.path);
-        if depth <= list::max_depth(tree) && filter.matches(&path, &stat, znode.data.as_deref()) {
+        if depth <= args.max_depth && filter.matches(&path, &stat, znode.data.as_deref()) {
             matches.push((path, stat));
         }
     };
     let mut ancestors: Vec<(StoredZnode, i32)> = Vec::new();
-    let refusals = snapshot_scan::scan(client, snapshot, &tree.path, &mut |znode, is_readable| {
+    let refusals = snapshot_scan::scan(client, snapshot, args.path, &mut |znode, is_readable| {
         while let Some(complete) = ancestors.pop_if(|(it, _)| !znode.is_within(&it.path)) {
             test(complete, ancestors.len());
         }

@@ -13,16 +13,19 @@ use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file_argument;
-use crate::verbs::znode::args::PathArgs;
-use crate::verbs::znode::write;
 use crate::workflow::znode::client::ZnodeClient;
 use crate::workflow::znode::errors::Action;
 use crate::workflow::znode::guards;
 use crate::workflow::znode::local_files;
+use crate::workflow::znode::write;
 use crate::zookeeper::error::Code;
+use crate::zookeeper::message::stat_and_acl::Stat;
 
-pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &PathArgs) -> Result<(), Error> {
-    let path = &args.path;
+/// Returns the new `Stat`, or `None` if the user changed nothing.
+pub(crate) async fn run(
+    client: &mut ZnodeClient<'_>,
+    path: &ZnodePath,
+) -> Result<Option<Stat>, Error> {
     guards::refuse_reserved(path)?;
     let (original, stat) = client.data(path).await?;
     let original = original.unwrap_or_default();
@@ -48,8 +51,7 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &PathArgs) -> Result
     let edited = without_added_newline(&original, &saved);
     if edited == original {
         editor_result?;
-        client.context.ui.status("Edit cancelled, no changes made.");
-        return Ok(());
+        return Ok(None);
     }
     if edited.is_empty() {
         return Err(Error::new(
@@ -72,7 +74,7 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &PathArgs) -> Result
         write::store(client, path, Some(edited), stat.version).await
     };
     match written.await {
-        Ok(stat) => client.report(&format!("znode {path} updated to version {}", stat.version)),
+        Ok(stat) => Ok(Some(stat)),
         Err(error) => Err(match keep(file, edited.len()) {
             Ok(kept) => error.hint(format!(
                 "your changes are kept in a file; to store them regardless: {} -f {}",

@@ -1,15 +1,8 @@
 //! `znode quota`: reads and writes the znodes in which ZooKeeper keeps quotas.
 
-use crate::cluster::server::admin_report::access_settings;
-use crate::engine::plan_output::print_view;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::verbs::znode::args::PathArgs;
-use crate::verbs::znode::args::SetQuotaArgs;
-use crate::verbs::znode::args::SubtreeArgs;
-use crate::view::znode::quotas::QuotaList;
-use crate::view::znode::quotas::QuotaView;
 use crate::workflow::znode::client::ZnodeClient;
 use crate::workflow::znode::errors::Action;
 use crate::workflow::znode::subtree_reader::Refusals;
@@ -19,6 +12,7 @@ use crate::zookeeper::message::multi::Batch;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::quota;
 use crate::zookeeper::quota::Quota;
+use crate::zookeeper::quota::QuotaChange;
 use crate::zookeeper::quota::stored::StoredQuota;
 use crate::zookeeper::quota::stored::StoredQuotas;
 
@@ -27,7 +21,7 @@ fn directory(path: &ZnodePath) -> ZnodePath {
 }
 
 /// Returns the quotas at, above and below a path.
-async fn related(
+pub(crate) async fn related(
     client: &mut ZnodeClient<'_>,
     path: &ZnodePath,
 ) -> Result<Vec<StoredQuota>, Error> {
@@ -45,66 +39,12 @@ async fn related(
     Ok(quotas.readable)
 }
 
-/// Returns whether the server enforces quotas, and warns unless it does.
-async fn check_enforcement(client: &mut ZnodeClient<'_>) -> Result<Option<bool>, Error> {
-    let enforced = client
-        .ask_admin_server(async |it| access_settings(it).await)
-        .await?
-        .map(|it| it.enforces_quotas);
-    let context = client.context;
-    match enforced {
-        Some(true) => {}
-        Some(false) => {
-            context
-                .ui
-                .warning("the servers do not enforce quotas, because they lack enforceQuota=true");
-            if !client.seen.is_third_party() {
-                context.ui.hint(&context.in_namespace(&format!("to enforce them, with a rolling restart: kubectl zk update {} --config enforceQuota=true", client.seen.name)));
-            }
-        }
-        None => context.ui.warning(
-            "it is unknown whether the servers enforce quotas; they need enforceQuota=true",
-        ),
-    }
-    Ok(enforced)
-}
-
-pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &SubtreeArgs) -> Result<(), Error> {
-    let all = related(client, &args.path).await?;
-    let items: Vec<QuotaView> = all
-        .iter()
-        .filter_map(|it| {
-            Some(QuotaView::new(
-                &it.path,
-                it.limits?.0,
-                it.usage.unwrap_or_default().0,
-            ))
-        })
-        .collect();
-    if items.is_empty() && args.output.is_human_readable() {
-        client.context.ui.status(&format!(
-            "there is no quota at, above or below {}",
-            args.path
-        ));
-        return Ok(());
-    }
-    let enforced = check_enforcement(client).await?;
-    print_view(
-        client.context,
-        &args.output,
-        &QuotaList::new(items, enforced),
-    )
-}
-
-pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetQuotaArgs) -> Result<(), Error> {
-    let path = &args.path;
-    if path.is_root()
-        || path.is_reserved()
-        || path
-            .as_str()
-            .split('/')
-            .any(|it| matches!(it, quota::LIMITS | quota::USAGE))
-    {
+pub(crate) async fn set(
+    client: &mut ZnodeClient<'_>,
+    path: &ZnodePath,
+    change: QuotaChange,
+) -> Result<(), Error> {
+    if !quota::is_possible_at(path) {
         return Err(Error::new(
             Kind::Refused,
             format!(
@@ -127,45 +67,8 @@ pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetQuotaArgs) -> Re
         .hint(client.command("quota rm", &other.path)));
     }
     let stored = all.pop().unwrap_or_default();
-    let mut limits = stored.limits.unwrap_or_default().0;
-    // A hard limit would hide a new soft one, so each replaces the other.
-    let soft_and_hard = |limit: u64| {
-        if args.hard {
-            (None, Some(limit))
-        } else {
-            (Some(limit), None)
-        }
-    };
-    if let Some(limit) = args.count {
-        (limits.count, limits.hard_count) = soft_and_hard(limit.get().into());
-    }
-    if let Some(limit) = args.bytes {
-        (limits.bytes, limits.hard_bytes) = soft_and_hard(limit);
-    }
-    write(client, &directory(path), &stored, limits).await?;
-    client.report(&format!("quota of {path} set"))?;
-    let usage = related(client, path)
-        .await?
-        .pop()
-        .and_then(|it| it.usage)
-        .unwrap_or_default()
-        .0;
-    if args
-        .count
-        .is_some_and(|it| Some(it.get().into()) < usage.count)
-        || args.bytes.is_some_and(|it| Some(it) < usage.bytes)
-    {
-        client
-            .context
-            .ui
-            .warning("the subtree already exceeds this quota");
-    }
-    if client.is_anonymous() {
-        client.context.ui.warning(
-            "any client can change this quota, because it was not set with --superuser or --login",
-        );
-    }
-    check_enforcement(client).await.map(drop)
+    let limits = change.applied_to(stored.limits.unwrap_or_default().0);
+    write(client, &directory(path), &stored, limits).await
 }
 
 async fn write(
@@ -243,8 +146,8 @@ async fn commit(
         .await
 }
 
-pub(super) async fn remove(client: &mut ZnodeClient<'_>, args: &PathArgs) -> Result<(), Error> {
-    let (path, directory) = (&args.path, directory(&args.path));
+pub(crate) async fn remove(client: &mut ZnodeClient<'_>, path: &ZnodePath) -> Result<(), Error> {
+    let directory = directory(path);
     let Some(stored) = related(client, path)
         .await?
         .into_iter()
@@ -280,5 +183,5 @@ pub(super) async fn remove(client: &mut ZnodeClient<'_>, args: &PathArgs) -> Res
             break;
         }
     }
-    client.report(&format!("quota of {path} removed"))
+    Ok(())
 }

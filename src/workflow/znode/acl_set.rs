@@ -7,7 +7,6 @@ use crate::error::Kind;
 use crate::poll::cancellation::interruptible;
 use crate::ui::Progress;
 use crate::ui::terminal::escape;
-use crate::verbs::znode::args::SetAclArgs;
 use crate::workflow::znode::client::ZnodeClient;
 use crate::workflow::znode::errors::Action;
 use crate::workflow::znode::errors::CONTINUE_HINT;
@@ -38,11 +37,23 @@ struct Target {
     counter: i32,
 }
 
-pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &SetAclArgs) -> Result<(), Error> {
-    let (ui, root) = (client.context.ui, &args.path);
+pub(crate) struct AclChange<'a> {
+    pub(crate) path: &'a ZnodePath,
+    /// The entries as the user wrote them.
+    pub(crate) acl: &'a str,
+    pub(crate) recursive: bool,
+    pub(crate) version: Option<i32>,
+}
+
+/// Returns the number of changed ACLs.
+pub(crate) async fn run(
+    client: &mut ZnodeClient<'_>,
+    args: &AclChange<'_>,
+) -> Result<usize, Error> {
+    let (ui, root) = (client.context.ui, args.path);
     guards::refuse_reserved(root)?;
     let (existing, replaces_hash) = hashes_to_keep(client, args).await?;
-    let acl = guards::resolve_acl(client, &args.acl, &existing).await?;
+    let acl = guards::resolve_acl(client, args.acl, &existing).await?;
     let mut targets: Vec<Target> = Vec::new();
     let refusals = read_acls(client, root, args.recursive, &mut |path, old, stat| {
         if !path.is_reserved() && (old != acl || args.version.is_some()) {
@@ -63,7 +74,7 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &SetAclArgs) -> Resu
     .await?;
     refusals.fail(client, "nothing was changed").await?;
     let mut changed = targets.len();
-    if 0 < changed && !args.preview.is_dry_run() {
+    if 0 < changed && !client.is_dry_run {
         if warn_of_lock_out(client, &acl) || replaces_hash || args.recursive {
             client
                 .confirm(&format!(
@@ -84,24 +95,20 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &SetAclArgs) -> Resu
             interruptible(write_acls(client, root, &targets, &acl)).await?;
         }
     }
-    client.report(&format!(
-        "{} changed at {root}{}",
-        count(changed, "ACL"),
-        args.preview.suffix()
-    ))
+    Ok(changed)
 }
 
 /// Returns the entries of the current ACL for which an `x` may stand, and whether a stale one was left out.
 async fn hashes_to_keep(
     client: &mut ZnodeClient<'_>,
-    args: &SetAclArgs,
+    args: &AclChange<'_>,
 ) -> Result<(Vec<Acl>, bool), Error> {
-    let (ui, typed) = (client.context.ui, guards::parse_acl(&args.acl)?);
+    let (ui, typed) = (client.context.ui, guards::parse_acl(args.acl)?);
     let masked: Vec<&str> = typed.iter().filter_map(acl_text::masked_user).collect();
     let mut entries = if masked.is_empty() {
         Vec::new()
     } else {
-        client.acl(&args.path).await?.0
+        client.acl(args.path).await?.0
     };
     entries.retain(|it| it.scheme == "digest" && masked.iter().any(|user| names_user(it, user)));
     if entries.is_empty() || client.seen.is_third_party() {
@@ -126,7 +133,7 @@ async fn hashes_to_keep(
         };
         ui.warning(&format!(
             "{}; {effect}",
-            stale_hashes::describe(&args.path, user, mismatch)
+            stale_hashes::describe(args.path, user, mismatch)
         ));
         is_kept
     });

@@ -5,6 +5,7 @@ use std::io;
 use std::io::BufReader;
 use std::io::BufWriter;
 use std::io::Seek as _;
+use std::num::NonZeroU32;
 use std::time::Duration;
 
 use tempfile::SpooledTempFile;
@@ -19,7 +20,6 @@ use crate::poll::cancellation::interruptible;
 use crate::ui::Progress;
 use crate::ui::format::units;
 use crate::ui::terminal::escape;
-use crate::verbs::znode::args::RemoveArgs;
 use crate::view::znode::owner::describe_owner;
 use crate::workflow::znode::client::ZnodeClient;
 use crate::workflow::znode::errors::Action;
@@ -62,7 +62,20 @@ struct Inventory {
     protected: HashMap<Vec<Acl>, ZnodePath>,
 }
 
-pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &RemoveArgs) -> Result<(), Error> {
+pub(crate) struct Removal {
+    pub(crate) path: ZnodePath,
+    pub(crate) recursive: bool,
+    pub(crate) version: Option<i32>,
+    /// The most znodes to delete per second.
+    pub(crate) rate: Option<NonZeroU32>,
+    pub(crate) ignore_not_found: bool,
+}
+
+/// Returns the number of deleted descendants, or `None` if a missing znode was ignored.
+pub(crate) async fn run(
+    client: &mut ZnodeClient<'_>,
+    args: &Removal,
+) -> Result<Option<u64>, Error> {
     let path = &args.path;
     guards::refuse_reserved(path)?;
     if path.is_root() {
@@ -74,7 +87,7 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &RemoveArgs) -> Resu
         );
     }
     if args.ignore_not_found && current_stat(client, path).await?.is_none() {
-        return Ok(());
+        return Ok(None);
     }
     let stat = client.stat(path).await?;
     let obstacle = [
@@ -93,7 +106,7 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &RemoveArgs) -> Resu
         last_batch: Instant::now(),
         deleted: 0,
     };
-    if args.preview.is_dry_run() {
+    if client.is_dry_run {
         deletion.deleted = inventory.znodes;
     } else {
         client
@@ -125,14 +138,7 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &RemoveArgs) -> Resu
             )),
         })?;
     }
-    let descendants = match deletion.deleted {
-        0 | 1 => String::new(),
-        all => format!(" and {}", count(all - 1, "descendant")),
-    };
-    client.report(&format!(
-        "znode {path}{descendants} deleted{}",
-        args.preview.suffix()
-    ))
+    Ok(Some(deletion.deleted.saturating_sub(1)))
 }
 
 async fn current_stat(
@@ -147,7 +153,7 @@ async fn current_stat(
 /// Walks the subtree and describes it. `consequence` begins the error if a part is not readable.
 async fn take_inventory(
     client: &mut ZnodeClient<'_>,
-    args: &RemoveArgs,
+    args: &Removal,
     consequence: &str,
 ) -> Result<Inventory, Error> {
     let ui = client.context.ui;
@@ -234,7 +240,7 @@ fn spool_error(error: impl Into<io::Error>) -> Error {
 }
 
 struct Deletion<'a> {
-    args: &'a RemoveArgs,
+    args: &'a Removal,
     last_batch: Instant,
     deleted: u64,
 }
@@ -245,7 +251,7 @@ impl Deletion<'_> {
         client: &mut ZnodeClient<'_>,
         mut inventory: Inventory,
     ) -> Result<(), Error> {
-        let RemoveArgs {
+        let Removal {
             path,
             recursive,
             version,

@@ -1,0 +1,199 @@
+//! The subcommands that change znodes: passes their flags to the workflow, and prints the outcome.
+
+use std::path::Path;
+
+use crate::ensemble::formatting::count;
+use crate::ensemble::znode_path::ZnodePath;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
+use crate::ui::Format;
+use crate::ui::terminal::escape;
+use crate::verbs::znode::args::CopyArgs;
+use crate::verbs::znode::args::CreateArgs;
+use crate::verbs::znode::args::DataArgs;
+use crate::verbs::znode::args::PathArgs;
+use crate::verbs::znode::args::RemoveArgs;
+use crate::verbs::znode::args::SetAclArgs;
+use crate::verbs::znode::args::SetArgs;
+use crate::verbs::znode::read;
+use crate::workflow::znode::acl_set;
+use crate::workflow::znode::acl_set::AclChange;
+use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::copy;
+use crate::workflow::znode::copy::CopyLocation;
+use crate::workflow::znode::copy::CopyOptions;
+use crate::workflow::znode::edit;
+use crate::workflow::znode::guards;
+use crate::workflow::znode::local_files;
+use crate::workflow::znode::remove;
+use crate::workflow::znode::remove::Removal;
+use crate::workflow::znode::write;
+use crate::workflow::znode::write::NewZnode;
+use crate::zookeeper::message::ZnodeKind;
+use crate::zookeeper::message::stat_and_acl::Acl;
+
+pub(super) async fn create(client: &mut ZnodeClient<'_>, args: &CreateArgs) -> Result<(), Error> {
+    // With a trailing slash, the sequence number is the whole name.
+    let name = if args.sequential || args.path == "/" {
+        &args.path
+    } else {
+        args.path.trim_end_matches('/')
+    };
+    let path = ZnodePath::from_server(name);
+    guards::refuse_reserved(&path)?;
+    let acl = match &args.acl {
+        Some(text) => guards::resolve_acl(client, text, &[]).await?,
+        None => vec![Acl::world(Acl::ALL)],
+    };
+    let data = read_data(&args.data)?;
+    let sequential = args.sequential;
+    let kind = match args.ttl {
+        Some(milliseconds) => ZnodeKind::Ttl {
+            sequential,
+            milliseconds,
+        },
+        None if args.container => ZnodeKind::Container,
+        None => ZnodeKind::Persistent { sequential },
+    };
+    let znode = NewZnode {
+        path,
+        data: data.as_deref(),
+        acl: &acl,
+        kind,
+        with_parents: args.parents,
+    };
+    let created = write::create(client, &znode).await?;
+    if args.acl.is_none() {
+        guards::warn_of_open_acl(client);
+    }
+    print_result(client, &created, "created", &args.output).await
+}
+
+pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetArgs) -> Result<(), Error> {
+    guards::refuse_reserved(&args.path)?;
+    let data = read_data(&args.data)?;
+    if data.is_none() && !args.null {
+        return Err(Error::new(Kind::Usage, "the data is missing")
+            .hint("give DATA, -f FILE, - for standard input, or --null"));
+    }
+    if data.as_ref().is_some_and(Vec::is_empty)
+        && args.data.data.as_ref().is_some_and(|it| it == "-")
+    {
+        client
+            .context
+            .ui
+            .warning("standard input was empty, so the new data is empty");
+    }
+    let stat = write::store(
+        client,
+        &args.path,
+        data.as_deref(),
+        args.version.unwrap_or(-1),
+    )
+    .await?;
+    print_result(
+        client,
+        &args.path,
+        &format!("updated to version {}", stat.version),
+        &args.output,
+    )
+    .await
+}
+
+pub(super) async fn edit_data(client: &mut ZnodeClient<'_>, args: &PathArgs) -> Result<(), Error> {
+    let path = &args.path;
+    let Some(stat) = edit::run(client, path).await? else {
+        client.context.ui.status("Edit cancelled, no changes made.");
+        return Ok(());
+    };
+    report(
+        client,
+        &format!("znode {path} updated to version {}", stat.version),
+    )
+}
+
+pub(super) async fn rm(client: &mut ZnodeClient<'_>, args: &RemoveArgs) -> Result<(), Error> {
+    let removal = Removal {
+        path: args.path.clone(),
+        recursive: args.recursive,
+        version: args.version,
+        rate: args.rate,
+        ignore_not_found: args.ignore_not_found,
+    };
+    let descendants = match remove::run(client, &removal).await? {
+        None => return Ok(()),
+        Some(0) => String::new(),
+        Some(number) => format!(" and {}", count(number, "descendant")),
+    };
+    report(client, &format!("znode {}{descendants} deleted", args.path))
+}
+
+pub(super) async fn cp(client: &mut ZnodeClient<'_>, args: &CopyArgs) -> Result<(), Error> {
+    let options = CopyOptions {
+        copy_from: args.copy_from.clone(),
+        copy_to: args.copy_to.clone(),
+        recursive: args.recursive,
+        exclude: args.exclude.clone(),
+        acl: args.acl.clone(),
+    };
+    let copied = copy::run(client, &options).await?;
+    let destination = match copied.destination {
+        CopyLocation::Znode(path, _) => format!("zk:{path}"),
+        CopyLocation::Local(path) => path.display().to_string(),
+    };
+    let text = format!(
+        "{} copied to {destination}: {} created, {} overwritten",
+        count(copied.total, "znode"),
+        copied.changes.created,
+        copied.changes.overwritten
+    );
+    report(client, &text)
+}
+
+pub(super) async fn set_acl(client: &mut ZnodeClient<'_>, args: &SetAclArgs) -> Result<(), Error> {
+    let change = AclChange {
+        path: &args.path,
+        acl: &args.acl,
+        recursive: args.recursive,
+        version: args.version,
+    };
+    let acls = count(acl_set::run(client, &change).await?, "ACL");
+    report(client, &format!("{acls} changed at {}", args.path))
+}
+
+/// Prints the outcome of a change, as kubectl does.
+pub(super) fn report(client: &ZnodeClient<'_>, text: &str) -> Result<(), Error> {
+    let mode = if client.is_dry_run {
+        DryRun::Client
+    } else {
+        DryRun::None
+    };
+    let line = escape::name(text) + mode.suffix() + "\n";
+    Ok(client.context.ui.data(&line)?)
+}
+
+fn read_data(args: &DataArgs) -> Result<Option<Vec<u8>>, Error> {
+    match (&args.data, &args.filename) {
+        (Some(data), _) if data == "-" => local_files::read(Path::new(data)).map(Some),
+        (Some(data), _) => Ok(Some(data.as_encoded_bytes().to_vec())),
+        (None, file) => file.as_deref().map(local_files::read).transpose(),
+    }
+}
+
+async fn print_result(
+    client: &mut ZnodeClient<'_>,
+    path: &ZnodePath,
+    outcome: &str,
+    format: &Format,
+) -> Result<(), Error> {
+    match format {
+        Format::Table | Format::Wide => report(client, &format!("znode {path} {outcome}")),
+        Format::Name => report(client, path.as_str()),
+        _ => read::print(client, path, format).await.map_err(|error| {
+            error.hint(format!(
+                "znode {path} was {outcome}; only reading it back failed"
+            ))
+        }),
+    }
+}
