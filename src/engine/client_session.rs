@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use futures::FutureExt as _;
 use futures::future::join_all;
 
 use crate::cluster::Unreachable;
@@ -15,6 +16,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::external_and_standalone::describe_standalone;
 use crate::ensemble::znode_path::ZnodePath;
@@ -97,29 +99,45 @@ pub(crate) async fn open_any_session(
 ) -> Result<ServerSession, Error> {
     let dial = context.cluster.dial(&seen.namespace);
     let text = format!("no server of ensemble {} serves clients", seen.name);
-    let mut error = Error::new(Kind::Cluster, text);
+
     let pods = seen.members.values();
     let pods = pods.filter_map(|member| Some((member.id, member.pod.as_ref()?)));
     let mut pods: Vec<_> = pods.filter(|(_, pod)| !pod.deleting).collect();
     // Try unready pods last, because a hung server costs the whole deadline.
     pods.sort_by_key(|(_, pod)| !pod.ready);
-    for (id, pod) in pods {
+    let open = async |pod: &Pod| {
         let login = context
             .cluster
             .with_required_login(login.clone(), &seen.namespace, &pod.security)
             .await
             .map_err(credentials_error)?;
         let server = Access::new(&*dial, pod, deadline).with_login(&login);
-        match server.session().await {
-            Ok(session) => return Ok(session),
-            Err(OpenSessionError::Unreachable(Unreachable::Forbidden(denied))) => {
-                let right = &denied.right;
-                let text =
-                    format!("cannot reach server {id}: forbidden; this right is missing: {right}");
-                return Err(Error::new(Kind::Cluster, text).lacking(&denied));
+        Ok(server.session().await)
+    };
+    Ok(first_session(context, seen, pods, text, open).await?.0)
+}
+
+/// Tries the servers in the given order. An outer error of `open` ends the search, and so does a
+/// forbidden port-forward. If all servers fail, the error is `failure` with the last cause.
+pub(crate) async fn first_session<'p>(
+    context: &Context<'_>,
+    seen: &Observed,
+    servers: Vec<(ServerId, &'p Pod)>,
+    failure: String,
+    open: impl AsyncFn(&Pod) -> Result<Result<ServerSession, OpenSessionError>, Error>,
+) -> Result<(ServerSession, &'p Pod), Error> {
+    let mut error = Error::new(Kind::Cluster, failure);
+    for (id, pod) in servers {
+        let why = match open(pod).boxed_local().await? {
+            Ok(session) => return Ok((session, pod)),
+            Err(OpenSessionError::Unreachable(ref why @ Unreachable::Forbidden(ref denied))) => {
+                let text = format!("cannot reach server {id}: {why}");
+                return Err(Error::new(Kind::Cluster, text).lacking(denied));
             }
-            Err(why) => error = error.caused_by(why),
-        }
+            Err(OpenSessionError::Session(why)) => describe_session_error(why),
+            Err(why) => why.to_string(),
+        };
+        error = error.caused_by(format!("server {id}: {why}"));
     }
     Err(error.hint(context.in_namespace(&format!("kubectl zk status {}", seen.name))))
 }

@@ -75,7 +75,7 @@ pub(crate) async fn create(
             .ui
             .warning(&format!("--create-chroot does not use the login: {why}"));
     }
-    let mut session = connect(context, seen, security).await?.map_err(failed)?;
+    let mut session = connect(context, seen, security, path).await?;
     security
         .log_in(&mut session)
         .await
@@ -93,33 +93,38 @@ pub(crate) async fn create(
     Ok(())
 }
 
-/// A session with a serving server, preferably the leader. The outer error is a failure to read the
-/// credentials that the server requires.
+/// Opens a session with a serving server, preferably the leader.
 async fn connect(
     context: &Context<'_>,
     seen: &Observed,
     security: &Security,
-) -> Result<Result<ServerSession, ChrootError>, Error> {
-    let leads = |mode| matches!(mode, Mode::Leader | Mode::Standalone);
-    let mut serving: Vec<(bool, &Pod)> = seen
+    path: &str,
+) -> Result<ServerSession, Error> {
+    let mut serving: Vec<_> = seen
         .serving()
         .filter(|(_, answer)| answer.mode != Mode::ReadOnly)
-        .filter_map(|(member, answer)| Some((!leads(answer.mode), member.pod.as_ref()?)))
         .collect();
-    serving.sort_by_key(|(follows, _)| *follows);
+    serving.sort_by_key(|(_, answer)| !matches!(answer.mode, Mode::Leader | Mode::Standalone));
+    let why = if serving.is_empty() {
+        "no server serves"
+    } else {
+        "no server opened a session"
+    };
+    let servers = serving
+        .into_iter()
+        .filter_map(|(member, _)| Some((member.id, member.pod.as_ref()?)))
+        .collect();
     let dial = context.cluster.dial(&seen.namespace);
-    let mut last = "no server serves".to_owned();
-    for (_, pod) in serving {
+    let open = async |pod: &Pod| {
         let login = security
             .required_login(context.cluster, [&pod.security])
             .await?;
         let server = Access::new(&*dial, pod, context.cluster.deadline());
-        match client_session::open(server.with_login(&login)).await {
-            Ok(session) => return Ok(Ok(session)),
-            Err(why) => last = format!("pod {}: {why}", pod.name),
-        }
-    }
-    Ok(Err(ChrootError::Other(last)))
+        Ok(server.with_login(&login).session().await)
+    };
+    let failure = format!("cannot create the znode {path}: {why}");
+    let (session, _) = client_session::first_session(context, seen, servers, failure, open).await?;
+    Ok(session)
 }
 
 /// Creates the missing znodes and reads the last one back. Returns the number created.

@@ -5,10 +5,9 @@ use std::time::Duration;
 use futures::FutureExt as _;
 
 use crate::cluster::server::access::Access;
-use crate::cluster::server::access::OpenSessionError;
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
-use crate::engine::client_session::describe_session_error;
+use crate::engine::client_session::first_session;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::znode_path::ZnodePath;
@@ -99,24 +98,13 @@ impl<'a> ZnodeClient<'a> {
                 unread.insert(SessionCredentials::read(context, &self.seen, self.flags).await?)
             }
         };
-        let mut error = Error::new(
-            Kind::Cluster,
-            format!("cannot open a session with ensemble {name}"),
-        );
-        for (id, pod) in
-            server_choice::candidates(context, &self.seen, self.flags.id, self.workload).await?
-        {
-            let why = match credentials.open(context, &pod).await? {
-                Ok(session) => {
-                    self.pod = pod;
-                    return Ok(session);
-                }
-                Err(OpenSessionError::Session(why)) => describe_session_error(why),
-                Err(why) => why.to_string(),
-            };
-            error = error.caused_by(format!("server {id}: {why}"));
-        }
-        Err(error.hint(context.in_namespace(&format!("kubectl zk status {name}"))))
+        let servers =
+            server_choice::candidates(context, &self.seen, self.flags.id, self.workload).await?;
+        let failure = format!("cannot open a session with ensemble {name}");
+        let open = async |pod: &Pod| credentials.open(context, pod).await;
+        let (session, pod) = first_session(context, &self.seen, servers, failure, open).await?;
+        self.pod.clone_from(pod);
+        Ok(session)
     }
 
     /// Closes the session. If that fails, the session expires.

@@ -5,7 +5,6 @@ use std::time::Duration;
 use secrecy::ExposeSecret as _;
 use secrecy::SecretString;
 
-use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::OpenSessionError;
 use crate::cluster::server::access::ServerSession;
@@ -192,12 +191,6 @@ impl SessionCredentials {
             Ok(session)
         };
         match opened.await {
-            Err(OpenSessionError::Unreachable(Unreachable::Forbidden(denied))) => Err(Error::new(
-                Kind::Cluster,
-                format!("cannot reach pod {}", pod.name),
-            )
-            .lacking(&denied)
-            .caused_by(Unreachable::Forbidden(denied))),
             Err(OpenSessionError::Session(
                 why @ SessionError::Server(Code::AuthFailed | Code::SessionClosedRequireSaslAuth),
             )) => {

@@ -33,16 +33,16 @@ pub(crate) enum Workload {
 }
 
 /// Returns the servers to try, best first.
-pub(crate) async fn candidates(
+pub(crate) async fn candidates<'a>(
     context: &Context<'_>,
-    seen: &Observed,
+    seen: &'a Observed,
     only: Option<ServerId>,
     workload: Workload,
-) -> Result<Vec<(ServerId, Pod)>, Error> {
+) -> Result<Vec<(ServerId, &'a Pod)>, Error> {
     let ids = servers_with_pods(seen, only.as_slice())?;
-    let mut servers: Vec<(ServerId, Pod)> = ids
+    let mut servers: Vec<(ServerId, &Pod)> = ids
         .into_iter()
-        .filter_map(|id| Some((id, seen.members.get(&id)?.pod.clone()?)))
+        .filter_map(|id| Some((id, seen.members.get(&id)?.pod.as_ref()?)))
         .collect();
     let modes = if workload == Workload::OneRead || servers.len() == 1 {
         BTreeMap::new()
@@ -74,7 +74,7 @@ pub(crate) async fn candidates(
     Ok(servers)
 }
 
-async fn modes(context: &Context<'_>, servers: &[(ServerId, Pod)]) -> BTreeMap<ServerId, Mode> {
+async fn modes(context: &Context<'_>, servers: &[(ServerId, &Pod)]) -> BTreeMap<ServerId, Mode> {
     let (dial, deadline) = (
         context.cluster.dial(&context.cluster.namespace),
         context.cluster.deadline(),
@@ -82,7 +82,7 @@ async fn modes(context: &Context<'_>, servers: &[(ServerId, Pod)]) -> BTreeMap<S
     let mut probes: FuturesUnordered<_> = servers
         .iter()
         .map(async |(id, pod)| {
-            let stream = Access::new(&*dial, pod, deadline).client().await.ok()?;
+            let stream = Access::new(&*dial, *pod, deadline).client().await.ok()?;
             let response = query_word(stream, Word::Srvr, deadline).await.ok()?;
             Some((*id, Srvr::parse(&String::from_utf8_lossy(&response)).mode?))
         })
