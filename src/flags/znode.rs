@@ -6,16 +6,12 @@ use std::time::Duration;
 use clap::Args;
 use clap::ValueEnum;
 
-use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::flags::value_parsers;
 
 #[derive(Args, Debug)]
 pub(crate) struct SessionFlags {
-    /// Name of the ensemble
-    #[arg(value_parser = ensemble_name)]
-    pub(crate) name: EnsembleName,
     /// Log in as this user [default: anonymous]
     #[arg(long, value_name = "USER", value_parser = login_name, group = "identity", help_heading = "Session")]
     pub(crate) login: Option<String>,
@@ -101,15 +97,6 @@ pub(crate) enum TreeSource {
     Walk,
     /// Copy all data from the leader, as backup does
     Snapshot,
-}
-
-fn ensemble_name(text: &str) -> Result<EnsembleName, String> {
-    if text.starts_with('/') {
-        return Err(format!(
-            "the name of the ensemble must come before the path {text:?}"
-        ));
-    }
-    value_parsers::any_ensemble(text).map_err(|why| why.to_string())
 }
 
 fn login_name(text: &str) -> Result<String, &'static str> {

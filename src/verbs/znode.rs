@@ -3,6 +3,7 @@
 mod acl;
 mod args;
 mod change;
+mod copy_operands;
 mod list;
 pub(crate) mod path_completion;
 mod quota;
@@ -16,8 +17,11 @@ use futures::FutureExt as _;
 
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found_for_verb;
+use crate::engine::member_lookup;
+use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::error::Kind;
 use crate::flags::znode::SessionFlags;
 use crate::poll::cancellation::interruptible;
 use crate::rights::requirement::DISCOVER_UNMANAGED;
@@ -42,6 +46,7 @@ use crate::verbs::znode::args::SubtreeArgs;
 use crate::verbs::znode::args::TreeArgs;
 use crate::verbs::znode::args::UsageArgs;
 use crate::verbs::znode::args::WatchArgs;
+use crate::verbs::znode::copy_operands::CopyOperands;
 use crate::workflow::znode::client::ZnodeClient;
 use crate::workflow::znode::copy::CopyLocation;
 use crate::workflow::znode::server_choice::Workload;
@@ -78,7 +83,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
         ("See what fills the tree", "znode du zk /"),
         (
             "Upload a directory",
-            "znode cp zk -r ./conf zk:/solr/configs/books",
+            "znode cp -r ./conf zk:/solr/configs/books",
         ),
         (
             "Delete a protected subtree",
@@ -109,7 +114,6 @@ pub(crate) struct ZnodeArgs {
 #[derive(Subcommand, Debug)]
 enum ZnodeCommand {
     /// List a znode's children, however many there are
-    #[command(alias = "list")]
     Ls(ListArgs),
     /// Draw a subtree
     Tree(TreeArgs),
@@ -125,7 +129,6 @@ enum ZnodeCommand {
     /// Edit a znode's data, and write it back unless it has changed meanwhile
     Edit(PathArgs),
     /// Delete a znode or a subtree, after showing what it holds and asking (unless --yes)
-    #[command(alias = "delete")]
     Rm(RemoveArgs),
     /// Copy between znodes and files, or from one subtree to another
     Cp(CopyArgs),
@@ -156,6 +159,7 @@ enum AclCommand {
 #[derive(Subcommand, Debug)]
 enum QuotaCommand {
     /// Show the quotas at, above and below a znode
+    #[command(alias = "ls")]
     Get(SubtreeArgs),
     /// Set the quota of a subtree; a limit that is not given stays as it is
     Set(SetQuotaArgs),
@@ -164,8 +168,9 @@ enum QuotaCommand {
 }
 
 impl ZnodeCommand {
-    fn session(&self) -> &SessionFlags {
-        match self {
+    /// Returns the ensemble's name, which the operands of `cp` may lack, and the session's flags.
+    fn session(&self) -> (Result<EnsembleName, Error>, &SessionFlags) {
+        let session = match self {
             Self::Ls(ListArgs { tree, .. })
             | Self::Find(FindArgs { tree, .. })
             | Self::Tree(tree) => &tree.session,
@@ -175,13 +180,14 @@ impl ZnodeCommand {
             Self::Create(it) => &it.session,
             Self::Set(it) => &it.session,
             Self::Rm(it) => &it.session,
-            Self::Cp(it) => &it.session,
+            Self::Cp(it) => return (CopyOperands::parse(it).map(|it| it.ensemble), &it.flags),
             Self::Du(it) => &it.session,
             Self::Watch(it) => &it.session,
             Self::Acl(AclCommand::Get(it)) => &it.session,
             Self::Acl(AclCommand::Set(it)) => &it.session,
             Self::Quota(QuotaCommand::Set(it)) => &it.session,
-        }
+        };
+        (Ok(session.name.clone()), &session.flags)
     }
 
     /// Whether zkCli would take `-v` for a version, and `--version` is not given.
@@ -195,13 +201,30 @@ impl ZnodeCommand {
     }
 
     fn is_dry_run(&self) -> bool {
-        matches!(self, Self::Rm(RemoveArgs { preview, .. }) | Self::Cp(CopyArgs { preview, .. }) | Self::Acl(AclCommand::Set(SetAclArgs { preview, .. })) if preview.is_dry_run())
+        match self {
+            Self::Create(CreateArgs { preview, .. })
+            | Self::Set(SetArgs { preview, .. })
+            | Self::Edit(PathArgs { preview, .. })
+            | Self::Rm(RemoveArgs { preview, .. })
+            | Self::Cp(CopyArgs { preview, .. })
+            | Self::Acl(AclCommand::Set(SetAclArgs { preview, .. }))
+            | Self::Quota(
+                QuotaCommand::Set(SetQuotaArgs { preview, .. })
+                | QuotaCommand::Rm(PathArgs { preview, .. }),
+            ) => preview.is_dry_run(),
+            _ => false,
+        }
     }
 
     fn workload(&self) -> Workload {
         match self {
             Self::Get(_) | Self::Stat(_) => Workload::OneRead,
-            Self::Cp(it) if matches!(it.copy_to, CopyLocation::Local(_)) => Workload::ManyReads,
+            Self::Cp(it)
+                if CopyOperands::parse(it)
+                    .is_ok_and(|it| matches!(it.to, CopyLocation::Local(_))) =>
+            {
+                Workload::ManyReads
+            }
             Self::Create(_)
             | Self::Set(_)
             | Self::Edit(_)
@@ -215,7 +238,7 @@ impl ZnodeCommand {
 }
 
 pub(crate) fn spec(args: &ZnodeArgs) -> &'static VerbSpec {
-    let flags = args.command.session();
+    let (_, flags) = args.command.session();
     if flags.superuser || flags.login.is_some() {
         &VERB
     } else {
@@ -229,9 +252,11 @@ pub(crate) async fn run(context: &Context<'_>, args: ZnodeArgs) -> Result<Exit, 
     {
         version_flag::confirm_log_level(context.ui, level, args.command.is_dry_run())?;
     }
-    let (flags, workload) = (args.command.session(), args.command.workload());
-    let Some(seen) = context.cluster.observe_pods(&flags.name).await? else {
-        return Err(not_found_for_verb(context, &flags.name, NEEDS).await);
+    let (name, flags) = args.command.session();
+    let (mut name, workload) = (name?, args.command.workload());
+    member_lookup::resolve(context, &mut name).await?;
+    let Some(seen) = context.cluster.observe_pods(&name).await? else {
+        return Err(not_found_for_verb(context, &name, NEEDS).await);
     };
     let client = &mut ZnodeClient::new(context, seen, flags, workload);
     client.is_dry_run = args.command.is_dry_run();
@@ -263,5 +288,12 @@ pub(crate) async fn run(context: &Context<'_>, args: ZnodeArgs) -> Result<Exit, 
         interruptible(work).await
     };
     client.close().await;
-    result.map(|()| Exit::Success)
+    let is_watch = matches!(args.command, ZnodeCommand::Watch(_));
+    match result {
+        // A signal is the ordinary end of a watch.
+        Err(error) if is_watch && matches!(error.kind, Kind::Interrupted | Kind::Terminated) => {
+            Ok(error.exit())
+        }
+        result => result.map(|()| Exit::Success),
+    }
 }

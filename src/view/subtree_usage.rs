@@ -31,6 +31,9 @@ const HEADERS: [&str; 3] = ["PATH", "ZNODES", "DATA"];
 /// The number of largest znodes that `-o wide` lists.
 const LARGE: usize = 5;
 
+/// The size from which a znode is listed without `-o wide`: a tenth of what clients can read.
+const NOTABLE_BYTES: u64 = 100 << 10;
+
 /// The value from which a sequence counter is shown: half of its range.
 const HIGH_COUNTER: u32 = 1 << 30;
 
@@ -205,13 +208,18 @@ impl SubtreeUsage {
 
     /// The text above the table of `-o wide`.
     pub(crate) fn heading(&self, width: Option<usize>) -> String {
+        self.summary(true, width) + "\n"
+    }
+
+    /// Describes the subtree as a whole. Without `wide`, it has only the total and what needs attention.
+    pub(crate) fn summary(&self, wide: bool, width: Option<usize>) -> String {
         let line = |it: &String| wrap::prose(&it[..10], &" ".repeat(10), &it[10..], width);
-        self.heading_lines().iter().map(line).collect::<String>() + "\n"
+        self.summary_lines(wide).iter().map(line).collect()
     }
 
     /// Lists the largest responses that clients can request, ranking data and child lists together,
     /// and a sequence counter that approaches overflow.
-    fn extremes(&self) -> Vec<String> {
+    fn extremes(&self, min_bytes: u64) -> Vec<String> {
         let data = self.largest.iter();
         let data = data.map(|it| (it.bytes, format!("{}, {}", it.path, size(it.bytes))));
         let lists = self.longest_lists.iter().map(|it| {
@@ -226,6 +234,7 @@ impl SubtreeUsage {
         let large = large
             .iter()
             .take(LARGE)
+            .filter(|(bytes, _)| min_bytes <= *bytes)
             .map(|(_, it)| format!("large:    {it}"));
         let high = self.highest_counter.iter();
         let high = high.filter(|it| HIGH_COUNTER <= it.counter.cast_unsigned());
@@ -236,19 +245,17 @@ impl SubtreeUsage {
         large.chain(high).collect()
     }
 
-    /// Returns the unwrapped lines of the heading.
-    fn heading_lines(&self) -> Vec<String> {
-        let (node, data) = (&self.node, size(self.bytes));
-        let acl = node.acl.as_ref().map_or("-".to_owned(), |it| it.join(", "));
-        let lines = [
-            format!("znode:    {}", node.summary()),
-            format!("acl:      {acl}"),
-            format!(
-                "in all:   {} with {data} of data",
-                count(self.nodes, "znode")
-            ),
-        ];
-        lines.into_iter().chain(self.extremes()).collect()
+    fn summary_lines(&self, wide: bool) -> Vec<String> {
+        let (node, mut lines) = (&self.node, Vec::new());
+        if wide {
+            let acl = node.acl.as_ref().map_or("-".to_owned(), |it| it.join(", "));
+            lines.push(format!("znode:    {}", node.summary()));
+            lines.push(format!("acl:      {acl}"));
+        }
+        let (znodes, data) = (count(self.nodes, "znode"), size(self.bytes));
+        lines.push(format!("in all:   {znodes} with {data} of data"));
+        lines.extend(self.extremes(if wide { 0 } else { NOTABLE_BYTES }));
+        lines
     }
 }
 
@@ -269,7 +276,7 @@ impl View for SubtreeUsage {
         let table = self
             .table(look.wide)
             .render(look.headers, look.table_style());
-        if !look.wide {
+        if !look.wide || !look.headers {
             return table;
         }
         if self.children.is_empty() {
@@ -312,7 +319,7 @@ mod tests {
         }
         let view = SubtreeUsage::new(NodeView::new(&log, None), sizes);
         assert!(view.table_lines().collect::<String>() == view.table(false).render(true, false));
-        let lines = view.extremes();
+        let lines = view.extremes(0);
         assert_eq!(lines[0], "large:    /log, 1.9Mi in 30000 child names");
         assert_eq!(
             lines[LARGE..],

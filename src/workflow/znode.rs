@@ -4,6 +4,7 @@ pub(crate) mod acl_set;
 pub(crate) mod audit;
 pub(crate) mod client;
 pub(crate) mod copy;
+mod dry_run;
 pub(crate) mod edit;
 mod errors;
 pub(crate) mod find;

@@ -4,6 +4,7 @@
 mod access;
 mod acl_changes;
 mod copy;
+mod dry_run;
 mod guards;
 mod load;
 mod model;

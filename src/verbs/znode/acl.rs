@@ -4,12 +4,12 @@ use crate::engine::plan_output::print_view;
 use crate::error::Error;
 use crate::verbs::znode::args::GetAclArgs;
 use crate::verbs::znode::args::SubtreeArgs;
+use crate::verbs::znode::list::note_walk;
 use crate::view::znode::acls::AclList;
 use crate::view::znode::acls::AclView;
 use crate::view::znode::acls::AuditView;
 use crate::workflow::znode::audit::audit_subtree;
 use crate::workflow::znode::client::ZnodeClient;
-use crate::workflow::znode::subtree_reader::note_not_atomic;
 use crate::workflow::znode::subtree_reader::read_acls;
 use crate::zookeeper::acl_text;
 
@@ -34,7 +34,7 @@ pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &GetAclArgs) -> Resu
         &AclList::new(items, refusals.count),
     )?;
     if args.recursive {
-        note_not_atomic(client.context.ui);
+        note_walk(client.context.ui, &args.output);
     }
     refusals.report(client).await
 }
@@ -52,6 +52,6 @@ pub(super) async fn audit(client: &mut ZnodeClient<'_>, args: &SubtreeArgs) -> R
         )?;
     }
     users.report(client);
-    note_not_atomic(ui);
+    note_walk(ui, &args.output);
     refusals.report(client).await
 }

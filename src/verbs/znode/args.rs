@@ -6,6 +6,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 
+use crate::ensemble::EnsembleName;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::flags::dry_run::DryRun;
 use crate::flags::exclusion::Exclusion;
@@ -15,7 +16,15 @@ use crate::flags::znode::SessionFlags;
 use crate::flags::znode::TreeSource;
 use crate::flags::znode::byte_size;
 use crate::ui::Format;
-use crate::workflow::znode::copy::CopyLocation;
+
+#[derive(Args, Debug)]
+pub(super) struct SessionArgs {
+    /// Name of the ensemble, or one of its pods as pod/NAME
+    #[arg(value_parser = ensemble_name)]
+    pub(super) name: EnsembleName,
+    #[command(flatten)]
+    pub(super) flags: SessionFlags,
+}
 
 #[derive(Args, Debug)]
 pub(super) struct DryRunFlags {
@@ -34,16 +43,18 @@ impl DryRunFlags {
 #[derive(Args, Debug)]
 pub(super) struct PathArgs {
     #[command(flatten)]
-    pub(super) session: SessionFlags,
+    pub(super) session: SessionArgs,
     /// Path of the znode
     #[arg(id = "znode", value_name = "PATH", value_parser = znode_path)]
     pub(super) path: ZnodePath,
+    #[command(flatten)]
+    pub(super) preview: DryRunFlags,
 }
 
 #[derive(Args, Debug)]
 pub(super) struct ReadArgs {
     #[command(flatten)]
-    pub(super) session: SessionFlags,
+    pub(super) session: SessionArgs,
     /// Path of the znode
     #[arg(id = "znode", value_name = "PATH", value_parser = znode_path)]
     pub(super) path: ZnodePath,
@@ -61,7 +72,7 @@ pub(super) struct ReadArgs {
 #[derive(Args, Debug)]
 pub(super) struct SubtreeArgs {
     #[command(flatten)]
-    pub(super) session: SessionFlags,
+    pub(super) session: SessionArgs,
     /// Path of the znode
     #[arg(id = "znode", value_name = "PATH", value_parser = znode_path, default_value = "/")]
     pub(super) path: ZnodePath,
@@ -79,7 +90,7 @@ pub(super) struct SubtreeArgs {
 #[derive(Args, Debug)]
 pub(super) struct TreeArgs {
     #[command(flatten)]
-    pub(super) session: SessionFlags,
+    pub(super) session: SessionArgs,
     /// Path of the znode
     #[arg(id = "znode", value_name = "PATH", value_parser = znode_path, default_value = "/")]
     pub(super) path: ZnodePath,
@@ -125,7 +136,7 @@ pub(super) struct DataArgs {
 #[derive(Args, Debug)]
 pub(super) struct CreateArgs {
     #[command(flatten)]
-    pub(super) session: SessionFlags,
+    pub(super) session: SessionArgs,
     /// Path of the znode; with --sequential, the text before the number
     #[arg(id = "znode", value_name = "PATH", value_parser = |it: &str| znode_path(it).map(|_| it.to_owned()))]
     pub(super) path: String,
@@ -155,12 +166,14 @@ pub(super) struct CreateArgs {
         value_name = "FORMAT"
     )]
     pub(super) output: Format,
+    #[command(flatten)]
+    pub(super) preview: DryRunFlags,
 }
 
 #[derive(Args, Debug)]
 pub(super) struct SetArgs {
     #[command(flatten)]
-    pub(super) session: SessionFlags,
+    pub(super) session: SessionArgs,
     /// Path of the znode
     #[arg(id = "znode", value_name = "PATH", value_parser = znode_path)]
     pub(super) path: ZnodePath,
@@ -181,12 +194,14 @@ pub(super) struct SetArgs {
         value_name = "FORMAT"
     )]
     pub(super) output: Format,
+    #[command(flatten)]
+    pub(super) preview: DryRunFlags,
 }
 
 #[derive(Args, Debug)]
 pub(super) struct RemoveArgs {
     #[command(flatten)]
-    pub(super) session: SessionFlags,
+    pub(super) session: SessionArgs,
     /// Path of the znode
     #[arg(id = "znode", value_name = "PATH", value_parser = exact_znode_path)]
     pub(super) path: ZnodePath,
@@ -207,15 +222,18 @@ pub(super) struct RemoveArgs {
 }
 
 #[derive(Args, Debug)]
+#[command(override_usage = "kubectl zk znode cp [NAME] SOURCE DESTINATION [flags]")]
 pub(super) struct CopyArgs {
-    #[command(flatten)]
-    pub(super) session: SessionFlags,
-    /// A znode as `zk:/PATH`, or a local file or directory
-    #[arg(value_name = "SOURCE", value_parser = copy_location)]
-    pub(super) copy_from: CopyLocation,
+    /// Name of the ensemble. Omit it to write a znode as `NAME:/PATH`, as in kubectl cp
+    pub(super) name: String,
+    /// A local file or directory, or a znode. After NAME, a znode is always `zk:/PATH`
+    #[arg(value_name = "SOURCE")]
+    pub(super) copy_from: String,
     /// The znode, file or directory that becomes the copy
-    #[arg(value_name = "DESTINATION", value_parser = copy_location)]
-    pub(super) copy_to: CopyLocation,
+    #[arg(value_name = "DESTINATION")]
+    pub(super) copy_to: Option<String>,
+    #[command(flatten)]
+    pub(super) flags: SessionFlags,
     /// Copy a whole subtree or directory
     #[arg(short = 'r', short_alias = 'R', long)]
     pub(super) recursive: bool,
@@ -243,7 +261,7 @@ pub(super) struct FindArgs {
 #[derive(Args, Debug)]
 pub(super) struct UsageArgs {
     #[command(flatten)]
-    pub(super) session: SessionFlags,
+    pub(super) session: SessionArgs,
     /// Path of the znode
     #[arg(id = "znode", value_name = "PATH", value_parser = znode_path, default_value = "/")]
     pub(super) path: ZnodePath,
@@ -267,7 +285,7 @@ pub(super) struct UsageArgs {
 #[derive(Args, Debug)]
 pub(super) struct WatchArgs {
     #[command(flatten)]
-    pub(super) session: SessionFlags,
+    pub(super) session: SessionArgs,
     /// Path of the znode
     #[arg(id = "znode", value_name = "PATH", value_parser = znode_path)]
     pub(super) path: ZnodePath,
@@ -288,7 +306,7 @@ pub(super) struct WatchArgs {
 #[derive(Args, Debug)]
 pub(super) struct GetAclArgs {
     #[command(flatten)]
-    pub(super) session: SessionFlags,
+    pub(super) session: SessionArgs,
     /// Path of the znode
     #[arg(id = "znode", value_name = "PATH", value_parser = znode_path)]
     pub(super) path: ZnodePath,
@@ -309,7 +327,7 @@ pub(super) struct GetAclArgs {
 #[derive(Args, Debug)]
 pub(super) struct SetAclArgs {
     #[command(flatten)]
-    pub(super) session: SessionFlags,
+    pub(super) session: SessionArgs,
     /// Path of the znode
     #[arg(id = "znode", value_name = "PATH", value_parser = exact_znode_path)]
     pub(super) path: ZnodePath,
@@ -328,7 +346,7 @@ pub(super) struct SetAclArgs {
 #[derive(Args, Debug)]
 pub(super) struct SetQuotaArgs {
     #[command(flatten)]
-    pub(super) session: SessionFlags,
+    pub(super) session: SessionArgs,
     /// Path of the znode
     #[arg(id = "znode", value_name = "PATH", value_parser = znode_path)]
     pub(super) path: ZnodePath,
@@ -341,10 +359,12 @@ pub(super) struct SetQuotaArgs {
     /// Refuse writes beyond these limits, instead of only logging them
     #[arg(long)]
     pub(super) hard: bool,
+    #[command(flatten)]
+    pub(super) preview: DryRunFlags,
 }
 
 /// Accepts the trailing slash that completion leaves after a znode with children.
-fn znode_path(text: &str) -> Result<ZnodePath, String> {
+pub(super) fn znode_path(text: &str) -> Result<ZnodePath, String> {
     exact_znode_path(
         text.strip_suffix('/')
             .filter(|it| 1 < it.len())
@@ -358,29 +378,19 @@ fn exact_znode_path(text: &str) -> Result<ZnodePath, String> {
         .map_err(|why| format!("invalid znode path {text:?}: {why}"))
 }
 
-fn copy_location(text: &str) -> Result<CopyLocation, String> {
-    match text.strip_prefix("zk:") {
-        Some(path) => znode_path(path).map(|it| CopyLocation::Znode(it, path.ends_with('/'))),
-        // A single letter is a drive on Windows.
-        None if text
-            .split_once(":/")
-            .is_some_and(|(prefix, _)| 1 < prefix.len() && !prefix.contains('/')) =>
-        {
-            Err(format!(
-                "a znode is zk:/PATH whatever the ensemble's name, and cp stays within one ensemble; for a local path, write ./{text}"
-            ))
-        }
-        None if matches!(text, "" | "-") => {
-            Err("cp needs a file name; get and set use the standard streams".to_owned())
-        }
-        None => Ok(CopyLocation::Local(text.into())),
-    }
-}
-
 /// Returns milliseconds, for which servers have 40 bits.
 fn ttl(text: &str) -> Result<i64, String> {
     let milliseconds = i64::try_from(value_parsers::duration(text)?.as_millis()).ok();
     milliseconds
         .filter(|it| (1..1 << 40).contains(it))
         .ok_or_else(|| "a TTL is between 1ms and 34 years".to_owned())
+}
+
+pub(super) fn ensemble_name(text: &str) -> Result<EnsembleName, String> {
+    if text.starts_with('/') {
+        return Err(format!(
+            "the name of the ensemble must come before the path {text:?}"
+        ));
+    }
+    value_parsers::ensemble_or_member(text).map_err(|why| why.to_string())
 }

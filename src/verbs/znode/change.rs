@@ -2,6 +2,9 @@
 
 use std::path::Path;
 
+use jiff::Timestamp;
+
+use crate::engine::plan_output::print_view;
 use crate::ensemble::formatting::count;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
@@ -16,7 +19,10 @@ use crate::verbs::znode::args::PathArgs;
 use crate::verbs::znode::args::RemoveArgs;
 use crate::verbs::znode::args::SetAclArgs;
 use crate::verbs::znode::args::SetArgs;
+use crate::verbs::znode::copy_operands::CopyOperands;
 use crate::verbs::znode::read;
+use crate::view::znode::detail::ZnodeView;
+use crate::view::znode::owner::Owners;
 use crate::workflow::znode::acl_set;
 use crate::workflow::znode::acl_set::AclChange;
 use crate::workflow::znode::client::ZnodeClient;
@@ -32,6 +38,7 @@ use crate::workflow::znode::write;
 use crate::workflow::znode::write::NewZnode;
 use crate::zookeeper::message::ZnodeKind;
 use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::message::stat_and_acl::Stat;
 
 pub(super) async fn create(client: &mut ZnodeClient<'_>, args: &CreateArgs) -> Result<(), Error> {
     // With a trailing slash, the sequence number is the whole name.
@@ -67,6 +74,17 @@ pub(super) async fn create(client: &mut ZnodeClient<'_>, args: &CreateArgs) -> R
     if args.acl.is_none() {
         guards::warn_of_open_acl(client);
     }
+    if client.is_dry_run && !args.output.is_human_readable() {
+        let stat = Stat {
+            ctime: Timestamp::now().as_millisecond(),
+            ..Stat::default()
+        };
+        return print_view(
+            client.context,
+            &args.output,
+            &predicted(&created, data, stat, acl),
+        );
+    }
     print_result(client, &created, "created", &args.output).await
 }
 
@@ -92,6 +110,14 @@ pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetArgs) -> Result<
         args.version.unwrap_or(-1),
     )
     .await?;
+    if client.is_dry_run && !args.output.is_human_readable() {
+        let (acl, _) = client.acl(&args.path).await?;
+        return print_view(
+            client.context,
+            &args.output,
+            &predicted(&args.path, data, stat, acl),
+        );
+    }
     print_result(
         client,
         &args.path,
@@ -130,16 +156,17 @@ pub(super) async fn rm(client: &mut ZnodeClient<'_>, args: &RemoveArgs) -> Resul
 }
 
 pub(super) async fn cp(client: &mut ZnodeClient<'_>, args: &CopyArgs) -> Result<(), Error> {
+    let operands = CopyOperands::parse(args)?;
     let options = CopyOptions {
-        copy_from: args.copy_from.clone(),
-        copy_to: args.copy_to.clone(),
+        copy_from: operands.from,
+        copy_to: operands.to,
         recursive: args.recursive,
         exclude: args.exclude.clone(),
         acl: args.acl.clone(),
     };
     let copied = copy::run(client, &options).await?;
     let destination = match copied.destination {
-        CopyLocation::Znode(path, _) => format!("zk:{path}"),
+        CopyLocation::Znode(path, _) => format!("{}:{path}", operands.prefix),
         CopyLocation::Local(path) => path.display().to_string(),
     };
     let text = format!(
@@ -196,4 +223,13 @@ async fn print_result(
             ))
         }),
     }
+}
+
+/// Describes a znode as the write of a dry run would leave it, except for its transaction ids.
+fn predicted(path: &ZnodePath, data: Option<Vec<u8>>, mut stat: Stat, acl: Vec<Acl>) -> ZnodeView {
+    stat.mtime = Timestamp::now().as_millisecond();
+    stat.data_length = data
+        .as_ref()
+        .map_or(0, |it| it.len().try_into().unwrap_or(i32::MAX));
+    ZnodeView::new(path, data, &stat, Some(acl), &Owners::new())
 }

@@ -93,7 +93,7 @@ async fn list(
         print_details(client, znodes, refusals.count, &args.output).await?;
     }
     if is_recursive {
-        note_not_atomic(ui);
+        note_walk(ui, &args.output);
     }
     refusals.report(client).await
 }
@@ -116,7 +116,7 @@ async fn print_details(
     let (ui, view) = (client.context.ui, ZnodeList::new(znodes, &owners, refused));
     match format {
         Format::Json => Ok(json_stream::json(ui, &view)?),
-        Format::Wide => Ok(ui.lines(view.table_lines())?),
+        Format::Wide => Ok(ui.lines(view.table_lines().skip(usize::from(!ui.headers())))?),
         _ => print_view(client.context, format, &view),
     }
 }
@@ -155,7 +155,7 @@ pub(super) async fn tree(client: &mut ZnodeClient<'_>, args: &TreeArgs) -> Resul
     })
     .await?;
     lines.flush()?;
-    note_not_atomic(ui);
+    note_walk(ui, &args.output);
     refusals.report(client).await
 }
 
@@ -182,7 +182,14 @@ pub(super) async fn find(client: &mut ZnodeClient<'_>, args: &FindArgs) -> Resul
         print_details(client, details, refusals.count, &tree.output).await?;
     }
     if was_walked {
-        note_not_atomic(ui);
+        note_walk(ui, &tree.output);
     }
     refusals.report(client).await
+}
+
+/// Adds the caveat of a walk to the details of `-o wide`.
+pub(super) fn note_walk(ui: &Ui, format: &Format) {
+    if matches!(format, Format::Wide) {
+        note_not_atomic(ui);
+    }
 }

@@ -8,6 +8,7 @@ use futures::future::LocalBoxFuture;
 use crate::cluster::Cluster;
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
+use crate::engine::member_lookup;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::flags::value_parsers;
 use crate::flags::znode::PasswordScheme;
@@ -39,8 +40,8 @@ pub(crate) fn complete<'a>(
         } else {
             parent.parse().ok()?
         };
+        let mut name = value_parsers::ensemble_or_member(&flag("name")?).ok()?;
         let flags = SessionFlags {
-            name: value_parsers::any_ensemble(&flag("name")?).ok()?,
             login: flag("login"),
             superuser: flag("superuser").is_some(),
             password_file: flag("password_file")
@@ -55,9 +56,10 @@ pub(crate) fn complete<'a>(
             ui: &Ui::capture().0,
             cluster,
         };
+        member_lookup::resolve(&context, &mut name).await.ok()?;
         let mut client = ZnodeClient::new(
             &context,
-            cluster.observe_pods(&flags.name).await.ok()??,
+            cluster.observe_pods(&name).await.ok()??,
             &flags,
             Workload::OneRead,
         );

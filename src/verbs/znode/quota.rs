@@ -86,9 +86,14 @@ pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetQuotaArgs) -> Re
             .warning("the subtree already exceeds this quota");
     }
     if client.is_anonymous() {
-        client.context.ui.warning(
-            "any client can change this quota, because it was not set with --superuser or --login",
-        );
+        let flags = if client.seen.is_third_party() {
+            client.privileged_flags()
+        } else {
+            "--superuser or --login"
+        };
+        client.context.ui.warning(&format!(
+            "any client can change this quota, because it was not set with {flags}"
+        ));
     }
     check_enforcement(client).await.map(drop)
 }

@@ -5,9 +5,9 @@ use crate::error::Error;
 use crate::ui::Format;
 use crate::ui::format::json_stream;
 use crate::verbs::znode::args::UsageArgs;
+use crate::verbs::znode::list::note_walk;
 use crate::view::znode::usage::UsageView;
 use crate::workflow::znode::client::ZnodeClient;
-use crate::workflow::znode::subtree_reader::note_not_atomic;
 use crate::workflow::znode::usage::measure;
 
 /// The number of subtrees in a table, without `--top`.
@@ -34,7 +34,7 @@ pub(super) async fn run(client: &mut ZnodeClient<'_>, args: &UsageArgs) -> Resul
         ));
     }
     if was_walked {
-        note_not_atomic(ui);
+        note_walk(ui, &args.output);
     }
     refusals.report(client).await
 }

@@ -47,6 +47,16 @@ impl View for UsageView {
     }
 
     fn text(&self, look: TextOptions) -> String {
-        self.usage.text(TextOptions { wide: true, ..look })
+        let table = self
+            .table(look.wide)
+            .render(look.headers, look.table_style());
+        let summary = self.usage.summary(look.wide, look.width);
+        if !look.headers {
+            table
+        } else if self.usage.children.is_empty() {
+            summary
+        } else {
+            format!("{table}\n{summary}")
+        }
     }
 }

@@ -8,6 +8,7 @@ use crate::poll::cancellation::interruptible;
 use crate::ui::Progress;
 use crate::ui::terminal::escape;
 use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::dry_run;
 use crate::workflow::znode::errors::Action;
 use crate::workflow::znode::errors::CONTINUE_HINT;
 use crate::workflow::znode::guards;
@@ -74,7 +75,10 @@ pub(crate) async fn run(
     .await?;
     refusals.fail(client, "nothing was changed").await?;
     let mut changed = targets.len();
-    if 0 < changed && !client.is_dry_run {
+    if let Some(first) = targets.first().filter(|_| client.is_dry_run) {
+        warn_of_lock_out(client, &acl);
+        dry_run::warn_unless_permitted(client, Action::SetAcl, &first.path).await;
+    } else if 0 < changed {
         if warn_of_lock_out(client, &acl) || replaces_hash || args.recursive {
             client
                 .confirm(&format!(

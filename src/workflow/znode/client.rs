@@ -229,7 +229,7 @@ impl<'a> ZnodeClient<'a> {
     }
 
     pub(crate) fn command(&self, verb: &str, path: &ZnodePath) -> String {
-        errors::command(self.context, self.flags, verb, path)
+        errors::command(self.context, &self.seen.name, self.flags, verb, path)
     }
 
     pub(crate) async fn error(
@@ -239,7 +239,8 @@ impl<'a> ZnodeClient<'a> {
         why: SessionError,
     ) -> Error {
         let is_refused = matches!(why, SessionError::Server(Code::NoAuth));
-        let error = errors::request_error(self.context, self.flags, action, path, why);
+        let error =
+            errors::request_error(self.context, &self.seen.name, self.flags, action, path, why);
         if is_refused {
             self.with_access_hints(error, &action.guarded_by(path))
                 .boxed_local()
@@ -282,6 +283,7 @@ impl<'a> ZnodeClient<'a> {
         );
         let stale = stale_hashes::explain_refusal(
             self.context,
+            &self.seen.name,
             self.flags,
             guard,
             &acl.unwrap_or_default(),

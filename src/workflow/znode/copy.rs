@@ -17,8 +17,8 @@ use crate::ui::terminal::escape;
 use crate::workflow::restore::batched_writes;
 use crate::workflow::restore::existing_znodes;
 use crate::workflow::restore::subtree::skip_large_sequence_gaps;
-use crate::workflow::write_limits;
 use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::dry_run;
 use crate::workflow::znode::errors::Action;
 use crate::workflow::znode::errors::CONTINUE_HINT;
 use crate::workflow::znode::guards;
@@ -43,6 +43,9 @@ use crate::zookeeper::snapshot::subtree_requests::plan_ops;
 use crate::zookeeper::snapshot::znode::parent;
 use crate::zookeeper::znode_data::DataStore;
 use crate::zookeeper::znode_data::ZnodeData;
+
+/// The number of znodes from which clients are likely to write while the source is read.
+const LONG_WALK: usize = 1_000;
 
 #[derive(Clone, Debug)]
 pub(crate) enum CopyLocation {
@@ -226,7 +229,7 @@ async fn read_znodes(
     if 0 < ephemerals {
         ui.status(&format!("{} skipped", count(ephemerals, "ephemeral znode")));
     }
-    if recursive {
+    if LONG_WALK <= znodes.len() {
         note_not_atomic(ui);
     }
     Ok(znodes)
@@ -286,7 +289,7 @@ async fn upload(
         .hint(client.command("stat", path)));
     }
     let open = [Acl::world(Acl::ALL)];
-    let parents = missing_parents(client, root, acl.unwrap_or(&open)).await?;
+    let parents = guards::missing_parents(client, root, acl.unwrap_or(&open)).await?;
     let mut ops = skip_large_sequence_gaps(context, plan_ops(&znodes, &existing.states));
     sequence_counters::skip_forbidden(client, root, &mut ops).await?;
     sequence_counters::limit_total(context.ui, &mut ops);
@@ -307,9 +310,16 @@ async fn upload(
         created: created.len(),
         overwritten: announce(client, &all),
     };
-    let name = client.seen.name.clone();
-    write_limits::require_room(context, &name, client.session().await?, &all).await?;
+    guards::require_room(client, &all).await?;
     if client.is_dry_run {
+        if let Some(op) = all.first() {
+            let action = match op {
+                Op::SetData(..) => Action::Write,
+                _ => Action::Create,
+            };
+            dry_run::warn_unless_permitted(client, action, &ZnodePath::from_server(op.path()))
+                .await;
+        }
         return Ok(changes);
     }
     if 0 < changes.overwritten {
@@ -333,27 +343,6 @@ async fn upload(
     interruptible(work)
         .await
         .map_err(|error| error.hint(CONTINUE_HINT))
-}
-
-async fn missing_parents(
-    client: &mut ZnodeClient<'_>,
-    root: &ZnodePath,
-    acl: &[Acl],
-) -> Result<Vec<DesiredZnode>, Error> {
-    let (parent, mut missing) = (root.parent().unwrap_or_default(), Vec::new());
-    for path in parent.with_ancestors() {
-        // A parent that may not be read exists.
-        if matches!(client.session().await?.exists(path).await, Ok(None)) {
-            missing.push(DesiredZnode {
-                path: path.to_owned(),
-                data: None,
-                acl: acl.into(),
-                children: 0,
-                is_ancestor: true,
-            });
-        }
-    }
-    Ok(missing)
 }
 
 async fn write_znodes(client: &mut ZnodeClient<'_>, ops: &[Op<'_>]) -> Result<(), Error> {
@@ -397,7 +386,10 @@ async fn download(
         }]
     } else {
         if znodes.iter().any(has_hidden_hash) {
-            ui.warning("the server hid password hashes in some ACLs; --superuser copies them too");
+            ui.warning(&format!(
+                "the server hid password hashes in some ACLs; {} copies them too",
+                client.privileged_flags()
+            ));
         }
         directory_format::to_files(znodes).map_err(RenderError::from)?
     };
@@ -511,9 +503,11 @@ fn require_usable_acls(client: &ZnodeClient<'_>, created: &[&DesiredZnode]) -> R
             "nothing was copied: the server hid a password hash in the ACL for znode {:?}, so the copy would lock that user out",
             znode.path
         );
-        return Err(
-            Error::new(Kind::Refused, text).hint("read the source with --superuser, or add --acl")
+        let hint = format!(
+            "read the source with {}, or add --acl",
+            client.privileged_flags()
         );
+        return Err(Error::new(Kind::Refused, text).hint(hint));
     }
     let parents: HashSet<&str> = created.iter().filter_map(|it| parent(&it.path)).collect();
     for znode in created

@@ -4,6 +4,7 @@ use clap::ValueEnum as _;
 
 use crate::engine::Context;
 use crate::engine::client_session::describe_session_error;
+use crate::ensemble::EnsembleName;
 use crate::ensemble::shell::quote;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
@@ -16,6 +17,12 @@ use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
 
 pub(crate) const CONTINUE_HINT: &str = "run the same command again to continue";
+
+const INVALID_ACL_HINT: &str =
+    "the servers must have each scheme and accept its id, and the auth scheme needs --login";
+
+const SUPERUSER_REFUSED: &str =
+    "the server does not accept the superuser's password, which it reads only when it starts";
 
 /// The plugin has no passwords for a third-party ensemble.
 pub(crate) const THIRD_PARTY_LOGIN: &str = "--login USER --password-file FILE";
@@ -42,6 +49,16 @@ impl Action {
         }
     }
 
+    pub(crate) fn permission(self) -> i32 {
+        match self {
+            Self::Read | Self::Watch => Acl::READ,
+            Self::Create => Acl::CREATE,
+            Self::Write => Acl::WRITE,
+            Self::Delete => Acl::DELETE,
+            Self::SetAcl => Acl::ADMIN,
+        }
+    }
+
     /// Returns the znode whose ACL decides.
     pub(crate) fn guarded_by(self, path: &ZnodePath) -> ZnodePath {
         match self {
@@ -54,13 +71,13 @@ impl Action {
 /// Builds a `znode` command for a hint, with the login of the current one.
 pub(crate) fn command(
     context: &Context<'_>,
+    name: &EnsembleName,
     flags: &SessionFlags,
     verb: &str,
     path: &ZnodePath,
 ) -> String {
     let mut words: Vec<String> = vec![format!(
-        "kubectl zk znode {verb} {} {}",
-        flags.name,
+        "kubectl zk znode {verb} {name} {}",
         quote(path.as_str())
     )];
     words.extend(flags.superuser.then(|| "--superuser".to_owned()));
@@ -82,13 +99,14 @@ pub(crate) fn command(
 
 pub(crate) fn request_error(
     context: &Context<'_>,
+    name: &EnsembleName,
     flags: &SessionFlags,
     action: Action,
     path: &ZnodePath,
     why: SessionError,
 ) -> Error {
-    let (name, parent) = (&flags.name, path.parent().unwrap_or_default());
-    let command = |verb: &str, path: &ZnodePath| command(context, flags, verb, path);
+    let parent = path.parent().unwrap_or_default();
+    let command = |verb: &str, path: &ZnodePath| command(context, name, flags, verb, path);
     let failure = format!("cannot {} znode {:?}", action.verb(), path.as_str());
     let SessionError::Server(code) = why else {
         let error = Error::new(Kind::Cluster, failure).caused_by(describe_session_error(why));
@@ -103,16 +121,37 @@ pub(crate) fn request_error(
         };
     };
     let hint = match (code, action) {
-(Code::NoNode, Action::Create) => return Error::new(Kind::NotFound, format!("{failure}: its parent does not exist")).hint("add --parents"),
-(Code::NoNode, _) => return Error::new(Kind::NotFound, format!("znode {:?} not found in ensemble {name}", path.as_str())).hint(command("ls", &parent)),
-(Code::NodeExists, _) => Some(format!("to change its data: {}", command("edit", path))),
-(Code::BadVersion, _) => Some(format!("to see its version: {}", command("stat", path))),
-(Code::NotEmpty, _) => Some("add -r to delete its descendants too".to_owned()),
-(Code::QuotaExceeded, _) => Some(command("quota get", path)),
-(Code::InvalidAcl, _) => Some("the servers must have each scheme and accept its id, and the auth scheme needs --login".to_owned()),
-(Code::Unimplemented, Action::Watch) => return Error::new(Kind::Cluster, format!("{failure}: the server has no persistent watches, which need ZooKeeper 3.6")),
-(Code::Unimplemented, Action::Create) => return Error::new(Kind::Cluster, format!("{failure}: the servers do not support this kind of znode")).hint(context.in_namespace(&format!("to enable TTLs, with a rolling restart: kubectl zk update {name} --config extendedTypesEnabled=true"))),
-_ => None };
+        (Code::NoNode, Action::Create) => {
+            return Error::new(
+                Kind::NotFound,
+                format!("{failure}: its parent does not exist"),
+            )
+            .hint("add --parents");
+        }
+        (Code::NoNode, _) => {
+            return Error::new(
+                Kind::NotFound,
+                format!("znode {:?} not found in ensemble {name}", path.as_str()),
+            )
+            .hint(command("ls", &parent));
+        }
+        (Code::NodeExists, _) => Some(format!("to change its data: {}", command("edit", path))),
+        (Code::BadVersion, _) => Some(format!("to see its version: {}", command("stat", path))),
+        (Code::NotEmpty, _) => Some("add -r to delete its descendants too".to_owned()),
+        (Code::QuotaExceeded, _) => Some(command("quota get", path)),
+        (Code::InvalidAcl, _) => Some(INVALID_ACL_HINT.to_owned()),
+        (Code::Unimplemented, Action::Watch) => {
+            let why = "the server has no persistent watches, which need ZooKeeper 3.6";
+            return Error::new(Kind::Cluster, format!("{failure}: {why}"));
+        }
+        (Code::Unimplemented, Action::Create) => {
+            let text = format!("{failure}: the servers do not support this kind of znode");
+            let update = format!("kubectl zk update {name} --config extendedTypesEnabled=true");
+            let hint = format!("to enable TTLs, with a rolling restart: {update}");
+            return Error::new(Kind::Cluster, text).hint(context.in_namespace(&hint));
+        }
+        _ => None,
+    };
     let error = Error::new(
         Kind::Cluster,
         format!("{failure}: {} ({code:?})", code.meaning()),
@@ -129,10 +168,12 @@ pub(crate) fn with_access_hints(
     identities: Option<&[(String, String)]>,
     is_third_party: bool,
 ) -> Error {
+    let has_login = identities.is_some_and(|all| all.iter().any(|(scheme, _)| scheme != "ip"));
     let who = match &flags.login {
-        Some(user) => format!("user {user}"),
-        None if flags.superuser => "user super".to_owned(),
-        None => "anonymous".to_owned(),
+        Some(user) => format!("is user {user}"),
+        None if flags.superuser => "is user super".to_owned(),
+        None if has_login => "has only the plugin's own login".to_owned(),
+        None => "is anonymous".to_owned(),
     };
     let identities = identities.map_or("identities unknown".to_owned(), |all| {
         all.iter()
@@ -149,21 +190,28 @@ pub(crate) fn with_access_hints(
             _ => None,
         })
         .collect();
-    let advice = match users.iter().find(|it| Some(**it) != flags.login.as_deref() && **it != "super") {
-_ if flags.superuser => "the server does not accept the superuser's password, which it reads only when it starts".to_owned(),
-_ if is_third_party => third_party_advice(flags, acl),
-Some(user) => format!("use --login {}, or --superuser", quote(&escape::name(user))),
-None if acl.is_none() && flags.login.is_none() => "use --login USER, or --superuser".to_owned(),
-None if flags.password_file.is_some() => "check the password and --auth-scheme, or use --superuser".to_owned(),
-None => "use --superuser".to_owned(),
-};
+    let advice = match users
+        .iter()
+        .find(|it| Some(**it) != flags.login.as_deref() && **it != "super")
+    {
+        _ if flags.superuser => SUPERUSER_REFUSED.to_owned(),
+        _ if is_third_party => third_party_advice(flags, acl),
+        Some(user) => format!("use --login {}, or --superuser", quote(&escape::name(user))),
+        None if acl.is_none() && flags.login.is_none() => {
+            "use --login USER, or --superuser".to_owned()
+        }
+        None if flags.password_file.is_some() => {
+            "check the password and --auth-scheme, or use --superuser".to_owned()
+        }
+        None => "use --superuser".to_owned(),
+    };
     let acl = acl.map_or(
         "unknown, because this session may not read it".to_owned(),
         acl_text::format,
     );
     error
         .hint(format!("the ACL of {:?} is {acl}", guard.as_str()))
-        .hint(format!("this session is {who} ({identities})"))
+        .hint(format!("this session {who} ({identities})"))
         .hint(advice)
 }
 

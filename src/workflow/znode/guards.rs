@@ -10,11 +10,14 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::security::existing_user_name;
 use crate::manifest::identity_secret;
+use crate::workflow::write_limits;
 use crate::workflow::znode::client::ZnodeClient;
 use crate::zookeeper::acl_audit::allows_anyone;
 use crate::zookeeper::acl_edit::names_user;
 use crate::zookeeper::acl_text;
 use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::snapshot::subtree_requests::DesiredZnode;
+use crate::zookeeper::snapshot::subtree_requests::Op;
 
 /// Room for the header of a request, and for the `Stat` with which clients read the data back.
 const OVERHEAD: usize = 128;
@@ -43,14 +46,23 @@ pub(crate) async fn require_fit(
     if needed <= max_buffer_errors::DEFAULT as usize {
         return Ok(());
     }
-    match client.ask_admin_server(async |it| running_max_buffer(it).await).await? {
-Some(limit) if (limit as usize) < needed => {
-let text = format!("the data for znode {path:?} is too large: it needs {needed} bytes, and the server's jute.maxbuffer is {limit}");
-return Err(Error::new(Kind::Refused, text).hint("store less, or raise -Djute.maxbuffer on all servers and clients"));
-}
-Some(_) => {}
-None => client.context.ui.warning("the data exceeds the default jute.maxbuffer; unless that was raised, the server will close the connection"),
-}
+    let limit = client
+        .ask_admin_server(async |it| running_max_buffer(it).await)
+        .await?;
+    match limit {
+        Some(limit) if (limit as usize) < needed => {
+            let text = format!(
+                "the data for znode {path:?} is too large: it needs {needed} bytes, and the server's jute.maxbuffer is {limit}"
+            );
+            return Err(Error::new(Kind::Refused, text)
+                .hint("store less, or raise -Djute.maxbuffer on all servers and clients"));
+        }
+        Some(_) => {}
+        None => client.context.ui.warning(
+            "the data exceeds the default jute.maxbuffer; \
+             unless that was raised, the server will close the connection",
+        ),
+    }
     Ok(())
 }
 
@@ -163,4 +175,35 @@ pub(crate) fn require_children_allowed(client: &ZnodeClient<'_>, acl: &[Acl]) ->
     );
     let hint = format!("use {}, or another --acl", client.privileged_flags());
     Err(Error::new(Kind::Refused, text).hint(hint))
+}
+
+/// Returns the ancestors of a znode that do not exist, parents first.
+pub(crate) async fn missing_parents(
+    client: &mut ZnodeClient<'_>,
+    root: &ZnodePath,
+    acl: &[Acl],
+) -> Result<Vec<DesiredZnode>, Error> {
+    let (parent, mut missing) = (root.parent().unwrap_or_default(), Vec::new());
+    for path in parent.with_ancestors() {
+        // A parent that may not be read exists.
+        if matches!(client.session().await?.exists(path).await, Ok(None)) {
+            missing.push(DesiredZnode {
+                path: path.to_owned(),
+                data: None,
+                acl: acl.into(),
+                children: 0,
+                is_ancestor: true,
+            });
+        }
+    }
+    Ok(missing)
+}
+
+/// Refuses writes that would overrun a hard quota or fill the heap.
+pub(crate) async fn require_room(
+    client: &mut ZnodeClient<'_>,
+    ops: &[Op<'_>],
+) -> Result<(), Error> {
+    let (context, name) = (client.context, client.seen.name.clone());
+    write_limits::require_room(context, &name, client.session().await?, ops).await
 }

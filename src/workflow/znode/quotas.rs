@@ -4,7 +4,9 @@ use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::dry_run;
 use crate::workflow::znode::errors::Action;
+use crate::workflow::znode::guards;
 use crate::workflow::znode::subtree_reader::Refusals;
 use crate::zookeeper::message::CreateMode;
 use crate::zookeeper::message::Request;
@@ -18,6 +20,10 @@ use crate::zookeeper::quota::stored::StoredQuotas;
 
 fn directory(path: &ZnodePath) -> ZnodePath {
     ZnodePath::from_server(format!("{}{}", quota::ROOT, path.prefix()))
+}
+
+fn limits_znode(path: &ZnodePath) -> ZnodePath {
+    ZnodePath::from_server(format!("{}/{}", directory(path), quota::LIMITS))
 }
 
 /// Returns the quotas at, above and below a path.
@@ -67,6 +73,17 @@ pub(crate) async fn set(
         .hint(client.command("quota rm", &other.path)));
     }
     let stored = all.pop().unwrap_or_default();
+    if client.is_dry_run {
+        let znode = limits_znode(path);
+        let missing = guards::missing_parents(client, &znode, &[]).await?;
+        let first = missing
+            .first()
+            .map_or(znode, |it| ZnodePath::from_server(&it.path));
+        let action = stored.limits.map_or(Action::Create, |_| Action::Write);
+        return dry_run::require_permission(client, action, &first)
+            .await
+            .map(drop);
+    }
     let limits = change.applied_to(stored.limits.unwrap_or_default().0);
     write(client, &directory(path), &stored, limits).await
 }
@@ -159,6 +176,11 @@ pub(crate) async fn remove(client: &mut ZnodeClient<'_>, path: &ZnodePath) -> Re
         )
         .hint(client.command("quota get", path)));
     };
+    if client.is_dry_run {
+        return dry_run::require_permission(client, Action::Delete, &limits_znode(path))
+            .await
+            .map(drop);
+    }
     let mut batch = Batch::default();
     for (name, part) in [(quota::LIMITS, stored.limits), (quota::USAGE, stored.usage)] {
         if let Some((_, version)) = part {

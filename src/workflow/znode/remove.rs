@@ -22,6 +22,7 @@ use crate::ui::format::units;
 use crate::ui::terminal::escape;
 use crate::view::znode::owner::describe_owner;
 use crate::workflow::znode::client::ZnodeClient;
+use crate::workflow::znode::dry_run;
 use crate::workflow::znode::errors::Action;
 use crate::workflow::znode::errors::CONTINUE_HINT;
 use crate::workflow::znode::guards;
@@ -107,6 +108,7 @@ pub(crate) async fn run(
         deleted: 0,
     };
     if client.is_dry_run {
+        dry_run::warn_unless_permitted(client, Action::Delete, path).await;
         deletion.deleted = inventory.znodes;
     } else {
         client

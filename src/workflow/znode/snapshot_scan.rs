@@ -66,7 +66,7 @@ pub(crate) async fn take(
     context.ui.status("copying a snapshot from the leader");
     let capture = BackupCapture {
         context,
-        name: &flags.name,
+        name: &client.seen.name,
         needs: &[],
         with_settings: false,
         folder: &std::env::temp_dir(),
@@ -78,7 +78,7 @@ pub(crate) async fn take(
                 note_not_atomic(context.ui);
             }
             Ok(Some(BackupSource::from_file(
-                flags.name.as_str(),
+                client.seen.name.as_str(),
                 backup.snapshot,
             )))
         }

@@ -66,12 +66,13 @@ pub(crate) fn repair_hint(
 /// Returns the hints for a `NoAuth` error whose ACL lacks the current password of the session's user, or of any user for an anonymous session.
 pub(crate) async fn explain_refusal(
     context: &Context<'_>,
+    name: &EnsembleName,
     flags: &SessionFlags,
     path: &ZnodePath,
     acl: &[Acl],
 ) -> Option<[String; 2]> {
     acl.iter().find(|it| it.scheme == "digest")?;
-    let (users, _) = read_users(context, &flags.name).await;
+    let (users, _) = read_users(context, name).await;
     let is_locked_out = |user: &str| {
         users
             .digest_ids
@@ -89,6 +90,6 @@ pub(crate) async fn explain_refusal(
             "{}, for example from a restored backup",
             describe(path, user, mismatch)
         ),
-        repair_hint(context, &flags.name, user, path),
+        repair_hint(context, name, user, path),
     ])
 }

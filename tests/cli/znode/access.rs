@@ -79,9 +79,12 @@ fn a_walk_goes_past_refused_znodes_and_counts_them() {
             "{outcome}"
         );
         assert!(
-            stderr.contains("may not read 2 znodes")
-                && stderr.contains("not a picture of one moment"),
+            stderr.contains("may not read 2 znodes") && !stderr.contains("one moment"),
             "{outcome}"
+        );
+        zk.fails(
+            &format!("{verb} zk /a -o wide"),
+            "not a picture of one moment",
         );
     }
     zk.fails("cp zk -r zk:/a DIR/a", "nothing was copied");
@@ -220,4 +223,14 @@ fn auth_is_expanded_by_the_plugin_where_a_login_is_required() {
         "{acl:?}"
     );
     zk.ok("get zk /a --login app");
+}
+
+#[test]
+fn a_session_with_the_plugins_login_is_not_called_anonymous() {
+    let zk = Fixture::with_flags("--require-auth sasl", &["/a"]);
+    zk.tree(|tree| tree.protect("/a", "sasl:app:r"));
+    zk.fails(
+        "get zk /a",
+        "this session has only the plugin's own login (ip:127.0.0.1, sasl:kubectl-zk)",
+    );
 }

@@ -376,3 +376,13 @@ fn the_counters_of_a_copy_have_a_total_limit() {
     assert_eq!(zk.tree(|tree| tree.nodes["/b/small"].counter), 7);
     assert_eq!(zk.tree(|tree| tree.nodes["/b/49"].counter), 0);
 }
+
+#[test]
+fn a_znode_can_name_its_ensemble_as_in_kubectl() {
+    let zk = Fixture::new(&["/a=one"]);
+    for operands in ["zk:/a DIR/a", "DIR/a pod/zk-server-1-0:/b", "zk:/b zk:/c"] {
+        zk.ok(&format!("cp {operands}"));
+    }
+    assert_eq!(zk.ok("get zk /c"), "one");
+    zk.fails("cp DIR/a other:/d", "\"other\" not found");
+}

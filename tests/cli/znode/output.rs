@@ -26,7 +26,9 @@ fn tables_and_owners() {
         "get zk /a/lock",
         "stat zk /a/lock",
         "find zk --owner kafka-0 -q",
-        "du zk /a --top 2",
+        "du zk /a",
+        "du zk /a/b/c",
+        "du zk /a --top 2 -o wide",
     ]), @r"
     $ tree zk /a (exit 0)
     /a
@@ -34,7 +36,6 @@ fn tables_and_owners() {
     │   └── c
     ├── empty
     └── lock
-    the znodes were read one after another, so this is not a picture of one moment
     $ ls zk /a -o wide (exit 0)
     PATH       CHILDREN   DATA   VERSION   MODIFIED                   OWNER
     /a/b       1          0      1         1970-01-01T00:00:00.000Z   <none>
@@ -58,7 +59,21 @@ fn tables_and_owners() {
     Owner pod:       default/kafka-0
     $ find zk --owner kafka-0 -q (exit 0)
     /a/lock
-    $ du zk /a --top 2 (exit 0)
+    $ du zk /a (exit 0)
+    PATH       ZNODES   DATA
+    /a/b       2        5
+    /a/lock    1        2
+    /a/empty   1        0
+
+    in all:   5 znodes with 7 bytes of data
+    counter:  /a/b, 2000000000; sequence numbers overflow after 2147483647
+    $ du zk /a/b/c (exit 0)
+    in all:   1 znode with 5 bytes of data
+    $ du zk /a --top 2 -o wide (exit 0)
+    PATH      ZNODES   DATA
+    /a/b      2        5
+    /a/lock   1        2
+
     znode:    /a, version 0
     acl:      world:anyone:cdrwa
     in all:   5 znodes with 7 bytes of data
@@ -67,10 +82,6 @@ fn tables_and_owners() {
     large:    /a/b, 5 bytes in 1 child name
     large:    /a/lock, 2 bytes
     counter:  /a/b, 2000000000; sequence numbers overflow after 2147483647
-
-    PATH      ZNODES   DATA
-    /a/b      2        5
-    /a/lock   1        2
     these are the 2 largest of 3 subtrees; --top 0 shows all
     the znodes were read one after another, so this is not a picture of one moment
     ");
@@ -186,4 +197,64 @@ fn a_pod_without_its_own_address_is_no_owner() {
         zk.fails("find zk --owner kafka-0", "no address of its own");
         assert!(zk.run("get zk /a/lock").stderr.ends_with("pod unknown\n"));
     }
+}
+
+#[test]
+fn large_znodes_and_long_copies_are_pointed_out() {
+    let zk = sample();
+    zk.tree(|tree| tree.set("/a/empty", Some(&vec![0; 200 << 10])));
+    let usage = zk.ok("du zk /a");
+    let large: Vec<&str> = usage
+        .lines()
+        .filter(|it| it.starts_with("large:"))
+        .collect();
+    assert_eq!(large, ["large:    /a/empty, 200Ki"]);
+    for (children, has_note) in [(2, false), (1000, true)] {
+        zk.fill("/q", children, 4);
+        let copy = zk.run("cp -r zk:/q DIR/q --dry-run");
+        assert_eq!(copy.succeeded().stderr.contains("one moment"), has_note);
+    }
+}
+
+#[test]
+fn without_headers_a_table_has_only_its_rows() {
+    let zk = sample();
+    zk.ok("quota set zk /a --count 9");
+    for (verb, rows) in [
+        ("ls -o wide", 3),
+        ("find -o wide", 5),
+        ("du", 3),
+        ("du -o wide", 3),
+        ("acl get", 1),
+        ("acl audit", 1),
+        ("quota ls", 1),
+    ] {
+        let table = zk.ok(&format!("{verb} zk /a --no-headers"));
+        assert_eq!(table.lines().count(), rows, "{verb}: {table}");
+        assert!(table.lines().all(|it| it.starts_with("/a")), "{table}");
+    }
+}
+
+#[test]
+fn a_pod_and_a_trailing_slash_name_the_same_znode() {
+    let zk = sample();
+    for verb in [
+        "ls",
+        "tree",
+        "get",
+        "stat",
+        "find",
+        "du",
+        "acl get",
+        "acl audit",
+        "quota get",
+        "quota set --count 9",
+        "set --null --dry-run",
+    ] {
+        assert_eq!(
+            zk.ok(&format!("{verb} pod/zk-server-1-0 /a/")),
+            zk.ok(&format!("{verb} zk /a"))
+        );
+    }
+    assert_eq!(zk.ok("create zk /b/"), "znode /b created\n");
 }

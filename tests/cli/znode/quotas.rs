@@ -150,3 +150,12 @@ fn without_an_admin_server_the_intent_says_whether_quotas_are_enforced() {
         assert!(zk.paths().contains(&"/t/a/b".to_owned()));
     }
 }
+
+#[test]
+fn a_dry_run_of_one_write_checks_the_hard_quota() {
+    let zk = with_quota("--count 3 --bytes 5 --hard");
+    zk.ok("create zk /t/a x --dry-run");
+    zk.ok("set zk /t/old 12345 --dry-run");
+    zk.fails("create zk /t/a/b -p --dry-run", "would hold 4 znodes");
+    zk.fails("set zk /t/old 123456 --dry-run", "would hold 6 bytes");
+}

@@ -130,13 +130,15 @@ fn find(test: &Fixture<'_>, tree: &JavaTree) {
 /// Returns the JSON from both sources, and verifies that neither fell back to the other.
 #[track_caller]
 fn by_walk_and_snapshot(test: &Fixture<'_>, line: &str) -> [Value; 2] {
-    [
-        ("walk", "not a picture of one moment"),
-        ("snapshot", "copying a snapshot"),
-    ]
-    .map(|(source, notice)| {
+    ["walk", "snapshot"].map(|source| {
         let run = test.run_with(line, &["-o=json", "--source", source]);
-        serde_json::from_str(&run.stderr_contains(notice).ok()).unwrap()
+        assert_eq!(
+            run.stderr.contains("copying a snapshot"),
+            source == "snapshot",
+            "{}",
+            run.stderr
+        );
+        serde_json::from_str(&run.ok()).unwrap()
     })
 }
 

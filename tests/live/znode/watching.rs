@@ -36,6 +36,11 @@ impl Watches {
             watch.await_notice("may be missing");
         }
         self.verify_changes(test);
+        let process = self.plain.process.take().unwrap();
+        process.signal("-INT");
+        process.end().exits_with(130);
+        let said = fs::read_to_string(&self.plain.stderr).unwrap();
+        assert!(!said.contains("error: interrupted"), "{said}");
     }
 
     fn verify_changes(&mut self, test: &Fixture<'_>) {

@@ -97,6 +97,10 @@ fn edit(test: &Fixture<'_>) {
         Running::start(command)
     };
     test.java.set("/value", "size=1");
+    let mut preview = test.command("edit zk /value --dry-run", &[]);
+    preview.env("KUBE_EDITOR", "sed -i s/1/7/");
+    assert!(run(preview, None).ok().ends_with(" (dry run)\n"));
+    assert_eq!(test.java.text("/value"), "size=1");
     start("sed -i s/1/2/").end().ok();
     assert_eq!(test.java.text("/value"), "size=2");
 
