@@ -254,6 +254,9 @@ pub(crate) async fn run(context: &Context<'_>, args: ZnodeArgs) -> Result<Exit, 
     }
     let (name, flags) = args.command.session();
     let (mut name, workload) = (name?, args.command.workload());
+    if let ZnodeCommand::Cp(it) = &args.command {
+        copy_operands::require_destination(context, it).await?;
+    }
     member_lookup::resolve(context, &mut name).await?;
     let Some(seen) = context.cluster.observe_pods(&name).await? else {
         return Err(not_found_for_verb(context, &name, NEEDS).await);

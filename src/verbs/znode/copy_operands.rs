@@ -1,8 +1,10 @@
 //! Reads the operands of `znode cp`, which name the ensemble either first or in each znode.
 
+use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::value_parsers;
 use crate::verbs::znode::args::CopyArgs;
 use crate::verbs::znode::args::ensemble_name;
 use crate::verbs::znode::args::znode_path;
@@ -38,12 +40,6 @@ impl<'a> CopyOperands<'a> {
         let name = named_ensemble(from)
             .or(named_ensemble(to))
             .ok_or("the source or the destination must be a znode, written as NAME:/PATH")?;
-        // Without its destination, the download `cp zk zk:/a FILE` would turn into an upload.
-        if from == name {
-            return Err(format!(
-                "the destination is missing; to upload a local path, write ./{from}"
-            ));
-        }
         if let Some(other) = named_ensemble(to).filter(|it| *it != name) {
             return Err(format!(
                 "cp stays within one ensemble; copy from {name} to a directory, and from there to {other}"
@@ -51,6 +47,25 @@ impl<'a> CopyOperands<'a> {
         }
         Self::new(name, name, from, to)
     }
+}
+
+/// Without its destination, the download `cp prod zk:/a FILE` would read as an upload of `prod`.
+pub(super) async fn require_destination(
+    context: &Context<'_>,
+    args: &CopyArgs,
+) -> Result<(), Error> {
+    if args.copy_to.is_none()
+        && args.copy_from.starts_with("zk:")
+        && let Ok(name) = value_parsers::any_ensemble(&args.name)
+        && Box::pin(context.cluster.observe_pods(&name))
+            .await?
+            .is_some()
+    {
+        let text = format!("{name} is an ensemble, so the destination is missing");
+        let hint = format!("to upload a local path of that name, write ./{name}");
+        return Err(Error::new(Kind::Usage, text).hint(hint));
+    }
+    Ok(())
 }
 
 /// Returns the name in `NAME:/PATH`.

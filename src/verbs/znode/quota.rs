@@ -73,12 +73,7 @@ pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetQuotaArgs) -> Re
     };
     quotas::set(client, path, change).await?;
     report(client, &format!("quota of {path} set"))?;
-    let usage = quotas::related(client, path)
-        .await?
-        .pop()
-        .and_then(|it| it.usage)
-        .unwrap_or_default()
-        .0;
+    let usage = quotas::usage(client, path).await?;
     if change.is_exceeded_by(usage) {
         client
             .context

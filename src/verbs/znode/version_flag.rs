@@ -1,7 +1,6 @@
 //! Guards against a habit from zkCli, where `-v N` is the expected version and not the log level.
 
 use crate::error::Error;
-use crate::error::Kind;
 use crate::ui::Ui;
 
 /// Warns, and asks on a terminal. A script continues, because it may well mean the log level.
@@ -13,6 +12,6 @@ pub(super) fn confirm_log_level(ui: &Ui, level: u8, is_dry_run: bool) -> Result<
     let answer = ui.prompt("Continue without checking the version? (y/N):")?;
     match answer.map(|it| it.to_lowercase()).as_deref() {
         None | Some("y" | "yes") => Ok(()),
-        Some(_) => Err(Error::new(Kind::Refused, "nothing was changed")),
+        Some(_) => Err(Error::declined("changed")),
     }
 }

@@ -223,9 +223,7 @@ impl<'a> ZnodeClient<'a> {
             "{action} of ensemble {} in namespace {}, context {}?",
             self.seen.name, cluster.namespace, cluster.context
         );
-        ui.confirm(&question)?
-            .then_some(())
-            .ok_or_else(|| Error::new(Kind::Refused, "nothing was changed"))
+        self.context.confirm(&question, "changed")
     }
 
     pub(crate) fn command(&self, verb: &str, path: &ZnodePath) -> String {

@@ -422,14 +422,10 @@ async fn download(
             overwritten,
         });
     }
-    if 0 < overwritten
-        && !ui.confirm(&format!(
-            "Overwrite {} at {}?",
-            count(overwritten, "file"),
-            root.display()
-        ))?
-    {
-        return Err(Error::new(Kind::Refused, "nothing was changed"));
+    if 0 < overwritten {
+        let files = count(overwritten, "file");
+        let question = format!("Overwrite {files} at {}?", root.display());
+        client.context.confirm(&question, "changed")?;
     }
     let work = async {
         let mut progress = Progress::transient(ui);

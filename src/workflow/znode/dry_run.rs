@@ -6,10 +6,12 @@ use crate::cluster::server::admin_report::access_settings;
 use crate::ensemble::security::SUPERUSER;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
+use crate::error::Kind;
 use crate::workflow::znode::client::ZnodeClient;
 use crate::workflow::znode::errors::Action;
 use crate::workflow::znode::guards;
 use crate::zookeeper::error::Code;
+use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Stat;
 
 /// Fails as the request would if the deciding ACL excludes the session. Returns the `Stat` of the
@@ -20,7 +22,18 @@ pub(super) async fn require_permission(
     path: &ZnodePath,
 ) -> Result<Stat, Error> {
     let guard = action.guarded_by(path);
-    let (acl, stat) = client.acl(&guard).await?;
+    let (acl, stat) = match client.session().await?.get_acl(guard.as_str()).await {
+        Ok(found) => found,
+        Err(SessionError::Server(Code::NoAuth)) => {
+            let text = format!(
+                "a dry run must read the ACL of {:?}, and this session may not (NoAuth)",
+                guard.as_str()
+            );
+            let error = Error::new(Kind::Cluster, text);
+            return Err(client.with_access_hints(error, &guard).boxed_local().await);
+        }
+        Err(why) => return Err(client.error(Action::Read, &guard, why).await),
+    };
     if guards::may_be_granted(client, &acl, action.permission()) {
         return Ok(stat);
     }

@@ -8,6 +8,8 @@ use crate::workflow::znode::dry_run;
 use crate::workflow::znode::errors::Action;
 use crate::workflow::znode::guards;
 use crate::workflow::znode::subtree_reader::Refusals;
+use crate::workflow::znode::subtree_reader::WalkOptions;
+use crate::workflow::znode::subtree_reader::read_subtree;
 use crate::zookeeper::message::CreateMode;
 use crate::zookeeper::message::Request;
 use crate::zookeeper::message::multi::Batch;
@@ -43,6 +45,29 @@ pub(crate) async fn related(
     }
     refusals.fail(client, "cannot read all quotas").await?;
     Ok(quotas.readable)
+}
+
+/// Returns what the servers count for a quota. Without one, it counts the readable znodes.
+pub(crate) async fn usage(client: &mut ZnodeClient<'_>, path: &ZnodePath) -> Result<Quota, Error> {
+    if let Some((usage, _)) = related(client, path).await?.pop().and_then(|it| it.usage) {
+        return Ok(usage);
+    }
+    let (options, mut count, mut bytes) = (WalkOptions::new(client.context.ui), 0, 0);
+    let refusals = read_subtree(client, path, &options, &mut |znode| {
+        count += 1;
+        bytes += znode.stat.unwrap_or_default().size();
+        Ok(())
+    })
+    .await?;
+    if 0 < refusals.count {
+        let text = "this session may not read the whole subtree, so it may exceed this quota";
+        client.context.ui.warning(text);
+    }
+    Ok(Quota {
+        count: Some(count),
+        bytes: Some(bytes),
+        ..Quota::default()
+    })
 }
 
 pub(crate) async fn set(

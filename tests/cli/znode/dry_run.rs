@@ -75,6 +75,8 @@ fn a_failure_is_predicted() {
     }
     zk.fails("quota set zk /closed --count 1 --dry-run", "NoAuth");
     zk.fails("quota rm zk /closed --dry-run", "NoAuth");
+    zk.tree(|tree| tree.protect("/a", "world:anyone:w"));
+    zk.fails("set zk /a x --dry-run", "a dry run must read the ACL");
     zk.properties(&[("zookeeper.skipACL", "yes")]);
     zk.ok("set zk /closed x --dry-run");
 }
@@ -95,5 +97,22 @@ fn a_reader_can_preview_a_change_of_a_subtree_and_is_warned() {
             .find_map(|it| it.strip_prefix("error: "));
         let warning = format!("the change may fail: {}", error.unwrap());
         assert!(preview.succeeded().stderr.contains(&warning), "{preview}");
+    }
+}
+
+#[test]
+fn a_new_quota_is_compared_with_the_subtree() {
+    let zk = sample();
+    for (limits, is_exceeded) in [
+        ("--count 2 --bytes 3", false),
+        ("--count 1", true),
+        ("--bytes 2", true),
+    ] {
+        let preview = zk.run(&format!("quota set zk /a {limits} --dry-run"));
+        assert_eq!(
+            preview.succeeded().stderr.contains("already exceeds"),
+            is_exceeded,
+            "{limits}"
+        );
     }
 }
