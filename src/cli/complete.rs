@@ -34,6 +34,7 @@ use crate::cluster::Connection;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::value_parsers::any_ensemble;
+use crate::flags::value_parsers::ensemble_or_member;
 use crate::ui::Ui;
 use crate::ui::UiOptions;
 use crate::ui::terminal::escape;
@@ -137,16 +138,18 @@ impl CompletionRequest {
                     match flag_values::source_for(verb.map(Command::get_name), arg, again) {
                         ValueSource::Files => return (Vec::new(), FILES),
                         ValueSource::Directories => return (Vec::new(), DIRECTORIES),
+                        ValueSource::Znodes => znodes(&typed, "", begun, reach).await,
+                        // The name of the ensemble is optional in `znode cp`.
+                        _ if arg.is_positional()
+                            && typed.command.get_name() == "cp"
+                            && (arg.get_id() != "name" || begun.contains(['/', ':'])) =>
+                        {
+                            let Some(colon) = begun.find(':') else {
+                                return (Vec::new(), FILES);
+                            };
+                            znodes(&typed, &begun[..=colon], &begun[colon + 1..], reach).await
+                        }
                         ValueSource::Fixed(candidates) => candidates,
-                        ValueSource::Znodes(scheme) => match begun.strip_prefix(scheme) {
-                            Some(path) => znodes(&typed, path, reach)
-                                .await
-                                .into_iter()
-                                .flatten()
-                                .map(|it| Candidate::new(format!("{scheme}{it}"), ""))
-                                .collect(),
-                            None => return (Vec::new(), FILES),
-                        },
                         // Whatever opens a client session works on third-party ensembles too.
                         ValueSource::Lookup(CandidateKind::Ensembles)
                             if typed
@@ -255,16 +258,30 @@ fn first_line(text: Option<&clap::builder::StyledStr>) -> String {
     text.lines().next().unwrap_or_default().to_owned()
 }
 
+/// `scheme` is the `NAME:` before a path of `znode cp`, or empty.
 async fn znodes(
     typed: &PartialLine<'_>,
+    scheme: &str,
     path: &str,
     reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
-) -> Option<Vec<String>> {
+) -> Vec<Candidate> {
+    let name = typed
+        .value("name")
+        .filter(|it| matches!(scheme, "" | "zk:") && ensemble_or_member(it).is_ok())
+        .or(scheme.strip_suffix(':'));
+    let flag = |id: &str| {
+        let value = if id == "name" { name } else { typed.value(id) };
+        value.map(str::to_owned)
+    };
     let lookup = async {
         let cluster = reach(connection(typed)?).await.ok()?;
-        path_completion::complete(&cluster, path, &|id| typed.value(id).map(str::to_owned)).await
+        path_completion::complete(&cluster, path, &flag).await
     };
-    tokio::time::timeout(DEADLINE, Box::pin(lookup))
-        .await
-        .ok()?
+    let paths = tokio::time::timeout(DEADLINE, Box::pin(lookup)).await;
+    paths
+        .into_iter()
+        .flatten()
+        .flatten()
+        .map(|it| Candidate::new(format!("{scheme}{it}"), ""))
+        .collect()
 }

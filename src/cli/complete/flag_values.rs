@@ -17,8 +17,8 @@ pub(crate) enum ValueSource {
     Files,
     /// Directories, completed by the shell.
     Directories,
-    /// The children of a znode, after this prefix. Without the prefix, the value is a file.
-    Znodes(&'static str),
+    /// The children of a znode.
+    Znodes,
     /// A fixed list.
     Fixed(Vec<Candidate>),
     /// A lookup in the kubeconfig or the cluster.
@@ -44,8 +44,7 @@ pub(crate) fn source_for(verb: Option<&str>, arg: &Arg, again: bool) -> ValueSou
     }
     match arg.get_id().as_str() {
         "name" if arg.is_positional() => ValueSource::Lookup(ensembles(verb)),
-        "znode" => ValueSource::Znodes(""),
-        "copy_from" | "copy_to" => ValueSource::Znodes("zk:"),
+        "znode" => ValueSource::Znodes,
         "id" | "ids" => ValueSource::Lookup(CandidateKind::Servers),
         "namespace" | "to_namespace" => ValueSource::Lookup(CandidateKind::Namespaces),
         "storage_class" => ValueSource::Lookup(CandidateKind::StorageClasses),
