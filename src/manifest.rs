@@ -1,6 +1,7 @@
 //! Builds Kubernetes objects from the intent. This layer is pure.
 
 pub(crate) mod adoption;
+pub(crate) mod client_secret;
 pub mod config_maps;
 pub(crate) mod credential_secrets;
 pub(crate) mod disk_trial;

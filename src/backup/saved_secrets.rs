@@ -13,6 +13,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::TrustDomain;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::manifest::client_secret;
 use crate::manifest::identity_secret;
 use crate::manifest::scheduled_backup_access::SecretPurpose;
 use crate::manifest::scheduled_backup_access::secrets_to_save;
@@ -29,6 +30,9 @@ pub(crate) struct SavedSecrets {
     pub(crate) users: BTreeMap<String, Secret>,
     /// The Secrets of `tls client`, by user name.
     pub(crate) client_certificates: BTreeMap<String, Secret>,
+    /// Those of `tls client --secret-name`, by their own name. They keep the annotations about their user.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) renamed_client_certificates: BTreeMap<String, Secret>,
 }
 
 /// The result of reading an ensemble's Secrets.
@@ -64,10 +68,12 @@ impl SavedSecrets {
         let cas = TrustDomain::ALL.into_iter().filter_map(|it| self.ca(it));
         cas.chain(self.users.values())
             .chain(self.client_certificates.values())
+            .chain(self.renamed_client_certificates.values())
     }
 
     fn insert(&mut self, purpose: SecretPurpose, secret: Secret) {
-        let secret = Secret {
+        let mut annotations = secret.metadata.annotations.unwrap_or_default();
+        let mut secret = Secret {
             metadata: ObjectMeta {
                 name: secret.metadata.name,
                 ..ObjectMeta::default()
@@ -81,6 +87,13 @@ impl SavedSecrets {
             SecretPurpose::Ca(TrustDomain::Client) => self.client_ca.replace(secret),
             SecretPurpose::Password(user) => self.users.insert(user, secret),
             SecretPurpose::ClientCertificate(user) => self.client_certificates.insert(user, secret),
+            SecretPurpose::RenamedClientCertificate => {
+                annotations
+                    .retain(|key, _| client_secret::SAVED_ANNOTATIONS.contains(&key.as_str()));
+                secret.metadata.annotations = Some(annotations);
+                let name = secret.metadata.name.clone().unwrap_or_default();
+                self.renamed_client_certificates.insert(name, secret)
+            }
         };
     }
 }
@@ -125,9 +138,18 @@ pub(crate) async fn collect(cluster: &Cluster, ensemble: &Ensemble) -> Collected
             continue;
         }
         let is_expected = required.contains(&name) || matches!(purpose, SecretPurpose::Password(_));
+        // The name of a deleted client Secret may have passed to an unrelated one.
+        let is_wanted = |secret: &Secret| match purpose {
+            SecretPurpose::RenamedClientCertificate => client_secret::record_of(secret)
+                .is_some_and(|it| {
+                    !deleting.contains(&it.user)
+                        && client_secret::matches(secret, &cluster.namespace, &ensemble.name, &it)
+                }),
+            _ => !client_secret::is_from_another(secret, &cluster.namespace, &ensemble.name),
+        };
         match cluster.get::<Secret>(&name).await {
-            Ok(Some(secret)) => collected.secrets.insert(purpose, secret),
-            Ok(None) => collected.missing.extend(is_expected.then_some(name)),
+            Ok(Some(secret)) if is_wanted(&secret) => collected.secrets.insert(purpose, secret),
+            Ok(_) => collected.missing.extend(is_expected.then_some(name)),
             Err(fault) => collected.unreadable.push((name, fault)),
         }
     }

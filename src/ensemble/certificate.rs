@@ -1,6 +1,7 @@
 //! An ensemble's TLS Secrets. `key_store` decides what a server loads, and `verification` what its
 //! clients accept.
 
+pub(crate) mod client_record;
 pub(crate) mod client_secret;
 pub(crate) mod key_store;
 mod link_rules;

@@ -12,6 +12,7 @@ use crate::ensemble::certificate::PRIVATE_KEY;
 use crate::ensemble::certificate::TRUST_KEY;
 use crate::ensemble::certificate::TlsSecret;
 use crate::ensemble::intent::labels;
+use crate::ensemble::observed::tls_client_credentials::Tls;
 use crate::manifest::identity_secret::PASSWORD;
 
 pub(crate) const USERNAME: &str = "username";
@@ -50,6 +51,11 @@ pub(crate) fn certificates(secret: &Secret) -> TlsSecret {
         bytes(secret, PRIVATE_KEY),
         bytes(secret, TRUST_KEY),
     )
+}
+
+pub(crate) fn key_pair(secret: &Secret) -> Tls {
+    let parts = [CHAIN_KEY, PRIVATE_KEY].map(|key| bytes(secret, key));
+    Tls(parts.join(&b'\n').into())
 }
 
 /// Like `certificates`, for a CA. One that `kubectl create secret tls` restored has no `ca.crt`.

@@ -9,6 +9,7 @@ use k8s_openapi::api::rbac::v1::Role;
 use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::manifest::client_secret;
 use crate::manifest::identity_secret;
 
 /// What a Secret in a backup is for. The strings are user names.
@@ -16,6 +17,8 @@ pub(crate) enum SecretPurpose {
     Ca(TrustDomain),
     Password(String),
     ClientCertificate(String),
+    /// A Secret of `tls client --secret-name`, which names its user itself.
+    RenamedClientCertificate,
 }
 
 /// Returns the Secrets that an encrypted backup includes, by name. `registered` has the names that
@@ -33,6 +36,10 @@ pub(crate) fn secrets_to_save(
         ca.map(SecretPurpose::Ca)
             .or_else(|| name.user_of_secret(secret).map(SecretPurpose::Password))
             .or_else(|| client.map(|it| SecretPurpose::ClientCertificate(it.to_owned())))
+            .or_else(|| {
+                (!client_secret::is_reserved(ensemble, secret))
+                    .then_some(SecretPurpose::RenamedClientCertificate)
+            })
     };
     identity_secret::required_secrets(ensemble)
         .union(registered)

@@ -7,6 +7,8 @@ use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 
 use crate::ensemble::EnsembleName;
+use crate::ensemble::certificate::client_record::ClientRecord;
+use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::user_logins::AppliedPassword;
 use crate::manifest::credential_secrets;
@@ -22,8 +24,37 @@ pub(crate) const DELETED_USERS: &str = "kubectl-zk/deleted-users";
 /// The identity's annotation with the users whose deletion has begun and not finished.
 pub(crate) const DELETING_USERS: &str = "kubectl-zk/deleting-users";
 
+/// The identity's annotation with the client Secrets that have a custom name or namespace.
+const CLIENT_SECRETS: &str = "kubectl-zk/client-secrets";
+
 /// The annotation of a user's Secret with the revision of a password that a restore generated.
 const SUBSTITUTE: &str = "kubectl-zk/substitute";
+
+pub(crate) fn registry(identity: &ObjectMeta) -> SecretRegistry {
+    SecretRegistry {
+        names: identity_secret::registered_in(identity),
+        custom: names(identity, CLIENT_SECRETS)
+            .iter()
+            .filter_map(|it| ClientRecord::from_entry(it))
+            .collect(),
+    }
+}
+
+/// Returns the annotations that must change for an identity to have this registry.
+pub(crate) fn registry_changes(
+    identity: &ObjectMeta,
+    desired: &SecretRegistry,
+) -> BTreeMap<&'static str, String> {
+    let entries = desired.custom.iter().map(ClientRecord::entry).collect();
+    [
+        (labels::SECRETS, desired.names.clone()),
+        (CLIENT_SECRETS, entries),
+    ]
+    .into_iter()
+    .filter(|(key, list)| *list != names(identity, key))
+    .map(|(key, list)| (key, Vec::from_iter(list).join(",")))
+    .collect()
+}
 
 /// Includes the superuser once it has had another password.
 pub(crate) fn deleted_users(identity: &Secret) -> BTreeSet<String> {
@@ -125,6 +156,7 @@ pub(crate) fn is_substitute(secret: &Secret) -> bool {
 pub(crate) struct IdentityRecords {
     pub(crate) secrets: BTreeSet<String>,
     pub(crate) deleted_users: BTreeSet<String>,
+    pub(crate) client_entries: BTreeSet<String>,
 }
 
 impl IdentityRecords {
@@ -132,6 +164,7 @@ impl IdentityRecords {
         Self {
             secrets: names(metadata, labels::SECRETS),
             deleted_users: names(metadata, DELETED_USERS),
+            client_entries: names(metadata, CLIENT_SECRETS),
         }
     }
 
@@ -140,6 +173,7 @@ impl IdentityRecords {
         [
             (labels::SECRETS, &self.secrets),
             (DELETED_USERS, &self.deleted_users),
+            (CLIENT_SECRETS, &self.client_entries),
         ]
         .into_iter()
         .filter(|(key, added)| !added.is_subset(&names(metadata, key)))

@@ -10,6 +10,7 @@ use clap::Subcommand;
 use crate::cluster::observe::user_logins::Logins;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
+use crate::engine::member_lookup;
 use crate::engine::plan_output::print_view;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::Fact;
@@ -73,6 +74,10 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
             "Store them in a Secret instead",
             "tls client zk kafka --secret",
         ),
+        (
+            "Store them in a Secret in the application's namespace",
+            "tls client zk kafka --secret-name zookeeper-tls --secret-namespace kafka",
+        ),
     ],
     needs: NEEDS,
     formats: STEP_FORMATS,
@@ -102,7 +107,7 @@ enum TlsCommand {
 #[derive(Args, Debug)]
 struct StatusArgs {
     /// Name of the ensemble
-    #[arg(value_parser = value_parsers::ensemble)]
+    #[arg(value_parser = value_parsers::ensemble_or_member)]
     name: EnsembleName,
     /// Output format: table, wide, json, yaml, name, jsonpath=…, custom-columns=…
     #[arg(
@@ -122,10 +127,12 @@ pub(crate) fn spec(args: &TlsArgs) -> &'static VerbSpec {
     }
 }
 
-pub(crate) async fn run(context: &Context<'_>, args: TlsArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, mut args: TlsArgs) -> Result<Exit, Error> {
     let (TlsCommand::Status(StatusArgs { name, .. })
     | TlsCommand::Rotate(rotate::RotateArgs { name, .. })
-    | TlsCommand::Client(client::ClientArgs { name, .. })) = &args.command;
+    | TlsCommand::Client(client::ClientArgs { name, .. })) = &mut args.command;
+    member_lookup::resolve(context, name).await?;
+    let name = &name.clone();
     let (mut seen, ensemble) = require_intent(context, name, "manage the certificates of").await?;
     let enable = format!(
         "to turn it on: {}",
@@ -134,7 +141,7 @@ pub(crate) async fn run(context: &Context<'_>, args: TlsArgs) -> Result<Exit, Er
     match &args.command {
         TlsCommand::Status(args) => {
             seen.extension_mut().registered_secrets =
-                context.cluster.registered_secrets(name).await.ok();
+                context.cluster.secret_registry(name).await.ok();
             Box::pin(context.cluster.add_users(&mut seen, Logins::InDoubt)).await;
             seen.extension_mut().security = context.cluster.security_state(&seen, true, None).await;
             let findings: Vec<Finding> = security::GROUP

@@ -9,12 +9,14 @@ use crate::cluster::observe::user_logins::Logins;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
 use crate::engine::ensemble_lookup::require_managed;
+use crate::engine::member_lookup;
 use crate::engine::plan_output::print_view;
 use crate::ensemble::Chroot;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::user_goal::UserAction;
 use crate::ensemble::announcement::user_goal::UserGoal;
+use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::user_logins::PasswordProblem;
@@ -156,7 +158,7 @@ enum UserCommand {
     /// List the users
     List {
         /// Name of the ensemble
-        #[arg(value_parser = value_parsers::ensemble)]
+        #[arg(value_parser = value_parsers::ensemble_or_member)]
         name: EnsembleName,
         /// Output format: table, json, yaml, name, jsonpath=…, custom-columns=…
         #[arg(
@@ -194,7 +196,8 @@ enum UserCommand {
 
 pub(crate) async fn run(context: &Context<'_>, args: UserArgs) -> Result<Exit, Error> {
     let (target, user, action) = match args.command {
-        UserCommand::List { name, output } => {
+        UserCommand::List { mut name, output } => {
+            member_lookup::resolve(context, &mut name).await?;
             Box::pin(list(context, &name, &output)).await?;
             return Ok(Exit::Success);
         }
@@ -261,7 +264,10 @@ async fn list(context: &Context<'_>, name: &EnsembleName, output: &Format) -> Re
     let (mut seen, ensemble) = require_intent(context, name, "list the users of").await?;
     // Unlike the observation, this fails if a Secret cannot be read.
     let names = context.cluster.users(&ensemble).await?.into_keys();
-    seen.extension_mut().registered_secrets = Some(names.map(|it| name.user_secret(&it)).collect());
+    seen.extension_mut().registered_secrets = Some(SecretRegistry {
+        names: names.map(|it| name.user_secret(&it)).collect(),
+        ..SecretRegistry::default()
+    });
     context.cluster.add_users(&mut seen, Logins::All).await;
     let all = seen.extension().into_iter().flat_map(|it| &it.users);
     let items: Vec<UserView> = all

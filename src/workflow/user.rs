@@ -22,6 +22,7 @@ use crate::ensemble::shell::quote;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
+use crate::manifest::user_records;
 use crate::plan::conflict;
 use crate::plan::user::UserRefusal;
 use crate::plan::user::UserStep;
@@ -228,8 +229,10 @@ fn report(account: &Account<'_>, steps: &[UserStep]) {
         UserAction::Create(_) => {
             let result = if is_stored {
                 "created, with its"
+            } else if state.is_listed() && !account.is_resumed() {
+                "exists already, and keeps the"
             } else {
-                "keeps the"
+                "created, with the existing"
             };
             ui.status(&format!(
                 "user {user} {result} password in Secret {secret_name}"
@@ -269,6 +272,14 @@ fn report(account: &Account<'_>, steps: &[UserStep]) {
                 ));
             }
             ui.status(&format!("user {user} deleted"));
+            for record in user_records::registry(&account.identity.metadata).custom {
+                if let Some(namespace) = record.namespace.filter(|_| record.user == *user) {
+                    let delete = format!("kubectl delete secret {} -n {namespace}", record.name);
+                    ui.hint(&format!(
+                        "to delete its Secret in another namespace: {delete}"
+                    ));
+                }
+            }
             if account.ensemble.security.tls.is_on() {
                 ui.warning(&format!("a client certificate of user {user} stays valid: it matches no existing ACL, but can open a session until the client CA is replaced and the old one is dropped"));
             }

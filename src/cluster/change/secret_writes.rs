@@ -20,10 +20,10 @@ use crate::cluster::change::delete::owned_object;
 use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::intent::labels;
 use crate::manifest::credential_secrets::NEXT_PASSWORD;
 use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
-use crate::manifest::identity_secret;
 use crate::manifest::user_records;
 use crate::manifest::user_records::DELETED_USERS;
 use crate::manifest::user_records::DELETING_USERS;
@@ -39,10 +39,20 @@ impl Cluster {
         existing: Option<&Secret>,
         desired: &Secret,
     ) -> Result<Secret, Fault> {
+        self.send_secret(existing, desired, false).await
+    }
+
+    /// Like `write_secret`. In a dry run, the API server only validates the write.
+    pub(crate) async fn send_secret(
+        &self,
+        existing: Option<&Secret>,
+        desired: &Secret,
+        dry_run: bool,
+    ) -> Result<Secret, Fault> {
         let Some(existing) = existing else {
             let params = PostParams {
+                dry_run,
                 field_manager: Some(labels::MANAGER.to_owned()),
-                ..PostParams::default()
             };
             return Ok(self.api().create(&params, desired).await?);
         };
@@ -63,7 +73,7 @@ impl Cluster {
                 patch["metadata"]["annotations"][key] = value.as_str().into();
             }
         }
-        self.patch_secret(existing, patch).await
+        self.send_secret_patch(existing, patch, dry_run).await
     }
 
     /// Annotates a Secret with a change's id, so that a delayed write of a preempted command
@@ -92,16 +102,25 @@ impl Cluster {
         name: &EnsembleName,
         edit: impl Fn(&mut BTreeSet<String>),
     ) -> Result<(), Fault> {
+        self.edit_registry(name, |it| edit(&mut it.names)).await
+    }
+
+    pub(crate) async fn edit_registry(
+        &self,
+        name: &EnsembleName,
+        edit: impl Fn(&mut SecretRegistry),
+    ) -> Result<(), Fault> {
         let mut attempts = 0;
         loop {
             let identity: Secret = self.api().get(&name.identity()).await?;
-            let mut names = identity_secret::registered(&identity);
-            edit(&mut names);
-            if names == identity_secret::registered(&identity) {
+            let mut registry = user_records::registry(&identity.metadata);
+            edit(&mut registry);
+            let changes = user_records::registry_changes(&identity.metadata, &registry);
+            if changes.is_empty() {
                 return Ok(());
             }
             attempts += 1;
-            let patch = json!({"metadata": {"annotations": {labels::SECRETS: Vec::from_iter(names).join(",")}}});
+            let patch = json!({"metadata": {"annotations": changes}});
             match self.patch_secret(&identity, patch).await {
                 Err(fault) if fault.is_conflict() && attempts < ATTEMPTS => {}
                 result => return result.map(drop),
@@ -118,17 +137,20 @@ impl Cluster {
         is_listed: bool,
     ) -> Result<(), Fault> {
         let joined = |names: BTreeSet<String>| Value::from(Vec::from_iter(names).join(","));
-        let (mut names, mut annotations) = (identity_secret::registered(identity), json!({}));
+        let (mut registry, mut annotations) =
+            (user_records::registry(&identity.metadata), json!({}));
         if is_listed {
-            names.insert(name.user_secret(user));
+            registry.names.insert(name.user_secret(user));
         } else {
-            names.remove(&name.user_secret(user));
-            names.remove(&name.client_certificate_secret(user));
+            registry.names.remove(&name.user_secret(user));
+            registry.remove_clients(name, user);
             let mut deleted = user_records::deleted_users(identity);
             deleted.insert(user.to_owned());
             annotations[DELETED_USERS] = joined(deleted);
         }
-        annotations[labels::SECRETS] = joined(names);
+        for (key, list) in user_records::registry_changes(&identity.metadata, &registry) {
+            annotations[key] = list.into();
+        }
         let mut deleting = user_records::deleting_users(identity);
         if deleting.remove(user) {
             annotations[DELETING_USERS] = joined(deleting);
@@ -189,11 +211,24 @@ impl Cluster {
         Ok(())
     }
 
-    async fn patch_secret(&self, existing: &Secret, mut patch: Value) -> Result<Secret, Fault> {
+    async fn patch_secret(&self, existing: &Secret, patch: Value) -> Result<Secret, Fault> {
+        self.send_secret_patch(existing, patch, false).await
+    }
+
+    async fn send_secret_patch(
+        &self,
+        existing: &Secret,
+        mut patch: Value,
+        dry_run: bool,
+    ) -> Result<Secret, Fault> {
+        let params = PatchParams {
+            dry_run,
+            ..patch_params()
+        };
         patch["metadata"]["resourceVersion"] = existing.resource_version().into();
         Ok(self
             .api()
-            .patch(&existing.name_any(), &patch_params(), &Patch::Merge(patch))
+            .patch(&existing.name_any(), &params, &Patch::Merge(patch))
             .await?)
     }
 }

@@ -1,7 +1,6 @@
 //! Reads the Secrets that `tls client --secret` wrote.
 
 use std::collections::BTreeMap;
-use std::collections::BTreeSet;
 
 use futures::StreamExt as _;
 use k8s_openapi::api::core::v1::Secret;
@@ -9,51 +8,99 @@ use kube::Api;
 use kube::ResourceExt as _;
 
 use crate::cluster::Cluster;
+use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::certificate::client_record::ClientRecord;
+use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::certificate::client_secret::ClientSecret;
 use crate::ensemble::certificate::client_secret::ClientSecrets;
 use crate::ensemble::certificate::client_secret::WITHOUT_USER;
+use crate::ensemble::observed::tls_client_credentials::Tls;
+use crate::manifest::client_secret;
 use crate::manifest::credential_secrets;
-use crate::observation::object_facts;
+use crate::manifest::user_records;
 
 const CONCURRENCY: usize = 8;
 
 impl Cluster {
+    pub(crate) async fn secret_registry(
+        &self,
+        ensemble: &EnsembleName,
+    ) -> Result<SecretRegistry, Fault> {
+        let identity: Option<Secret> = self.get(&ensemble.identity()).await?;
+        Ok(user_records::registry(
+            &identity.unwrap_or_default().metadata,
+        ))
+    }
+
+    /// Returns a handle for the namespace of a client Secret.
+    pub(crate) fn for_client(&self, record: &ClientRecord) -> Self {
+        let namespace = record.namespace.as_ref().unwrap_or(&self.namespace).clone();
+        Self {
+            namespace,
+            ..self.clone()
+        }
+    }
+
+    /// Returns a user's certificate and key from the Secret with the default name, or else from
+    /// the readable one that expires last.
+    pub(crate) async fn client_key_pair(&self, ensemble: &EnsembleName, user: &str) -> Option<Tls> {
+        if let Ok(Some(secret)) = self.get(&ensemble.client_certificate_secret(user)).await
+            && !client_secret::is_from_another(&secret, &self.namespace, ensemble)
+        {
+            return Some(credential_secrets::key_pair(&secret));
+        }
+        let mut registry = self.secret_registry(ensemble).await.ok()?;
+        registry.names.clear();
+        registry.custom.retain(|it| it.user == user);
+        let (clients, objects) = self
+            .client_secrets(&self.namespace, ensemble, Some(&registry))
+            .await;
+        let expiry = |it: &&ClientSecret| it.contents.certificate().map(|it| it.not_after);
+        let latest = clients.found.iter().max_by_key(expiry)?;
+        objects.get(&latest.name).map(credential_secrets::key_pair)
+    }
+
     /// Returns the public contents, and the objects by name. `registered` has the names that the
     /// identity records, unless it could not be read.
     pub(crate) async fn client_secrets(
         &self,
         namespace: &str,
         ensemble: &EnsembleName,
-        registered: Option<&BTreeSet<String>>,
+        registered: Option<&SecretRegistry>,
     ) -> (ClientSecrets, BTreeMap<String, Secret>) {
         let (mut clients, mut objects) = (ClientSecrets::default(), BTreeMap::new());
         let Some(registered) = registered else {
             clients.unread.push(ensemble.identity());
             return (clients, objects);
         };
-        let api: &Api<Secret> = &Api::namespaced(self.client.clone(), namespace);
-        let prefix = ensemble.client_certificate_secret("");
         let requests: Vec<_> = registered
-            .iter()
-            .filter_map(|name| {
-                let user = name.strip_prefix(&prefix)?;
-                Some(async move { (name.clone(), user, api.get_opt(name).await) })
+            .clients(ensemble)
+            .into_iter()
+            .map(|record| async move {
+                let namespace = record.namespace.as_deref().unwrap_or(namespace);
+                let api: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
+                (api.get_opt(&record.name).await, record)
             })
             .collect();
         let mut responses = futures::stream::iter(requests).buffered(CONCURRENCY);
-        while let Some((name, user, response)) = responses.next().await {
+        while let Some((response, record)) = responses.next().await {
+            let (name, user) = (record.to_string(), record.user.as_str());
             match response {
-                Ok(Some(secret)) if object_facts::is_ours(&secret.metadata, ensemble) => {
-                    let needs_user = secret
-                        .annotations()
-                        .get(WITHOUT_USER)
-                        .is_none_or(|it| it != "true");
+                Ok(Some(secret))
+                    if client_secret::matches(&secret, namespace, ensemble, &record) =>
+                {
+                    let needs_user = record.namespace.is_none()
+                        && secret
+                            .annotations()
+                            .get(WITHOUT_USER)
+                            .is_none_or(|it| it != "true");
                     clients.found.push(ClientSecret {
                         name: name.clone(),
                         user: user.to_owned(),
                         contents: credential_secrets::certificates(&secret),
-                        is_orphan: needs_user && !registered.contains(&ensemble.user_secret(user)),
+                        is_orphan: needs_user
+                            && !registered.names.contains(&ensemble.user_secret(user)),
                     });
                     objects.insert(name, secret);
                 }

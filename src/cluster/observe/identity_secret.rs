@@ -1,7 +1,6 @@
 //! Observes the identity Secret. The Role for `status` does not cover it, so it may be unknown.
 
 use std::collections::BTreeMap;
-use std::collections::BTreeSet;
 
 use futures::StreamExt as _;
 use futures::stream;
@@ -13,15 +12,16 @@ use crate::cluster::Cluster;
 use crate::cluster::observe::lists::Scope;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::identity::Identity;
 use crate::manifest::identity_secret::DIGEST;
 use crate::manifest::identity_secret::ENSEMBLE;
 use crate::manifest::identity_secret::PASSWORD;
-use crate::manifest::identity_secret::registered_in;
 use crate::observation::object_facts;
 use crate::observation::object_facts::externally_edited_fields::editor;
+use crate::manifest::user_records::registry;
 
 /// The maximum number of ensembles queried concurrently.
 const CONCURRENCY: usize = 16;
@@ -33,7 +33,7 @@ pub(crate) struct UneditedIdentities(BTreeMap<(String, String), FetchedIdentity>
 #[derive(Clone)]
 pub(crate) struct FetchedIdentity {
     identity: Fact<Option<Identity>>,
-    registered: Option<BTreeSet<String>>,
+    registered: Option<SecretRegistry>,
 }
 
 impl FetchedIdentity {
@@ -50,7 +50,7 @@ impl Cluster {
         let secrets: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
         let found = secrets.get_metadata_opt(&name.identity()).await;
         let existing = found.as_ref().ok().and_then(Option::as_ref);
-        let registered = existing.map(|it| registered_in(&it.metadata));
+        let registered = existing.map(|it| registry(&it.metadata));
         let found = match found {
             Ok(Some(it)) if editor(&it.metadata).is_some() => {
                 let whole = secrets.get_opt(&name.identity()).await;
@@ -116,7 +116,7 @@ impl Cluster {
 fn unedited_entry(metadata: ObjectMeta) -> Option<((String, String), FetchedIdentity)> {
     let identity = editor(&metadata).is_none().then(|| FetchedIdentity {
         identity: Fact::Known(Some(unedited_identity(&metadata))),
-        registered: Some(registered_in(&metadata)),
+        registered: Some(registry(&metadata)),
     })?;
     Some(((metadata.namespace?, metadata.name?), identity))
 }

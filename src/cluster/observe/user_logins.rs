@@ -61,7 +61,7 @@ impl Cluster {
         let registered = seen
             .extension()
             .and_then(|it| it.registered_secrets.as_ref());
-        let registered = registered.into_iter().flatten();
+        let registered = registered.into_iter().flat_map(|it| &it.names);
         let mut names: BTreeSet<String> = registered
             .filter_map(|it| seen.name.user_of_secret(it))
             .collect();

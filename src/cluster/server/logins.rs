@@ -7,8 +7,6 @@ use secrecy::SecretString;
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::certificate::CHAIN_KEY;
-use crate::ensemble::certificate::PRIVATE_KEY;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
@@ -138,7 +136,6 @@ impl Cluster {
         let secret: Secret = Api::namespaced(self.client.clone(), namespace)
             .get(name)
             .await?;
-        let parts = [CHAIN_KEY, PRIVATE_KEY].map(|key| credential_secrets::bytes(&secret, key));
-        Ok(Tls(parts.join(&b'\n').into()))
+        Ok(credential_secrets::key_pair(&secret))
     }
 }

@@ -1,6 +1,7 @@
 //! The Secrets that `tls client --secret` wrote, and whether their holders can connect.
 
 use crate::ensemble::EnsembleName;
+use crate::ensemble::certificate::client_record::ClientRecord;
 use crate::ensemble::certificate::tls_secret::TlsSecret;
 use crate::ensemble::certificate::verification::Purpose;
 use crate::ensemble::certificate::verification::Rejection;
@@ -16,6 +17,7 @@ pub(crate) const MAX_DAYS: u32 = 3650;
 
 #[derive(Clone, Debug)]
 pub(crate) struct ClientSecret {
+    /// `NAME`, or `NAMESPACE/NAME` outside the ensemble's namespace.
     pub(crate) name: String,
     pub(crate) user: String,
     pub(crate) contents: TlsSecret,
@@ -32,6 +34,10 @@ pub(crate) struct ClientSecrets {
 }
 
 impl ClientSecret {
+    pub(crate) fn record(&self) -> ClientRecord {
+        ClientRecord::new(&self.user, &self.name)
+    }
+
     /// Completes "Secret NAME …" if servers that trust these CAs reject its certificate.
     pub(crate) fn login_problem(
         &self,
@@ -102,7 +108,7 @@ impl ClientSecret {
 
     /// The command that writes the Secret again.
     pub(crate) fn renewal(&self, ensemble: &EnsembleName) -> String {
-        let command = format!("kubectl zk tls client {ensemble} {} --secret", self.user);
+        let command = format!("kubectl zk {}", self.record().command(ensemble));
         match self.days() {
             DEFAULT_DAYS => command,
             days => format!("{command} --days {days}"),

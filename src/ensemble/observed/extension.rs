@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use crate::ensemble::ServerId;
+use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::data_comparison::Comparison;
@@ -23,7 +24,7 @@ use crate::ensemble::observed::user_logins::UserLogin;
 pub struct ObservedExtension {
     pub(crate) security: Option<SecurityState>,
     /// The other Secrets that the identity records, if it could be read.
-    pub(crate) registered_secrets: Option<BTreeSet<String>>,
+    pub(crate) registered_secrets: Option<SecretRegistry>,
     /// The users by name, including the plugin's own.
     pub(crate) users: BTreeMap<String, UserLogin>,
     /// The SASL users of each pod template. Observed only if the ensemble has SASL.

@@ -9,6 +9,7 @@ use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::ensemble::observed::tls_client_credentials::Tls;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::manifest::credential_secrets;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::workflow::security::certificate_checks;
 
@@ -94,8 +95,8 @@ impl StoredTls {
         needs_certificate: bool,
     ) -> Result<(), Error> {
         let (cluster, login) = (context.cluster, args.security.login.as_ref());
-        let registered = cluster.registered_secrets(&args.name).await.ok();
-        let (clients, _) = cluster
+        let registered = cluster.secret_registry(&args.name).await.ok();
+        let (clients, objects) = cluster
             .client_secrets(&cluster.namespace, &args.name, registered.as_ref())
             .await;
         if let Some(why) = clients.unknown_reason() {
@@ -128,7 +129,7 @@ impl StoredTls {
             if login.is_some() {
                 self.trusted = Some(client.contents.trusted.clone());
                 if needs_certificate {
-                    self.identity = Some(cluster.key_pair(&cluster.namespace, &client.name).await?);
+                    self.identity = objects.get(&client.name).map(credential_secrets::key_pair);
                 }
             }
         }

@@ -12,11 +12,15 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::CHAIN_KEY;
 use crate::ensemble::certificate::Certificate;
+use crate::ensemble::certificate::client_record::ClientRecord;
 use crate::ensemble::certificate::date;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
 use crate::flags::security::user_name;
 use crate::flags::value_parsers;
+use crate::manifest::client_secret;
+use crate::ui::format::serialize;
 use crate::workflow::security::certificate_checks;
 use crate::workflow::security::client_files::ClientFiles;
 use crate::workflow::security::client_files::require_authority;
@@ -26,25 +30,47 @@ use crate::zookeeper::acl_edit::x509_id;
 /// Issue a client certificate, for the ACL identity x509:CN=USER
 ///
 /// Writes ca.crt, tls.crt and tls.key, and for Java clients tls-combined.pem, which has the key and
-/// the certificate. Run it again to renew them; `tls rotate` also renews the Secret.
+/// the certificate. Run it again to renew them; `tls rotate` also renews the Secrets in the
+/// ensemble's namespace.
 #[derive(Args, Debug)]
-#[command(group(clap::ArgGroup::new("destination").args(["directory", "secret"]).required(true)))]
+#[command(group(clap::ArgGroup::new("destination").args(["directory", "secret", "secret_name", "secret_namespace", "print_secret"]).required(true).multiple(true)))]
 pub(super) struct ClientArgs {
     /// Name of the ensemble
-    #[arg(value_parser = value_parsers::ensemble)]
+    #[arg(value_parser = value_parsers::ensemble_or_member)]
     pub(super) name: EnsembleName,
     /// Name of the client, which becomes the certificate's common name
     #[arg(value_name = "USER", value_parser = user_name)]
     login: String,
     /// Directory to write the files to
     #[arg(short = 'o', long = "output", value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
+    #[arg(conflicts_with_all = ["secret", "secret_name", "secret_namespace", "print_secret"])]
     directory: Option<PathBuf>,
     /// Store the files in the Secret NAME-tls-USER
     #[arg(long)]
     secret: bool,
+    /// Name of the Secret, instead of NAME-tls-USER
+    #[arg(long, value_name = "SECRET", value_parser = value_parsers::object_name)]
+    secret_name: Option<String>,
+    /// Namespace of the Secret. Outside the ensemble's, no other command renews or deletes it
+    #[arg(long, value_name = "NAMESPACE", value_parser = namespace)]
+    secret_namespace: Option<String>,
+    /// Print the Secret as YAML, with its private key, instead of storing it
+    #[arg(long, conflicts_with = "secret")]
+    print_secret: bool,
     /// Number of days for which the certificate is valid
     #[arg(long, default_value = "365", value_name = "N", value_parser = clap::value_parser!(u32).range(1..=3650))]
     days: u32,
+    /// Only check the destination, and neither write nor print a key
+    #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
+    dry_run: DryRun,
+}
+
+/// Unlike for `--namespace`, an empty value is an error, so that an unset variable misplaces no key.
+fn namespace(text: &str) -> Result<String, &'static str> {
+    if text.is_empty() {
+        return Err("expected the name of a namespace");
+    }
+    value_parsers::namespace(text)
 }
 
 pub(super) async fn run(
@@ -64,27 +90,73 @@ pub(super) async fn run(
         }
     }
     let files = &ClientFiles::issue(&authority, user, args.days, stored.client_trust())?;
+    let is_real = args.dry_run == DryRun::None;
+    let record = ClientRecord {
+        user: user.clone(),
+        // A manifest names the namespace whenever the user did.
+        namespace: args
+            .secret_namespace
+            .clone()
+            .filter(|it| args.print_secret || *it != cluster.namespace),
+        name: args
+            .secret_name
+            .clone()
+            .unwrap_or_else(|| ensemble.name.client_certificate_secret(user)),
+    };
+    require_unreserved(ensemble, &cluster.namespace, &record)?;
     let place = if let Some(directory) = &args.directory {
-        write_directory(directory, user, files.by_name())?;
+        check_directory(directory, user, files.by_name())?;
+        if is_real {
+            write_directory(directory, files.by_name()).map_err(|it| write_error(directory, it))?;
+        } else {
+            try_directory(directory).map_err(|it| write_error(directory, it))?;
+        }
         directory.display().to_string()
+    } else if args.print_secret {
+        if is_real {
+            let secret = client_secret::exported(ensemble, &cluster.namespace, &record);
+            context
+                .ui
+                .data(&serialize::yaml(&files.stored_in(&secret))?)?;
+        }
+        "standard output".to_owned()
     } else {
-        format!(
-            "Secret {}",
-            write_secret(context, ensemble, user, files).await?
-        )
+        write_secret(context, ensemble, &record, files, args.dry_run).await?;
+        format!("Secret {record}")
     };
     for certificate in Certificate::all_from_pem(files.certificate.as_bytes()) {
         context.ui.status(&format!(
-            "wrote the certificate of x509:{} to {place}; it expires on {}",
+            "{} the certificate of x509:{} to {place}; it expires on {}{}",
+            if is_real { "wrote" } else { "would write" },
             certificate.subject,
-            date(certificate.not_after)
+            date(certificate.not_after),
+            args.dry_run.suffix()
         ));
+    }
+    if is_real && (args.print_secret || record.namespace.is_some()) {
+        context
+            .ui
+            .hint("no other command renews this Secret: run the same command again before then");
     }
     Ok(())
 }
 
-/// Replaces only an earlier certificate of the same user. Every file is readable by its owner alone.
-fn write_directory(directory: &Path, user: &str, files: [(&str, &str); 4]) -> Result<(), Error> {
+fn require_unreserved(ensemble: &Ensemble, home: &str, record: &ClientRecord) -> Result<(), Error> {
+    let (name, secret) = (&ensemble.name, &record.name);
+    if record.namespace.as_ref().is_none_or(|it| it == home)
+        && *secret != name.client_certificate_secret(&record.user)
+        && client_secret::is_reserved(ensemble, secret)
+    {
+        let text = format!("ensemble {name} reserves the name {secret} for another Secret");
+        return Err(Error::new(Kind::Usage, text).hint(format!(
+            "choose a --secret-name that does not start with {name}-"
+        )));
+    }
+    Ok(())
+}
+
+/// Only an earlier certificate of the same user may be replaced.
+fn check_directory(directory: &Path, user: &str, files: [(&str, &str); 4]) -> Result<(), Error> {
     output_path_checks::check_local(directory)?;
     let earlier =
         Certificate::all_from_pem(&std::fs::read(directory.join(CHAIN_KEY)).unwrap_or_default());
@@ -102,25 +174,35 @@ fn write_directory(directory: &Path, user: &str, files: [(&str, &str); 4]) -> Re
         );
         return Err(Error::new(Kind::Refused, text).hint("choose another directory"));
     }
-    let write = || -> std::io::Result<()> {
-        std::fs::create_dir_all(directory)?;
-        let mut complete: Vec<(tempfile::NamedTempFile, &str)> = Vec::new();
-        for (name, text) in files {
-            let mut file = tempfile::NamedTempFile::new_in(directory)?;
-            file.write_all(text.as_bytes())?;
-            complete.push((file, name));
-        }
-        complete.into_iter().try_for_each(|(file, name)| {
-            file.persist(directory.join(name))
-                .map(drop)
-                .map_err(Into::into)
-        })
-    };
-    write().map_err(|why| {
-        Error::new(
-            Kind::Usage,
-            format!("cannot write to {}", directory.display()),
-        )
-        .caused_by(why)
+    Ok(())
+}
+
+/// Tests with a nameless file whether the directory can be created and written to.
+fn try_directory(directory: &Path) -> std::io::Result<()> {
+    let existing = directory.ancestors().find(|it| it.exists());
+    tempfile::tempfile_in(existing.unwrap_or(Path::new("."))).map(drop)
+}
+
+/// Every file is readable by its owner alone.
+fn write_directory(directory: &Path, files: [(&str, &str); 4]) -> std::io::Result<()> {
+    std::fs::create_dir_all(directory)?;
+    let mut complete: Vec<(tempfile::NamedTempFile, &str)> = Vec::new();
+    for (name, text) in files {
+        let mut file = tempfile::NamedTempFile::new_in(directory)?;
+        file.write_all(text.as_bytes())?;
+        complete.push((file, name));
+    }
+    complete.into_iter().try_for_each(|(file, name)| {
+        file.persist(directory.join(name))
+            .map(drop)
+            .map_err(Into::into)
     })
+}
+
+fn write_error(directory: &Path, why: std::io::Error) -> Error {
+    Error::new(
+        Kind::Usage,
+        format!("cannot write to {}", directory.display()),
+    )
+    .caused_by(why)
 }

@@ -21,6 +21,8 @@ pub(super) struct ClientRenewal<'a> {
     context: &'a Context<'a>,
     ensemble: &'a Ensemble,
     due: Vec<ClientSecret>,
+    /// Those in other namespaces, which only `tls client` writes.
+    exported: Vec<ClientSecret>,
     objects: BTreeMap<String, Secret>,
 }
 
@@ -33,7 +35,7 @@ impl<'a> ClientRenewal<'a> {
         after: &StoredCertificates,
     ) -> Result<Self, Error> {
         let (cluster, name, ui) = (context.cluster, &ensemble.name, context.ui);
-        let registered = match cluster.registered_secrets(name).await {
+        let registered = match cluster.secret_registry(name).await {
             Err(fault) if fault.is_forbidden() => None,
             other => Some(other?),
         };
@@ -48,11 +50,9 @@ impl<'a> ClientRenewal<'a> {
         let mut due = clients.found;
         if rotation == Rotation::DropOldCa {
             due.retain(|it| after.client_problem(it, cluster.api_time()).is_some());
-            for ClientSecret {
-                name, is_orphan, ..
-            } in &due
-            {
-                let then = if *is_orphan {
+            for client in &due {
+                let name = &client.name;
+                let then = if client.is_orphan || is_exported(client) {
                     ""
                 } else {
                     ": it is renewed first, and its clients must then restart"
@@ -73,12 +73,25 @@ impl<'a> ClientRenewal<'a> {
             )));
             ui.hint(&context.in_namespace(&format!("otherwise: kubectl delete secret {secret}")));
         }
+        let exported = due.extract_if(.., |it| is_exported(it)).collect();
         Ok(Self {
             context,
             ensemble,
             due,
+            exported,
             objects,
         })
+    }
+
+    /// Prints the commands that renew the Secrets in other namespaces.
+    pub(super) fn print_exported(&self) {
+        for client in &self.exported {
+            self.context.ui.hint(&self.context.in_namespace(&format!(
+                "Secret {} is in another namespace, so renew it yourself: {}",
+                client.name,
+                client.renewal(&self.ensemble.name)
+            )));
+        }
     }
 
     pub(super) fn steps(&self) -> Vec<ClientStep> {
@@ -130,4 +143,8 @@ fn step(client: &ClientSecret) -> ClientStep {
     ClientStep::RenewClientSecret {
         secret: client.name.clone(),
     }
+}
+
+fn is_exported(client: &ClientSecret) -> bool {
+    client.record().namespace.is_some()
 }

@@ -78,6 +78,9 @@ pub(super) async fn run(
         ui.warning("the client CA has expired or is lost, and is replaced: every client needs new files from `tls client`, and a restart");
     }
     let mut clients = Box::pin(ClientRenewal::plan(context, ensemble, rotation, &after)).await?;
+    if args.drop_old_ca {
+        clients.print_exported();
+    }
     let is_dry_run = args.steps.dry_run != DryRun::None;
     let drops_ca = planned
         .iter()
@@ -112,7 +115,11 @@ pub(super) async fn run(
         );
         steps.extend(clients.run().await?.into_iter().map(StepView::from));
     }
-    report(context, seen, ensemble, args, &after, steps)
+    let result = report(context, seen, ensemble, args, &after, steps);
+    if !args.drop_old_ca {
+        clients.print_exported();
+    }
+    result
 }
 
 fn replaces_every_client_ca(before: &StoredCertificates, after: &StoredCertificates) -> bool {

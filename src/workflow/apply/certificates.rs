@@ -12,6 +12,8 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::certificate::DAY_SECONDS;
 use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::certificate::client_record::ClientRecord;
+use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::certificate::client_secret::ClientSecret;
 use crate::ensemble::certificate::date;
 use crate::ensemble::declaration::Action;
@@ -22,6 +24,7 @@ use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::observation::object_facts;
+use crate::flags::dry_run::DryRun;
 use crate::plan::certificates::Rotation;
 use crate::workflow::security::certificate_rotation::CertificateRun;
 use crate::workflow::security::certificate_rotation::simulate;
@@ -36,7 +39,7 @@ const CA_WARNING_SECONDS: i64 = 180 * DAY_SECONDS;
 
 /// A client certificate to issue.
 struct Issuance<'a> {
-    user: &'a str,
+    record: ClientRecord,
     days: u32,
     replaces: Option<&'a ClientSecret>,
     action: Action,
@@ -65,9 +68,9 @@ pub(crate) async fn changes(
     if !has_tls && dropped.is_empty() {
         return Ok(Vec::new());
     }
-    let registered = cluster.registered_secrets(name).await?;
+    let mut registered = cluster.secret_registry(name).await?;
     let mut all: Vec<Change> = dropped
-        .intersection(&registered)
+        .intersection(&registered.names)
         .map(|it| change(Action::Delete, it, "copies stay valid until they expire"))
         .collect();
     if !has_tls {
@@ -99,17 +102,20 @@ pub(crate) async fn changes(
             }));
         }
     }
-    let (clients, _) = read_clients(context, name, &(&registered - &dropped)).await?;
+    registered.names.retain(|it| !dropped.contains(it));
+    let (clients, _) = read_clients(context, name, registered).await?;
     warn_of_orphans(
         context,
-        clients.iter().filter(|it| !declared.contains_key(&it.user)),
+        name,
+        clients
+            .iter()
+            .filter(|it| declared_days(name, declared, it).is_none()),
     );
-    for it in issuances(declared, &clients, &stored, cluster.api_time()) {
-        let secret = name.client_certificate_secret(it.user);
+    for it in issuances(name, declared, &clients, &stored, cluster.api_time()) {
         if it.replaces.is_none() {
-            existing_secret(context, ensemble, &secret).await?;
+            existing_secret(context, ensemble, &it.record).await?;
         }
-        all.push(change(it.action, &secret, &it.reason));
+        all.push(change(it.action, &it.record.name, &it.reason));
     }
     Ok(all)
 }
@@ -167,13 +173,22 @@ pub(crate) async fn current(
     if !seen.ensemble().is_some_and(|it| it.security.tls.is_on()) {
         return Ok(BTreeMap::new());
     }
-    let registered = context.cluster.registered_secrets(&seen.name).await?;
-    let (clients, _) = read_clients(context, &seen.name, &registered).await?;
+    let mut registered = context.cluster.secret_registry(&seen.name).await?;
+    for record in std::mem::take(&mut registered.custom) {
+        context.ui.warning(&format!(
+            "Secret {record} is left out, because a file cannot name or place a client's Secret"
+        ));
+    }
+    let (clients, _) = read_clients(context, &seen.name, registered).await?;
     let is_declared = |client: &ClientSecret| {
         seen.applied_record()
             .is_some_and(|it| it.client_certificates.contains(&client.user))
     };
-    warn_of_orphans(context, clients.iter().filter(|it| !is_declared(it)));
+    warn_of_orphans(
+        context,
+        &seen.name,
+        clients.iter().filter(|it| !is_declared(it)),
+    );
     Ok(clients
         .iter()
         .filter(|it| !it.is_orphan || is_declared(it))
@@ -189,15 +204,17 @@ fn change(action: Action, secret: &str, detail: &str) -> Change {
     }
 }
 
-/// Fails unless every client Secret can be read, because an unread one would look missing.
+/// Reads the client Secrets of the ensemble's namespace. Fails unless all can be read, because an
+/// unread one would look missing.
 async fn read_clients(
     context: &Context<'_>,
     name: &EnsembleName,
-    registered: &BTreeSet<String>,
+    mut registered: SecretRegistry,
 ) -> Result<(Vec<ClientSecret>, BTreeMap<String, Secret>), Error> {
+    registered.custom.retain(|it| it.namespace.is_none());
     let cluster = context.cluster;
     let (clients, objects) =
-        Box::pin(cluster.client_secrets(&cluster.namespace, name, Some(registered))).await;
+        Box::pin(cluster.client_secrets(&cluster.namespace, name, Some(&registered))).await;
     match clients.unknown_reason() {
         Some(why) => Err(Error::new(Kind::Cluster, why)
             .hint("client certificates need a Role from `kubectl zk rbac` without --ensemble")),
@@ -205,18 +222,30 @@ async fn read_clients(
     }
 }
 
+/// A file declares only the Secrets with the default name.
+fn declared_days(
+    name: &EnsembleName,
+    declared: &BTreeMap<String, u32>,
+    client: &ClientSecret,
+) -> Option<u32> {
+    let days = declared.get(&client.user).copied();
+    days.filter(|_| client.record().is_default(name))
+}
+
 /// Chooses the client certificates to issue. Those of `tls client --secret` are renewed too.
 fn issuances<'a>(
-    declared: &'a BTreeMap<String, u32>,
+    name: &EnsembleName,
+    declared: &BTreeMap<String, u32>,
     clients: &'a [ClientSecret],
     stored: &StoredCertificates,
     now: i64,
 ) -> Vec<Issuance<'a>> {
     let missing = declared
         .iter()
-        .filter(|(user, _)| clients.iter().all(|it| it.user != **user))
-        .map(|(user, &days)| Issuance {
-            user,
+        .map(|(user, &days)| (ClientRecord::default_for(name, user), days))
+        .filter(|(record, _)| clients.iter().all(|it| it.name != record.name))
+        .map(|(record, days)| Issuance {
+            record,
             days,
             replaces: None,
             action: Action::Create,
@@ -224,10 +253,8 @@ fn issuances<'a>(
         });
     let outdated = clients.iter().filter_map(|client| {
         let ca = stored.client.ca.as_ref()?.certificate()?;
-        let days = declared
-            .get(&client.user)
-            .copied()
-            .or((!client.is_orphan).then(|| client.days()))?;
+        let days =
+            declared_days(name, declared, client).or((!client.is_orphan).then(|| client.days()))?;
         let (action, reason) = if let Some(problem) = stored.client_problem(client, now) {
             (Action::Renew, format!("it {problem}"))
         } else if client.lasts(days, ca) {
@@ -243,7 +270,7 @@ fn issuances<'a>(
             (Action::Update, format!("days: {} -> {days}", client.days()))
         };
         Some(Issuance {
-            user: &client.user,
+            record: client.record(),
             days,
             replaces: Some(client),
             action,
@@ -259,12 +286,18 @@ async fn issue_clients(
     secrets: &TlsSecrets,
 ) -> Result<(), Error> {
     let (cluster, ensemble) = (context.cluster, &declaration.ensemble);
-    let registered = cluster.registered_secrets(&ensemble.name).await?;
-    let (clients, objects) = read_clients(context, &ensemble.name, &registered).await?;
+    let registered = cluster.secret_registry(&ensemble.name).await?;
+    let (clients, objects) = read_clients(context, &ensemble.name, registered).await?;
     let (stored, now) = (secrets.certificates(ensemble), cluster.api_time());
-    for it in issuances(&declaration.client_certificates, &clients, &stored, now) {
+    for it in issuances(
+        &ensemble.name,
+        &declaration.client_certificates,
+        &clients,
+        &stored,
+        now,
+    ) {
         let authority = require_authority(context, secrets, ensemble)?;
-        let issue = |trusted| ClientFiles::issue(&authority, it.user, it.days, trusted);
+        let issue = |trusted| ClientFiles::issue(&authority, &it.record.user, it.days, trusted);
         if let Some(client) = it.replaces {
             // The write is conditional, so it cannot bring back the Secret of a user deleted meanwhile.
             let existing = &objects[&client.name];
@@ -272,8 +305,8 @@ async fn issue_clients(
             cluster.write_secret(Some(existing), &renewed).await?;
             context.ui.status(&format!("renewed the client certificate in Secret {}; its clients must load it before the old one expires", client.name));
         } else {
-            let name =
-                write_secret(context, ensemble, it.user, &issue(stored.client_trust())?).await?;
+            let (name, files) = (&it.record.name, issue(stored.client_trust())?);
+            write_secret(context, ensemble, &it.record, &files, DryRun::None).await?;
             context
                 .ui
                 .status(&format!("issued the client certificate in Secret {name}"));
@@ -308,12 +341,24 @@ fn unrenewable(stored: &StoredCertificates, now: i64) -> Option<TrustDomain> {
     })
 }
 
-fn warn_of_orphans<'a>(context: &Context<'_>, undeclared: impl Iterator<Item = &'a ClientSecret>) {
-    for ClientSecret { name, user, .. } in undeclared.filter(|it| it.is_orphan) {
+fn warn_of_orphans<'a>(
+    context: &Context<'_>,
+    ensemble: &EnsembleName,
+    undeclared: impl Iterator<Item = &'a ClientSecret>,
+) {
+    for client in undeclared.filter(|it| it.is_orphan) {
+        let ClientSecret { name, user, .. } = client;
+        let keep = if client.record().is_default(ensemble) {
+            format!("add {user} to spec.clientCertificates")
+        } else {
+            format!("run `{}`", context.in_namespace(&client.renewal(ensemble)))
+        };
         context.ui.warning(&format!(
             "Secret {name} is not renewed, because user {user} may have been deleted"
         ));
-        context.ui.hint(&context.in_namespace(&format!("if a client needs it, add {user} to spec.clientCertificates; otherwise: kubectl delete secret {name}")));
+        context.ui.hint(&context.in_namespace(&format!(
+            "if a client needs it, {keep}; otherwise: kubectl delete secret {name}"
+        )));
     }
 }
 

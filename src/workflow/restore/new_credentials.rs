@@ -10,11 +10,13 @@ use crate::engine::id_generation::new_password;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::certificate::client_record::ClientRecord;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::security::SUPERUSER;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::manifest::client_secret;
 use crate::manifest::credential_secrets;
 use crate::manifest::credential_secrets::password_revision;
 use crate::manifest::identity_secret;
@@ -82,13 +84,24 @@ impl NewCredentials {
             .filter(|it| is_user_name(&name, it) && !deleted.contains(*it));
         let possible: BTreeSet<String> = possible.cloned().collect();
 
+        let renamed: Vec<_> = saved
+            .renamed_client_certificates
+            .values()
+            .filter_map(|it| Some((client_secret::record_of(it)?, it)))
+            .filter(|(it, _)| is_user_name(&name, &it.user) && !deleted.contains(&it.user))
+            .collect();
+        let mut names = secret_names(ensemble, &possible);
+        names.extend(renamed.iter().map(|it| it.0.name.clone()));
+
         let (mut existing, mut forbidden) = (BTreeMap::new(), BTreeSet::new());
-        for secret in secret_names(ensemble, &possible) {
+        for secret in names {
             let found = cluster.secret_if_allowed(&secret, &mut forbidden).await?;
             existing.extend(found.map(|it| (secret, it)));
         }
         let candidates = Candidates {
             ensemble,
+            namespace: &cluster.namespace,
+            renamed: &renamed,
             existing: &existing,
             saved,
             users: &possible,
@@ -234,6 +247,12 @@ impl NewCredentials {
         IdentityRecords {
             secrets: absent.chain(self.chosen.by_name.keys().cloned()).collect(),
             deleted_users: deleted.cloned().collect(),
+            client_entries: self
+                .chosen
+                .renamed
+                .iter()
+                .map(ClientRecord::entry)
+                .collect(),
         }
     }
 
@@ -359,14 +378,21 @@ impl NewCredentials {
                 notes.hint("to issue both", &format!("tls client {name} USER --secret"));
             }
         }
-        for user in &self.chosen.untrusted {
+        for record in &self.chosen.displaced {
+            ui.warning(&format!(
+                "Secret {record} is not restored, because its name is taken"
+            ));
+            notes.hint(
+                "to issue another",
+                &format!("tls client {name} {} --secret-name SECRET", record.user),
+            );
+        }
+        for record in &self.chosen.untrusted {
+            let user = &record.user;
             ui.warning(&format!(
                 "the certificate of {user} is from another CA, and is locked out"
             ));
-            notes.hint(
-                "to replace it",
-                &format!("tls client {name} {user} --secret"),
-            );
+            notes.hint("to replace it", &record.command(name));
         }
         is_lost
     }

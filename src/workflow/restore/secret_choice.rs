@@ -10,8 +10,10 @@ use crate::backup::saved_secrets::SavedSecrets;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::certificate::client_record::ClientRecord;
 use crate::ensemble::intent::labels;
 use crate::ensemble::security::SUPERUSER;
+use crate::manifest::client_secret;
 use crate::manifest::credential_secrets;
 use crate::manifest::credential_secrets::USERNAME;
 use crate::manifest::identity_secret::DIGEST;
@@ -36,12 +38,19 @@ pub(super) struct Unusable {
 #[derive(Default)]
 pub(super) struct ChosenSecrets {
     pub(super) by_name: BTreeMap<String, (Origin, Secret)>,
-    /// The users whose certificate is from a CA that the ensemble does not get.
-    pub(super) untrusted: Vec<String>,
+    /// The client Secrets whose certificate is from a CA that the ensemble does not get.
+    pub(super) untrusted: Vec<ClientRecord>,
+    /// The chosen client Secrets that have a custom name.
+    pub(super) renamed: Vec<ClientRecord>,
+    /// The backup's client Secrets whose name belongs to another Secret here.
+    pub(super) displaced: Vec<ClientRecord>,
 }
 
 pub(super) struct Candidates<'a> {
     pub(super) ensemble: &'a Ensemble,
+    pub(super) namespace: &'a str,
+    /// The backup's renamed client Secrets, without those of deleted users.
+    pub(super) renamed: &'a [(ClientRecord, &'a Secret)],
     pub(super) existing: &'a BTreeMap<String, Secret>,
     pub(super) saved: &'a SavedSecrets,
     /// The names that may have a password or a certificate.
@@ -107,14 +116,34 @@ impl Candidates<'_> {
         let trusted = ca.map_or_else(Vec::new, |it| {
             credential_secrets::ca_certificates(&it.1).trusted
         });
+        let is_trusted =
+            |it: &Secret| credential_secrets::certificates(it).is_issued_by_any(&trusted);
         for user in self.users {
-            let secret = name.client_certificate_secret(user);
-            match self.pick(&secret, self.saved.client_certificates.get(user)) {
-                Some(it) if credential_secrets::certificates(&it.1).is_issued_by_any(&trusted) => {
-                    chosen.by_name.insert(secret, it);
+            let (record, saved) = (
+                ClientRecord::default_for(name, user),
+                self.saved.client_certificates.get(user),
+            );
+            match self.pick(&record.name, saved) {
+                Some(it) if client_secret::is_from_another(&it.1, self.namespace, name) => {
+                    chosen.displaced.extend(saved.map(|_| record));
                 }
-                Some(_) => chosen.untrusted.push(user.clone()),
+                Some(it) if is_trusted(&it.1) => drop(chosen.by_name.insert(record.name, it)),
+                Some(_) => chosen.untrusted.push(record),
                 None => {}
+            }
+        }
+        for (record, saved) in self.renamed {
+            let is_own = |it: &(Origin, Secret)| {
+                !client_secret::is_reserved(self.ensemble, &record.name)
+                    && client_secret::matches(&it.1, self.namespace, name, record)
+            };
+            match self.pick(&record.name, Some(saved)).filter(is_own) {
+                Some(it) if is_trusted(&it.1) => {
+                    chosen.by_name.insert(record.name.clone(), it);
+                    chosen.renamed.push(record.clone());
+                }
+                Some(_) => chosen.untrusted.push(record.clone()),
+                None => chosen.displaced.push(record.clone()),
             }
         }
     }
@@ -132,8 +161,17 @@ impl Candidates<'_> {
 
 /// Returns a backup's Secret as one of this ensemble.
 pub(super) fn copy_of(saved: &Secret, ensemble: &Ensemble, name: String) -> Secret {
+    let mut metadata = labels::tracked_metadata(ensemble, name, labels::common(&ensemble.name));
+    for (key, value) in saved.metadata.annotations.iter().flatten() {
+        if client_secret::SAVED_ANNOTATIONS.contains(&key.as_str()) {
+            metadata
+                .annotations
+                .get_or_insert_default()
+                .insert(key.clone(), value.clone());
+        }
+    }
     Secret {
-        metadata: labels::tracked_metadata(ensemble, name, labels::common(&ensemble.name)),
+        metadata,
         type_: saved.type_.clone(),
         data: saved.data.clone(),
         ..Secret::default()

@@ -2,6 +2,7 @@
 
 use k8s_openapi::api::core::v1::Secret;
 
+use crate::cluster::Fault;
 use crate::cluster::observe::security_state::TlsSecrets;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -11,15 +12,16 @@ use crate::ensemble::certificate::Certificate;
 use crate::ensemble::certificate::PRIVATE_KEY;
 use crate::ensemble::certificate::TRUST_KEY;
 use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::certificate::client_record::ClientRecord;
 use crate::ensemble::certificate::client_secret::ClientSecret;
 use crate::ensemble::certificate::client_secret::WITHOUT_USER;
 use crate::ensemble::certificate::to_pem;
 use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::manifest::credential_secrets;
+use crate::flags::dry_run::DryRun;
+use crate::manifest::client_secret;
 use crate::manifest::credential_secrets::with_values;
-use crate::observation::object_facts;
 use crate::workflow::backup_schedule;
 use crate::workflow::security::certificate_issuer::Authority;
 use crate::workflow::security::required_secrets;
@@ -93,51 +95,95 @@ pub(crate) fn require_authority(
 pub(crate) async fn existing_secret(
     context: &Context<'_>,
     ensemble: &Ensemble,
-    name: &str,
+    record: &ClientRecord,
 ) -> Result<Option<Secret>, Error> {
-    let existing: Option<Secret> = context.cluster.get(name).await?;
-    if existing
-        .as_ref()
-        .is_some_and(|it| !object_facts::is_ours(&it.metadata, &ensemble.name))
-    {
-        return Err(required_secrets::name_taken_error(
+    let (home, name) = (&context.cluster.namespace, &ensemble.name);
+    let target = context.cluster.for_client(record);
+    let existing: Option<Secret> = target
+        .get(&record.name)
+        .await
+        .map_err(|it| access_error(record, it))?;
+    match &existing {
+        Some(it) if client_secret::matches(it, home, name, record) => Ok(existing),
+        None => Ok(None),
+        Some(_) if record.is_default(name) => Err(required_secrets::name_taken_error(
             context,
-            &ensemble.name,
             name,
-        ));
+            &record.name,
+        )),
+        Some(_) => {
+            let owner = format!("client {} of ensemble {home}/{name}", record.user);
+            let text = format!("Secret {record} exists, and does not belong to {owner}");
+            let describe = format!(
+                "kubectl describe secret {} -n {}",
+                record.name, target.namespace
+            );
+            Err(Error::new(Kind::Refused, text)
+                .hint(format!("to see whose it is: {describe}"))
+                .hint("choose another name with --secret-name"))
+        }
     }
-    Ok(existing)
 }
 
-/// Returns the Secret's name.
+/// In another namespace, the whole Role of `tls` would grant too much.
+fn access_error(record: &ClientRecord, fault: Fault) -> Error {
+    let Some(namespace) = &record.namespace else {
+        return fault.into();
+    };
+    let error = Error::new(Kind::Cluster, format!("cannot write Secret {record}"))
+        .caused_by(fault.to_string());
+    match fault {
+        Fault::Forbidden(denied) if denied.right.is_named() => error
+            .hint(format!(
+                "this needs the verbs get, create and patch on secrets in the namespace {namespace}"
+            ))
+            .hint("or use --print-secret, and give the manifest to someone who has them"),
+        _ if fault.is_not_found() => error.hint(format!(
+            "create the namespace first: kubectl create namespace {namespace}"
+        )),
+        _ => fault.into(),
+    }
+}
+
+/// Stores the files, and records their Secret in the identity.
 pub(crate) async fn write_secret(
     context: &Context<'_>,
     ensemble: &Ensemble,
-    user: &str,
+    record: &ClientRecord,
     files: &ClientFiles,
-) -> Result<String, Error> {
-    let (cluster, name) = (
-        context.cluster,
-        ensemble.name.client_certificate_secret(user),
-    );
-    let existing = existing_secret(context, ensemble, &name).await?;
-    cluster
-        .register_secrets(&ensemble.name, |names| names.extend([name.clone()]))
-        .await?;
-    let empty = credential_secrets::empty_tls(ensemble, name.clone());
-    let registered = cluster.registered_secrets(&ensemble.name).await?;
-    let has_user = registered.contains(&ensemble.name.user_secret(user));
+    dry_run: DryRun,
+) -> Result<(), Error> {
+    let (cluster, name) = (context.cluster, &ensemble.name);
+    let existing = existing_secret(context, ensemble, record).await?;
+    let registered = cluster.registered_secrets(name).await?;
+    let has_user = registered.contains(&name.user_secret(&record.user));
+    let empty = client_secret::empty(ensemble, &cluster.namespace, record);
     let mut secret = files.stored_in(existing.as_ref().unwrap_or(&empty));
     let annotations = secret.metadata.annotations.get_or_insert_default();
     annotations.insert(WITHOUT_USER.to_owned(), (!has_user).to_string());
-    cluster.write_secret(existing.as_ref(), &secret).await?;
+    let target = cluster.for_client(record);
+    let send = async |is_trial| {
+        let sent = Box::pin(target.send_secret(existing.as_ref(), &secret, is_trial)).await;
+        sent.map(drop).map_err(|it| access_error(record, it))
+    };
+    match dry_run {
+        DryRun::Client => return Ok(()),
+        DryRun::Server => return send(true).await,
+        // A namespace that refuses the Secret must leave no record.
+        DryRun::None if record.namespace.is_some() => send(true).await?,
+        DryRun::None => {}
+    }
+    cluster
+        .edit_registry(name, |it| it.add_client(name, record))
+        .await?;
+    send(false).await?;
     Box::pin(backup_schedule::keep_working(
         context,
         Some(ensemble),
         ensemble,
     ))
     .await;
-    Ok(name)
+    Ok(())
 }
 
 /// Unless the Secret of `--tls-secret` is flawless, the client may need a root that only it has.

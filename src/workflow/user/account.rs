@@ -22,11 +22,11 @@ use crate::ensemble::observed::user_logins::refusing;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
+use crate::manifest::client_secret;
 use crate::manifest::credential_secrets;
 use crate::manifest::credential_secrets::USERNAME;
 use crate::manifest::identity_secret;
 use crate::manifest::user_records;
-use crate::observation::object_facts;
 use crate::plan::user::SaslState;
 use crate::plan::user::UserRefusal;
 use crate::plan::user::UserState;
@@ -54,8 +54,8 @@ pub(super) struct Account<'a> {
     pub(super) identity: Secret,
     pub(super) secret_name: String,
     pub(super) secret: Option<Secret>,
-    /// The Secret that `tls client` wrote for the user.
-    pub(super) certificate: Option<Secret>,
+    /// The Secrets that `tls client` wrote for the user in the ensemble's namespace.
+    pub(super) certificates: Vec<Secret>,
     pub(super) state: UserState,
 }
 
@@ -85,20 +85,26 @@ impl<'a> Account<'a> {
             )
             .hint(context.in_namespace(&format!("kubectl zk status {name}")))
         })?;
-        let registered = identity_secret::registered(&identity);
-        let certificate: Option<Secret> = match registered
-            .get(&name.client_certificate_secret(user))
-        {
-            Some(listed) if change.goal.action == UserAction::Delete => cluster.get(listed).await?,
-            _ => None,
-        };
-        let certificate = certificate.filter(|it| object_facts::is_ours(&it.metadata, name));
+        let registry = user_records::registry(&identity.metadata);
+        let mut certificates = Vec::new();
+        for record in registry.clients(name) {
+            if change.goal.action == UserAction::Delete
+                && record.user == user
+                && record.namespace.is_none()
+            {
+                let found: Option<Secret> = cluster.get(&record.name).await?;
+                certificates
+                    .extend(found.filter(|it| {
+                        client_secret::matches(it, &cluster.namespace, name, &record)
+                    }));
+            }
+        }
         let state = UserState {
             secret: secret.as_ref().map(|it| summarize(it, &ensemble)),
-            is_registered: registered.contains(&secret_name),
+            is_registered: registry.names.contains(&secret_name),
             is_deleting: user_records::deleting_users(&identity).contains(user),
             applied: user_records::applied_password(&identity, user, secret.as_ref()),
-            has_certificate: certificate.is_some(),
+            has_certificate: !certificates.is_empty(),
             sasl: None,
         };
         let mut account = Box::new(Self {
@@ -110,7 +116,7 @@ impl<'a> Account<'a> {
             identity,
             secret_name,
             secret,
-            certificate,
+            certificates,
             state,
         });
         if account.ensemble.security.has_sasl() {

@@ -99,11 +99,11 @@ impl<'a> UserReconciler<'a> {
         Ok(())
     }
 
-    async fn delete(&self, secret: Option<&Secret>) -> Result<(), Fault> {
-        match secret {
-            Some(secret) => self.context.cluster.delete_secret(secret).await,
-            None => Ok(()),
+    async fn delete(&self, secrets: &[Secret]) -> Result<(), Fault> {
+        for secret in secrets {
+            self.context.cluster.delete_secret(secret).await?;
         }
+        Ok(())
     }
 
     async fn record_lost_password(&self, account: &Account<'_>) -> Result<(), Fault> {
@@ -169,9 +169,9 @@ impl<'a> UserReconciler<'a> {
                 self.write(account, &values).await
             }
             UserStep::DiscardPrevious => self.write(account, &[(PREVIOUS_PASSWORD, None)]).await,
-            UserStep::DeleteCertificate => self.delete(account.certificate.as_ref()).await,
+            UserStep::DeleteCertificate => self.delete(&account.certificates).await,
             UserStep::DeleteSecret => self
-                .delete(account.secret.as_ref())
+                .delete(account.secret.as_slice())
                 .await
                 .map(|()| self.secret = None),
             UserStep::GrantPath

@@ -68,10 +68,7 @@ impl SessionCredentials {
                 .filter_map(|it| it.pod.as_ref())
                 .all(|it| it.security.tls.is_on());
             if has_tls && flags.auth_scheme.is_none() {
-                credentials.login.certificate = cluster
-                    .key_pair(&cluster.namespace, &name.client_certificate_secret(user))
-                    .await
-                    .ok();
+                credentials.login.certificate = Box::pin(cluster.client_key_pair(name, user)).await;
             }
             match passwords(context, flags, &name.user_secret(user)).await {
                 Err(error)
