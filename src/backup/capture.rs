@@ -43,7 +43,9 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
 use crate::rights::requirement::Need;
+use crate::view::backup_summary::FileView;
 use crate::view::backup_summary::Source;
+use crate::zookeeper::snapshot::exact_from_fuzzy::SnapshotSummary;
 
 /// The maximum number of attempts when the leader changes during a capture.
 const TRIES: u32 = 3;
@@ -93,6 +95,24 @@ impl BackupCapture<'_> {
         source.version = leader.version.map(|it| it.to_string());
         source.uid = source.uid.or(leader.uid);
         self.build_backup(source, received)
+    }
+
+    /// Finds the leader, and returns the manifest of an exact backup without any data.
+    pub(crate) async fn predict(&self) -> Result<Manifest, Error> {
+        let (mut source, adopted) = self.source(false).await;
+        let joined = match &adopted {
+            Some(name) => self.context.cluster.joined_server(name).await?,
+            None => None,
+        };
+        if joined.is_none() {
+            source.uid = source.uid.or(self.leader().await?.uid);
+        }
+        Ok(Manifest::new(
+            source,
+            &SnapshotSummary::default(),
+            None,
+            FileView::default(),
+        ))
     }
 
     /// The server keeps writing its files, so a copy may be torn, and is then taken again.

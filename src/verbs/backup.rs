@@ -10,12 +10,15 @@ mod secrets;
 mod show;
 mod txn_log_inspection;
 
+use std::path::Path;
+
 use jiff::Timestamp;
 
 use crate::backup::capture::BackupCapture;
 use crate::backup::capture::require_exact;
 use crate::backup::capture::require_leaders_digest;
 use crate::backup::destination::BackupDestination;
+use crate::backup::destination::Sink;
 use crate::backup::input_source::BackupSource;
 use crate::engine::Context;
 use crate::engine::invocation::Invocation;
@@ -25,8 +28,10 @@ use crate::ensemble::observed::backup_schedule::LastBackup;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
+use crate::ui::Ui;
 pub(crate) use crate::verbs::backup::args::BackupArgs;
 use crate::verbs::backup::args::BackupCommand;
 use crate::verbs::backup::prune::prune;
@@ -127,21 +132,20 @@ async fn back_up(
         folder: &place.temp_dir,
         now,
     };
+    if args.schedule.dry_run != DryRun::None {
+        return Box::pin(preview(&capture, &place, args)).await;
+    }
     let (mut backup, disk) = match &args.from {
         Some(path) => {
-            let (backup, summary) = capture
-                .copy_disk(
-                    &BackupSource::new(ui, path, &args.endpoint)
-                        .await?
-                        .with_keys(&args.keys)?,
-                )
-                .await?;
+            let (backup, summary) = capture.copy_disk(&open_disk(ui, path, args).await?).await?;
             (backup, Some(summary))
         }
         None => (capture.copy_leader(args.timeout).await?, None),
     };
     let secrets_error = if place.is_encrypted() {
-        secrets::include(context, name, &mut backup).await.err()
+        secrets::include(context, name, &mut backup.manifest, &mut backup.secrets)
+            .await
+            .err()
     } else {
         secrets::leave_out(context, &mut backup).await?;
         None
@@ -169,7 +173,7 @@ async fn back_up(
     if let Some(size) = written.filter(|_| args.record && secrets_error.is_none()) {
         record(context, name, &place, now, size).await;
     }
-    match prune(ui, &place, &backup.manifest, args.keep).await {
+    match prune(ui, &place, &backup.manifest, args.keep, DryRun::None).await {
         // A failed Job would be retried and take another backup.
         Err(error) if args.record && error.kind == Kind::Cluster => ui.error(&error, &[]),
         pruned => pruned?,
@@ -177,6 +181,45 @@ async fn back_up(
     secrets_error.map_or(Ok(Exit::Success), |it| {
         Err(prefixed("the backup has the data, but is incomplete", it))
     })
+}
+
+async fn open_disk(ui: &Ui, path: &Path, args: &BackupArgs) -> Result<BackupSource, Error> {
+    BackupSource::new(ui, path, &args.endpoint)
+        .await?
+        .with_keys(&args.keys)
+}
+
+/// Says what an exact backup would write and delete. It asks no server for its data, because the
+/// AdminServer would write a snapshot.
+async fn preview(
+    capture: &BackupCapture<'_>,
+    place: &BackupDestination<'_>,
+    args: &BackupArgs,
+) -> Result<Exit, Error> {
+    let (context, ui, dry_run) = (capture.context, capture.context.ui, args.schedule.dry_run);
+    if args.schedule.to.is_some() {
+        return Err(Error::new(Kind::Usage, "--to needs --schedule"));
+    }
+    let mut manifest = match &args.from {
+        Some(path) => {
+            let (backup, summary) = capture.copy_disk(&open_disk(ui, path, args).await?).await?;
+            summary.require_complete(ui)?;
+            backup.manifest
+        }
+        None => capture.predict().await?,
+    };
+    let mut saved = None;
+    if place.is_encrypted() {
+        secrets::include(context, capture.name, &mut manifest, &mut saved).await?;
+    }
+    let target = match place.sink {
+        Sink::Stdout => "to standard output".into(),
+        _ => place.path.to_string_lossy(),
+    };
+    ui.status(&format!("would write {target}{}", dry_run.suffix()));
+    secrets::print_included(ui, saved.as_ref());
+    prune(ui, place, &manifest, args.keep, dry_run).await?;
+    Ok(Exit::Success)
 }
 
 fn prefixed(outcome: &str, error: Error) -> Error {

@@ -10,9 +10,11 @@ use std::path::PathBuf;
 use clap::Args;
 use clap::Subcommand;
 
+use crate::engine::output_path_checks::folder_of;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Ui;
@@ -71,11 +73,14 @@ pub(crate) struct LinkLocation {
     /// Directory of the link [default: krew's or the plugin's own]
     #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
     dir: Option<PathBuf>,
+    /// Only show what would happen to the link
+    #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
+    dry_run: DryRun,
 }
 
 /// Installs the link. Fails if an unrelated file has its name.
 pub(crate) fn install(ui: &Ui, place: LinkLocation) -> Result<Exit, Error> {
-    let program = program()?;
+    let (program, dry_run) = (program()?, place.dry_run);
     let dir = directory(place, &program)?;
     let at = link::executable_path(&dir, LINK);
     let beside = link::executable_path(&dir, "kubectl-zk");
@@ -88,17 +93,19 @@ pub(crate) fn install(ui: &Ui, place: LinkLocation) -> Result<Exit, Error> {
     let did = match link::inspect(&at, &program) {
         LinkState::Ours(old) if old == target => "unchanged",
         LinkState::Ours(_) => {
-            link::remove(&at).map_err(|error| failed("replace", &at, error))?;
-            link::create(&target, &at).map_err(|error| failed("replace", &at, error))?;
+            change("replace", &at, dry_run, || {
+                link::remove(&at)?;
+                link::create(&target, &at)
+            })?;
             "replaced"
         }
         LinkState::Absent => {
-            link::create(&target, &at).map_err(|error| failed("make", &at, error))?;
+            change("make", &at, dry_run, || link::create(&target, &at))?;
             "installed"
         }
         LinkState::Unrelated(what) => return Err(not_ours(&at, &what)),
     };
-    ui.data(&format!("{} {did}\n", at.display()))?;
+    ui.data(&format!("{} {did}{}\n", at.display(), dry_run.suffix()))?;
     warn_unless_in_path(ui, &dir, &at);
     ui.hint("tab completion then works wherever kubectl's own does: see `kubectl completion --help` for how to enable it in the shell");
     Ok(Exit::Success)
@@ -106,19 +113,33 @@ pub(crate) fn install(ui: &Ui, place: LinkLocation) -> Result<Exit, Error> {
 
 /// Removes the link. Fails if an unrelated file has its name.
 pub(crate) fn uninstall(ui: &Ui, place: LinkLocation) -> Result<Exit, Error> {
-    let program = program()?;
+    let (program, dry_run) = (program()?, place.dry_run);
     let dir = directory(place, &program)?;
     let at = link::executable_path(&dir, LINK);
     let did = match link::inspect(&at, &program) {
         LinkState::Absent => "does not exist",
         LinkState::Unrelated(what) => return Err(not_ours(&at, &what)),
         LinkState::Ours(_) => {
-            link::remove(&at).map_err(|error| failed("remove", &at, error))?;
+            change("remove", &at, dry_run, || link::remove(&at))?;
             "removed"
         }
     };
-    ui.data(&format!("{} {did}\n", at.display()))?;
+    ui.data(&format!("{} {did}{}\n", at.display(), dry_run.suffix()))?;
     Ok(Exit::Success)
+}
+
+/// Changes the link. A dry run only tests with a nameless file whether its directory is writable.
+fn change(
+    action: &str,
+    at: &Path,
+    dry_run: DryRun,
+    write: impl FnOnce() -> std::io::Result<()>,
+) -> Result<(), Error> {
+    let result = match dry_run {
+        DryRun::None => write(),
+        _ => tempfile::tempfile_in(folder_of(at)).map(drop),
+    };
+    result.map_err(|error| failed(action, at, error))
 }
 
 /// Returns the canonical path of the running executable.
@@ -167,7 +188,8 @@ fn krew_root(program: &Path) -> Option<PathBuf> {
 fn warn_unless_in_path(ui: &Ui, dir: &Path, at: &Path) {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let name = at.file_name().unwrap_or(OsStr::new(LINK));
-    let first = std::env::split_paths(&path).find(|dir| link::exists(&dir.join(name)));
+    let first = std::env::split_paths(&path)
+        .find(|it| link::is_same(it, dir) || link::exists(&it.join(name)));
     let dir = dir.display();
     match first {
         None => ui.warning(&format!("kubectl does not find it: {dir} is not in $PATH")),

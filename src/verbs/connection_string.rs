@@ -29,6 +29,7 @@ use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
 use crate::flags::security::existing_user_name;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::dns_name;
@@ -111,6 +112,9 @@ pub struct ConnectionStringArgs {
     /// Create the missing znodes of the chroot, with an ACL that lets everyone change them
     #[arg(long, requires = "chroot")]
     create_chroot: bool,
+    /// Only show whether --create-chroot would create a znode
+    #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
+    dry_run: DryRun,
     /// The cluster's domain, to append to the Services' names: cluster.local
     #[arg(long, value_name = "DOMAIN", value_parser = dns_name)]
     cluster_domain: Option<String>,
@@ -225,7 +229,7 @@ struct Resolved {
 pub async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Result<Exit, Error> {
     validate_args(&args)?;
     let began = Instant::now();
-    let found = if args.external {
+    let mut found = if args.external {
         external::find(context, &args).await?
     } else if args.servers {
         in_cluster::resolve_servers(context, &args).await?
@@ -234,13 +238,16 @@ pub async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Result<Ex
     };
     let security = Box::pin(security::resolve(context, &args, &found)).await?;
     let (text, notes) = text(context, &args, &found.string, &security.client)?;
-    if args.create_chroot {
-        Box::pin(chroot::create(context, &args, &found, &security)).await?;
+    let chroot = found.string.chroot.clone();
+    if args.create_chroot && !Box::pin(chroot::create(context, &args, &found, &security)).await? {
+        // A dry run verifies the addresses without the znode that it did not create.
+        found.string.chroot = Chroot::default();
     }
     if args.verify {
         let patience = args.timeout.saturating_sub(began.elapsed());
         Box::pin(verify::verify(context, &args, &found, &security, patience)).await?;
     }
+    found.string.chroot = chroot;
     context.print_api_warnings();
     context.ui.data(&text)?;
     for note in notes {

@@ -6,6 +6,7 @@ use std::time::Duration;
 use clap::Args;
 
 use crate::cluster::Cluster;
+use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::engine::id_generation::new_identity;
 use crate::engine::invocation::Invocation;
@@ -21,6 +22,7 @@ use crate::error::Kind;
 use crate::flags::backup::BackupReadFlags;
 use crate::flags::create::EnsembleFlags;
 use crate::flags::dry_run::DryRun;
+use crate::flags::dry_run::StepFlags;
 use crate::flags::value_parsers::duration;
 use crate::manifest;
 use crate::rights::verb_spec::Group;
@@ -31,6 +33,7 @@ use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::permissions::CREATE_NEEDS;
 use crate::workflow::restore::new_ensemble;
+use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `create`.
@@ -73,7 +76,7 @@ pub struct CreateArgs {
     /// s3://BUCKET/KEY, a server's data directory, an archive of one, a snapshot, or - for
     /// standard input. Also requires the permissions of `restore`, and fails if the ensemble is
     /// already complete
-    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, conflicts_with_all = ["discard_data", "dry_run", "ephemeral", "no_wait", "with_identity"])]
+    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, conflicts_with_all = ["discard_data", "ephemeral", "no_wait", "with_identity"])]
     from: Option<PathBuf>,
     #[command(flatten)]
     reading: BackupReadFlags,
@@ -81,7 +84,7 @@ pub struct CreateArgs {
     #[arg(long)]
     discard_data: bool,
     /// Only show what would be created: client (the default without a value) prints it, server
-    /// validates it on the API server
+    /// validates it on the API server. With --from, both check the backup and print the steps
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     pub dry_run: DryRun,
     /// With --dry-run=client, also print a fresh identity and any certificates and passwords (Secrets)
@@ -163,7 +166,7 @@ impl CreateArgs {
 
 /// Creates the ensemble. With `--from`, the backup is written to the first disk beforehand.
 pub(crate) async fn run(invocation: &Invocation<'_>, mut args: CreateArgs) -> Result<Exit, Error> {
-    if args.dry_run == DryRun::Client {
+    if args.dry_run == DryRun::Client && args.from.is_none() {
         let namespace = invocation.connection.namespace.as_deref();
         return print(invocation.ui, args, namespace, async || {
             invocation.connect().await
@@ -178,6 +181,10 @@ pub(crate) async fn run(invocation: &Invocation<'_>, mut args: CreateArgs) -> Re
     let reading = std::mem::take(&mut args.reading);
     let (mut ensemble, mut options) = args.into_intent(context.ui)?;
     if let Some((file, desired)) = from {
+        let report = StepReport::new(&StepFlags {
+            dry_run: options.dry_run,
+            output: Format::Table,
+        });
         let (meant, uuid) = Box::pin(new_ensemble::from_file(
             context,
             &ensemble.name,
@@ -185,8 +192,12 @@ pub(crate) async fn run(invocation: &Invocation<'_>, mut args: CreateArgs) -> Re
             &reading,
             desired,
             options.timeout,
+            &report,
         ))
         .await?;
+        if report.is_dry_run() {
+            return Box::pin(preview_restored(context, &meant, &options, &report)).await;
+        }
         (ensemble, options.name_only, options.restored) = (meant, false, Some(uuid));
         options.omitted = OmittedFlags::default();
     } else {
@@ -194,6 +205,30 @@ pub(crate) async fn run(invocation: &Invocation<'_>, mut args: CreateArgs) -> Re
     }
     let ensemble = with_cluster_defaults(context, ensemble, options.omitted).await?;
     converge(context, ensemble, options).await
+}
+
+/// Ends the dry run of `--from` with the steps, or with the objects if `-o` asks for them.
+async fn preview_restored(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    options: &CreateOptions,
+    report: &StepReport,
+) -> Result<Exit, Error> {
+    new_ensemble::preview_start(context, ensemble, "create restore", report).await?;
+    let Some(output) = options.output.as_ref().filter(|it| !it.is_human_readable()) else {
+        return report.print(context, &ensemble.name, "created", Ok(Exit::Success));
+    };
+    let (objects, namespace) = (manifest::build(ensemble), &context.cluster.namespace);
+    context.ui.data(&manifest_output::text(
+        &objects,
+        None,
+        Some(namespace),
+        output,
+    )?)?;
+    context
+        .ui
+        .warning("these objects have the backup's settings, but not its data or Secrets");
+    Ok(Exit::Success)
 }
 
 /// How long a client dry run waits for existing settings before it prints the defaults.

@@ -18,6 +18,7 @@ use crate::ensemble::formatting;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
 use crate::rights::requirement::DISCOVER_UNMANAGED;
 use crate::rights::requirement::PORT_FORWARD;
@@ -72,6 +73,9 @@ pub struct ExecArgs {
     /// Send to all servers, even words that reset statistics
     #[arg(long, conflicts_with = "ids")]
     all: bool,
+    /// Only show which words would go to which servers, and send none
+    #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
+    dry_run: DryRun,
     /// Output format: json, yaml; responses in a known format are parsed
     #[arg(
         short = 'o',
@@ -101,6 +105,19 @@ pub async fn run(context: &Context<'_>, args: ExecArgs) -> Result<Exit, Error> {
         return Err(not_found_for_verb(context, &args.name, VERB.needs).await);
     };
     let servers = servers_with_pods(&seen, &args.ids)?;
+    if args.dry_run != DryRun::None {
+        let words: Vec<&str> = args.words.iter().map(|it| it.as_str()).collect();
+        context.ui.status(&format!(
+            "would send {} to {}{}",
+            words.join(", "),
+            formatting::servers(servers.iter().copied()),
+            args.dry_run.suffix()
+        ));
+        if !args.output.is_human_readable() {
+            show_parsed(context, &args, &[])?;
+        }
+        return Ok(Exit::Success);
+    }
     confirm(context, &args, &servers)?;
     let replies = query_all(context, &seen, &args, &servers).await;
     match args.output {

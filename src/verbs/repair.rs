@@ -106,7 +106,7 @@ pub struct RepairArgs {
     #[arg(long)]
     quorum: bool,
     /// Save and compare the servers' trees, to choose the one to keep
-    #[arg(long, conflicts_with_all = ["confirm", "lost", "dry_run", "output"])]
+    #[arg(long, conflicts_with_all = ["confirm", "lost", "output"])]
     data: bool,
     /// With --quorum, the servers whose disks are discarded without being read
     #[arg(
@@ -135,6 +135,7 @@ pub async fn run(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error>
             name: &args.name,
             needs: VERB.needs,
             folder: &args.replacing.save_to,
+            dry_run: args.steps.dry_run,
             timeout: args.timeout,
         };
         Box::pin(repair.run()).await

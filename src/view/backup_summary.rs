@@ -108,7 +108,7 @@ pub struct Subtree {
 }
 
 /// A file of the backup.
-#[derive(Clone, Debug, PartialEq, Eq, JsonSchema, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, JsonSchema, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "File", deny_unknown_fields)]
 pub(crate) struct FileView {

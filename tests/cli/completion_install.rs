@@ -140,3 +140,20 @@ fn where_kubectl_does_not_look() {
     let said = place.zk(&[here], &["install", "--dir", "/not/there"]);
     assert_eq!(said, "1 error: /not/there is not a directory");
 }
+
+#[test]
+fn a_dry_run_leaves_the_link_alone() {
+    let place = Place::new();
+    let path = [place.dir.path()];
+    for (verb, result, exists) in [
+        ("install", "installed", false),
+        ("uninstall", "removed", true),
+    ] {
+        assert_eq!(
+            place.zk(&path, &[verb, "--dry-run"]),
+            format!("0 HERE/kubectl_complete-zk {result} (dry run)")
+        );
+        assert_eq!(place.link().exists(), exists);
+        place.zk(&path, &[verb]);
+    }
+}

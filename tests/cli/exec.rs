@@ -210,3 +210,15 @@ async fn names_and_lists_as_kubectl_takes_them() {
         "{wrong}"
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_dry_run_neither_asks_nor_sends() {
+    let world = World::with_zk().await;
+    let outcome = world.zk("exec zk srst --id 2 --dry-run").await;
+    assert_eq!(
+        outcome.succeeded().stderr,
+        "would send srst to server 2 (dry run)\n"
+    );
+    assert_eq!(world.servers.query_count("zk-server-2-0 srst"), 0);
+    world.zk("exec zk srst --id 9 --dry-run").await.failed();
+}

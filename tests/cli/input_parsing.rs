@@ -315,13 +315,11 @@ async fn a_schedule_takes_every_value_of_dry_run() {
         let outcome = world.zk(&format!("{line} --dry-run{value}")).await;
         assert!(outcome.succeeded().stdout.contains("kind: CronJob"));
         assert_eq!(world.api.names(), before);
-        for other in [
-            "",
-            "--schedule none",
-            "--to pvc/a",
-            "--to pvc/a -o -",
-            "--to pvc/a --record",
-        ] {
+        let removal = world
+            .zk(&format!("backup zk --schedule none --dry-run{value}"))
+            .await;
+        assert!(removal.succeeded().stderr.contains("has no schedule"));
+        for other in ["--to pvc/a", "--to pvc/a -o -", "--to pvc/a --record"] {
             let outcome = world
                 .zk(&format!("backup zk {other} --dry-run{value}"))
                 .await;
@@ -336,6 +334,13 @@ async fn a_schedule_takes_every_value_of_dry_run() {
         .zk(&format!("{line} --dry-run=none"))
         .await
         .succeeded();
+    let removal = world.zk("backup zk --schedule none --dry-run").await;
+    assert!(
+        removal
+            .succeeded()
+            .stdout
+            .contains("/zk-backup deleted (dry run)")
+    );
     assert!(world.api.object("cronjobs", "zk-backup").is_some());
 }
 

@@ -123,9 +123,10 @@ pub(super) struct ScheduleArgs {
     /// [default: the cluster's default]
     #[arg(long, value_name = "SIZE", requires = "to", value_parser = quantity::storage)]
     pub(super) ephemeral_storage: Option<Quantity>,
-    /// Only print the objects of the schedule: client (the default without a value), or server to have the API server check them first
+    /// Only show which backups would be written and deleted. With --schedule, print its objects,
+    /// which server has the API server check first
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
-    #[arg(requires_ifs = [("client", "to"), ("server", "to")], conflicts_with_all = ["file", "folder", "from", "record"])]
+    #[arg(conflicts_with = "record")]
     pub(super) dry_run: DryRun,
 }
 

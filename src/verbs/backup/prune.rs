@@ -21,6 +21,7 @@ use crate::backup::reader::Dataset;
 use crate::cluster::bucket::BucketError;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
 use crate::poll::signal;
 use crate::ui::Ui;
 use crate::verbs::backup::args::RetentionFlags;
@@ -43,11 +44,13 @@ impl From<&Manifest> for Candidate {
 }
 
 /// Deletes the backups that `keep` does not retain. `made` is the backup just written to `place`.
+/// A dry run has written none, and only names them.
 pub(super) async fn prune(
     ui: &Ui,
     place: &BackupDestination<'_>,
     made: &Manifest,
     keep: RetentionFlags,
+    dry_run: DryRun,
 ) -> Result<(), Error> {
     if keep.flag().is_none() {
         return Ok(());
@@ -56,21 +59,32 @@ pub(super) async fn prune(
         ui.warning("no backup is deleted: it is not known which are of this ensemble");
         return Ok(());
     }
+    let is_real = dry_run == DryRun::None;
     let work = async {
         let own = place.path.file_name().unwrap_or_default().to_string_lossy();
         let mut older = other_backups(ui, place, made).await?;
         // Concurrent backups must not delete each other.
         older.retain(|(name, it)| sort_key(name, it) < sort_key(&own, &made.into()));
-        for name in expired_after_verifying(ui, place, older, made, keep).await? {
-            remove(place, &name).await?;
-            ui.status(&format!(
-                "deleted {}",
-                place.path.with_file_name(name).display()
-            ));
+        for name in expired_after_verifying(ui, place, older, made, keep, is_real).await? {
+            let path = place.path.with_file_name(&name);
+            if is_real {
+                remove(place, &name).await?;
+                ui.status(&format!("deleted {}", path.display()));
+            } else {
+                ui.status(&format!(
+                    "would delete {}{}",
+                    path.display(),
+                    dry_run.suffix()
+                ));
+            }
         }
         Ok::<_, BucketError>(())
     };
-    let text = "the backup is made, but older ones cannot be deleted";
+    let text = if is_real {
+        "the backup is made, but older ones cannot be deleted"
+    } else {
+        "cannot tell which backups would be deleted"
+    };
     tokio::select! {
         done = work => done.map_err(|why| Error::new(Kind::Cluster, text).caused_by(why)),
         ended = signal() => Err(ended.into()),
@@ -85,12 +99,13 @@ async fn expired_after_verifying(
     mut older: Vec<(String, Candidate)>,
     made: &Manifest,
     keep: RetentionFlags,
+    is_written: bool,
 ) -> Result<Vec<String>, BucketError> {
     if expired(older.clone(), &made.into(), keep).is_empty() {
         return Ok(Vec::new());
     }
     let own = place.path.file_name().unwrap_or_default().to_string_lossy();
-    if let Some(why) = damage(ui, place, &own, made).await? {
+    if is_written && let Some(why) = damage(ui, place, &own, made).await? {
         return Err(io::Error::other(format!("{own} does not verify: {why}")).into());
     }
     rank(&mut older);

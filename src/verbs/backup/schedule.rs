@@ -50,7 +50,9 @@ pub(super) async fn run(
     let flags = &args.schedule;
     let image = JobImage::new(flags.image.as_deref(), RELEASE_IMAGE);
     let done = match (flags.at.as_deref(), &flags.to, image) {
-        (Some(NONE), None, _) if flags.image.is_none() => delete_schedule(context, name).await,
+        (Some(NONE), None, _) if flags.image.is_none() => {
+            delete_schedule(context, name, flags.dry_run).await
+        }
         (Some(NONE), ..) => Err(usage("--schedule none takes neither --to nor --image")),
         (Some(at), Some(store), Some(image)) => {
             let complete = complete_flags(args, at, store)?;
@@ -248,7 +250,11 @@ async fn settings(
     }))
 }
 
-async fn delete_schedule(context: &Context<'_>, name: &EnsembleName) -> Result<(), Error> {
+async fn delete_schedule(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    dry_run: DryRun,
+) -> Result<(), Error> {
     let objects = schedule_objects(context, name).await?;
     if objects.is_empty() {
         context
@@ -258,8 +264,12 @@ async fn delete_schedule(context: &Context<'_>, name: &EnsembleName) -> Result<(
     }
     look_up_and_warn(context, name).await;
     for object in objects {
-        context.cluster.delete_schedule_object(&object).await?;
-        context.ui.data(&format!("{object} deleted\n"))?;
+        if dry_run == DryRun::None {
+            context.cluster.delete_schedule_object(&object).await?;
+        }
+        context
+            .ui
+            .data(&format!("{object} deleted{}\n", dry_run.suffix()))?;
     }
     context.ui.status("the backups that were made stay");
     Ok(())

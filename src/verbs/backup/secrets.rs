@@ -5,6 +5,7 @@ use std::fs::File;
 use std::io::Seek as _;
 
 use crate::backup::archive_writer::Backup;
+use crate::backup::manifest::Manifest;
 use crate::backup::saved_secrets;
 use crate::backup::saved_secrets::SavedSecrets;
 use crate::engine::Context;
@@ -25,9 +26,10 @@ const ENCRYPT_HINT: &str = "to include the CAs and users, encrypt the backup: cr
 pub(super) async fn include(
     context: &Context<'_>,
     name: &EnsembleName,
-    backup: &mut Backup,
+    manifest: &mut Manifest,
+    secrets: &mut Option<SavedSecrets>,
 ) -> Result<(), Error> {
-    let (ui, settings) = (context.ui, backup.manifest.settings());
+    let (ui, settings) = (context.ui, manifest.settings());
     if settings.is_none() && matches!(context.cluster.intent(name).await, Ok((Intent::Absent, _))) {
         ui.warning(&format!(
             "the backup has no Secrets, because kubectl zk does not manage an ensemble {name}"
@@ -43,11 +45,11 @@ pub(super) async fn include(
         ));
     }
     warn_of_external_secret(ui, &ensemble);
-    let (manifest, readable) = (&mut backup.manifest, collected.require_readable());
+    let readable = collected.require_readable();
     manifest.unread_secrets = collected.unreadable_names();
     manifest.record_users(name, &collected.identity);
     manifest.missing_secrets = collected.missing;
-    backup.secrets = Some(collected.secrets);
+    *secrets = Some(collected.secrets);
     readable
 }
 

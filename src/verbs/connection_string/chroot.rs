@@ -10,10 +10,12 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::Pod;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Resolved;
 use crate::verbs::connection_string::in_cluster;
 use crate::verbs::connection_string::security::Security;
+use crate::zookeeper::acl_audit::allows_anyone;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::CreateMode;
@@ -34,12 +36,13 @@ impl From<SessionError> for ChrootError {
 }
 
 /// Creates the missing znodes. After a failure, those already created stay and a rerun continues.
+/// Returns whether the chroot exists, which it may not after a dry run.
 pub(crate) async fn create(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     found: &Resolved,
     security: &Security,
-) -> Result<(), Error> {
+) -> Result<bool, Error> {
     let looked;
     let seen = if let Some(seen) = &found.seen {
         seen
@@ -83,14 +86,20 @@ pub(crate) async fn create(
     let creator = security
         .user()
         .map_or("everyone".to_owned(), |(it, _)| format!("user {}", it.user));
-    let made = create_missing(&mut session, chroot, &creator).await;
+    let made = if args.dry_run == DryRun::None {
+        create_missing(&mut session, chroot, &creator).await
+    } else {
+        count_missing(context, &mut session, chroot).await
+    };
     // A failure to close the session does not affect the result.
     let _ = session.close().await;
-    context.ui.status(&match made.map_err(failed)? {
-        0 => format!("the znode {path} exists already"),
-        _ => format!("created the znode {path}, which everyone may change"),
+    let (made, suffix) = (made.map_err(failed)?, args.dry_run.suffix());
+    context.ui.status(&match (made, args.dry_run) {
+        (0, _) => format!("the znode {path} exists already{suffix}"),
+        (_, DryRun::None) => format!("created the znode {path}, which everyone may change"),
+        _ => format!("would create the znode {path}, which everyone may change{suffix}"),
     });
-    Ok(())
+    Ok(made == 0 || args.dry_run == DryRun::None)
 }
 
 /// Opens a session with a serving server, preferably the leader.
@@ -150,6 +159,34 @@ async fn create_missing(
     Err(ChrootError::Other(
         "it was created, but is gone again".to_owned(),
     ))
+}
+
+/// Counts the missing znodes, and warns if an ACL may keep this session from creating them.
+async fn count_missing(
+    context: &Context<'_>,
+    session: &mut ServerSession,
+    chroot: &Chroot,
+) -> Result<usize, ChrootError> {
+    let (mut parent, mut missing) = ("/", 0);
+    session.sync("/").await?;
+    for node in chroot.nodes() {
+        if exists(session, node).await? {
+            parent = node;
+        } else {
+            missing += 1;
+        }
+    }
+    if 0 < missing
+        && !session
+            .get_acl(parent)
+            .await
+            .is_ok_and(|(acl, _)| allows_anyone(&acl, Acl::CREATE))
+    {
+        context.ui.warning(&format!(
+            "the ACL of {parent} may not let this session create znodes"
+        ));
+    }
+    Ok(missing)
 }
 
 /// Recent servers answer `NoAuth` for an existing znode that the session may not read.

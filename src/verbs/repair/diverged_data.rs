@@ -26,6 +26,7 @@ use crate::ensemble::shell::quote;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
 use crate::rights::requirement::Need;
 
 /// The parameters of the command.
@@ -34,6 +35,7 @@ pub(super) struct DataRepair<'a> {
     pub(super) name: &'a EnsembleName,
     pub(super) needs: &'a [Need],
     pub(super) folder: &'a Path,
+    pub(super) dry_run: DryRun,
     pub(super) timeout: Duration,
 }
 
@@ -51,6 +53,9 @@ impl DataRepair<'_> {
         let seen = require_managed(context, name, "repair").await?;
         require_probe_permission(context, &seen).await?;
         let leader = self.leader_of(&seen)?;
+        if self.dry_run != DryRun::None {
+            return Box::pin(self.preview(&seen)).await;
+        }
         let compared = Box::pin(context.cluster.compare_data(&seen, true)).await;
         let leader = Box::pin(self.save(leader, None)).await?;
         let (mut differing, mut is_proven) = (Vec::new(), false);
@@ -99,15 +104,39 @@ impl DataRepair<'_> {
         })
     }
 
-    /// Saves the tree of a pod, or else the leader's, under a name that `backup --keep` never deletes.
-    async fn save(&self, id: ServerId, pod: Option<&Pod>) -> Result<SavedTree, Error> {
-        let (name, now) = (self.name.as_str(), Timestamp::now());
+    async fn preview(&self, seen: &Observed) -> Result<Exit, Error> {
+        let ui = self.context.ui;
+        for id in seen.serving().map(|(it, _)| it.id) {
+            let path = self.destination(id, Timestamp::now()).await?.path;
+            ui.data(&format!(
+                "save the tree of server {id} to {}\n",
+                path.display()
+            ))?;
+        }
+        ui.data("compare each tree with the leader's\n")?;
+        ui.status(&format!("nothing was saved{}", self.dry_run.suffix()));
+        Ok(Exit::Success)
+    }
+
+    /// Chooses a name that `backup --keep` never deletes.
+    async fn destination(
+        &self,
+        id: ServerId,
+        now: Timestamp,
+    ) -> Result<BackupDestination<'_>, Error> {
+        let name = self.name.as_str();
         let file = format!("{}-server-{id}.tgz", file_name::shared_stem(name, now));
         let options = DestinationOptions {
             path: self.folder.join(file),
             ..DestinationOptions::default()
         };
-        let mut destination = BackupDestination::new(self.context.ui, &options, name, now).await?;
+        BackupDestination::new(self.context.ui, &options, name, now).await
+    }
+
+    /// Saves the tree of a pod, or else the leader's.
+    async fn save(&self, id: ServerId, pod: Option<&Pod>) -> Result<SavedTree, Error> {
+        let now = Timestamp::now();
+        let mut destination = self.destination(id, now).await?;
         let capture = BackupCapture {
             context: self.context,
             name: self.name,

@@ -16,13 +16,10 @@ use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::backup::BackupReadFlags;
 use crate::flags::create::EnsembleFlags;
-use crate::flags::dry_run::DryRun;
-use crate::flags::dry_run::StepFlags;
 use crate::flags::file_argument::is_standard_input;
 use crate::plan::create::start_resume_or_refuse::object_conflict;
 use crate::plan::restore::sizing::Setting;
 use crate::plan::restore::step::RestoreStep;
-use crate::ui::Format;
 use crate::workflow::create::admission::check_admission;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
@@ -46,6 +43,7 @@ pub(crate) async fn from_file(
     reading: &BackupReadFlags,
     desired: EnsembleFlags,
     timeout: Duration,
+    report: &StepReport,
 ) -> Result<(Ensemble, String), Error> {
     let ui = context.ui;
     let texts = [&desired.change.config_file, &desired.change.pod_template];
@@ -59,13 +57,8 @@ pub(crate) async fn from_file(
         .await?
         .with_keys(&reading.keys)?;
     let prepared = PreparedSnapshot::new(ui, &given, reading.allow_inexact)?;
-    // `create` prints its objects, not these steps.
-    let report = StepReport::new(&StepFlags {
-        dry_run: DryRun::None,
-        output: Format::Table,
-    });
     let restored = Box::pin(restore_first_disk(
-        context, name, prepared, desired, timeout, &report,
+        context, name, prepared, desired, timeout, report,
     ))
     .await;
     // Suggest the Role of `restore`, because that of `create` would not help.
@@ -123,7 +116,9 @@ async fn restore_first_disk(
         .await?
     {
         ui.status("an earlier run filled the disk of server 1: continuing with that disk");
-        credentials.write(context).await?;
+        if !report.is_dry_run() {
+            credentials.write(context).await?;
+        }
         if !credentials.repair(&prepared).is_empty() {
             let audit =
                 context.in_namespace(&format!("kubectl zk znode acl audit {name} --superuser"));
@@ -192,16 +187,28 @@ pub(crate) async fn create(
         ..CreateOptions::for_resume(Some(uuid), report.status_format(), timeout)
     };
     if report.is_dry_run() {
-        require_permissions(context, &ensemble, &[CREATE_NEEDS], "clone").await?;
-        let objects = context
-            .cluster
-            .preflight(name, |_| ensemble.clone())
-            .await?;
-        Box::pin(check_admission(context, &objects)).await?;
-        Box::pin(check_can_start(context, &ensemble)).await?;
+        Box::pin(preview_start(context, &ensemble, "clone", report)).await?;
     } else {
         Box::pin(converge(context, ensemble, options)).await?;
+        report.record([RestoreStep::StartWithNewData]);
     }
-    report.record([RestoreStep::StartWithNewData]);
     Ok(Exit::Success)
+}
+
+/// Checks for a dry run that the servers could start. `role` names the verbs whose Role that needs.
+pub(crate) async fn preview_start(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    role: &str,
+    report: &StepReport,
+) -> Result<(), Error> {
+    require_permissions(context, ensemble, &[CREATE_NEEDS], role).await?;
+    let objects = context
+        .cluster
+        .preflight(&ensemble.name, |_| ensemble.clone())
+        .await?;
+    Box::pin(check_admission(context, &objects)).await?;
+    Box::pin(check_can_start(context, ensemble)).await?;
+    report.record([RestoreStep::StartWithNewData]);
+    Ok(())
 }

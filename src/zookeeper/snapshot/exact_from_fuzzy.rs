@@ -18,7 +18,7 @@ use crate::zookeeper::snapshot::tree_records::Part;
 use crate::zookeeper::snapshot::znode::StoredZnode;
 
 /// A summary of the snapshot that was written.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SnapshotSummary {
     /// The statistics of the tree.
     pub contents: Contents,

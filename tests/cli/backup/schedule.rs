@@ -303,6 +303,21 @@ async fn the_newest_are_kept() {
     fs::copy(others, file("zk-backup-30000101-000000.tgz")).unwrap();
     fs::write(file("notes.txt"), "of the same folder").unwrap();
     let place = folder.path().display();
+    let before = names(folder.path());
+    let planned = world
+        .zk(&format!("backup zk -o {place} --keep 2 --dry-run"))
+        .await;
+    let planned = &planned.succeeded().stderr;
+    assert_eq!(planned.matches("would delete ").count(), 1, "{planned}");
+    assert!(
+        planned.contains("20200101-000001.tgz (dry run)"),
+        "{planned}"
+    );
+    assert_eq!(names(folder.path()), before);
+    world
+        .zk(&format!("backup other -o {place} --dry-run"))
+        .await
+        .failed();
     let outcome = world.zk(&format!("backup zk -o {place} --keep 2")).await;
     let said = &outcome.succeeded().stderr;
     assert_eq!(said.matches("deleted ").count(), 1, "{said}");

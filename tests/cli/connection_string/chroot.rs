@@ -105,3 +105,26 @@ async fn among_zookeepers_own_nodes_with_a_warning() {
     let warning = "Warning: /zookeeper is reserved";
     assert!(said.succeeded().stderr.starts_with(warning), "{said}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_dry_run_creates_nothing_and_still_verifies() {
+    let (world, line) = (World::with_zk().await, format!("{LINE} --dry-run --verify"));
+    let outcome = world.zk(&line).await;
+    assert_eq!(
+        outcome.succeeded().stdout,
+        "zk-client.default.svc:2181/a/b\n"
+    );
+    assert!(
+        outcome.stderr.starts_with("would create the znode /a/b"),
+        "{outcome}"
+    );
+    assert!(world.servers.tree(|tree| !tree.nodes.contains_key("/a")));
+    world
+        .servers
+        .tree(|it| it.protect("/a", "digest:solr:hash:rwcda"));
+    let outcome = world.zk(&line).await;
+    assert!(
+        outcome.stderr.contains("the ACL of /a may not"),
+        "{outcome}"
+    );
+}

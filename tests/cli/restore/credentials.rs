@@ -251,3 +251,18 @@ async fn a_clone_carries_them_only_if_told() {
     run(world, "clone zk new --with-credentials").await;
     assert_same(&source, world, "new", &SAVED);
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_dry_run_over_a_filled_disk_writes_no_secret() {
+    let source = Source::new("--tls").await;
+    let (world, from) = (
+        crate::preflight::world(3),
+        source.encrypted_backup("zk").await,
+    );
+    ready(&world);
+    run(&world, &format!("restore zk {from}")).await;
+    world.api.store(|it| it.remove("secrets", "zk-tls-app"));
+    let said = run(&world, &format!("create zk {from} --dry-run")).await;
+    assert!(said.contains("an earlier run filled the disk"), "{said}");
+    assert_eq!(world.api.object("secrets", "zk-tls-app"), None);
+}

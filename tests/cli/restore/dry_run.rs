@@ -166,3 +166,27 @@ async fn a_dry_run_fails_where_the_real_run_would() {
         assert_eq!(refused.stdout, "");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn create_from_checks_the_backup_and_the_cluster() {
+    let world = crate::preflight::world(3);
+    crate::clone::ready(&world);
+    let line = "create zk --from tests/cli/restore/zk.tgz --dry-run";
+    for (flags, text) in [
+        ("", "write the data"),
+        ("=server", "start server 1"),
+        (" -o name", "statefulset.apps/zk-server-1"),
+    ] {
+        let outcome = world.zk(&format!("{line}{flags}")).await;
+        assert!(outcome.succeeded().stdout.contains(text), "{outcome}");
+        assert!(
+            changes(&world).is_empty(),
+            "{}",
+            world.api.applied_changes()
+        );
+    }
+    let invalid = world.zk("create zk --from Cargo.toml --dry-run").await;
+    assert_ne!(invalid.exit as u8, 0, "{invalid}");
+    world.api.deny("create services");
+    world.zk(line).await.failed();
+}

@@ -147,3 +147,14 @@ async fn a_znode_that_differs_without_a_write_needs_no_other_proof() {
     assert!(repair.failed().stdout.contains("~ /t"), "{repair}");
     assert!(repair.stderr.contains("replace zk --id 3"), "{repair}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_dry_run_saves_no_tree() {
+    let world = World::with_zk().await;
+    let (outcome, folder) = run_hint(&world, "kubectl zk repair zk --data", "", "--dry-run").await;
+    assert_eq!(
+        outcome.succeeded().stdout.matches("save the tree").count(),
+        3
+    );
+    assert_eq!(folder.path().read_dir().unwrap().count(), 0);
+}
