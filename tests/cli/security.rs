@@ -2,6 +2,7 @@
 
 mod certificates;
 mod client_checks;
+mod client_destinations;
 mod client_secrets;
 mod external_secret;
 mod migration;

@@ -46,7 +46,9 @@ pub(crate) fn source_for(verb: Option<&str>, arg: &Arg, again: bool) -> ValueSou
         "name" if arg.is_positional() => ValueSource::Lookup(ensembles(verb)),
         "znode" => ValueSource::Znodes,
         "id" | "ids" => ValueSource::Lookup(CandidateKind::Servers),
-        "namespace" | "to_namespace" => ValueSource::Lookup(CandidateKind::Namespaces),
+        "namespace" | "to_namespace" | "secret_namespace" => {
+            ValueSource::Lookup(CandidateKind::Namespaces)
+        }
         "storage_class" => ValueSource::Lookup(CandidateKind::StorageClasses),
         "context" | "to_context" => ValueSource::Lookup(CandidateKind::Contexts),
         "cluster" => ValueSource::Lookup(CandidateKind::Clusters),

@@ -149,7 +149,8 @@ fn require_unreserved(ensemble: &Ensemble, home: &str, record: &ClientRecord) ->
     {
         let text = format!("ensemble {name} reserves the name {secret} for another Secret");
         return Err(Error::new(Kind::Usage, text).hint(format!(
-            "choose a --secret-name that does not start with {name}-"
+            "choose another, such as --secret-name {}-certs",
+            record.user
         )));
     }
     Ok(())

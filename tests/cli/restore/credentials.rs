@@ -266,3 +266,21 @@ async fn a_dry_run_over_a_filled_disk_writes_no_secret() {
     assert!(said.contains("an earlier run filled the disk"), "{said}");
     assert_eq!(world.api.object("secrets", "zk-tls-app"), None);
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_renamed_client_secret_comes_back_unless_its_name_is_taken() {
+    let source = Source::on(crate::preflight::world(3), "--tls").await;
+    run(&source.world, "tls client zk web --secret-name certs").await;
+    let original = data(&source.world, "certs");
+    let (world, from) = (empty(), source.encrypted_backup("zk").await);
+    run(&world, &format!("create zk {from}")).await;
+    assert_eq!(data(&world, "certs"), original);
+    run(&world, "tls rotate zk").await;
+    assert_ne!(data(&world, "certs"), original);
+
+    ready(&source.world);
+    let said = run(&source.world, "clone zk new --with-credentials").await;
+    assert!(said.contains("Secret certs is not restored"), "{said}");
+    run(&source.world, "delete new --delete-data").await;
+    assert_eq!(data(&source.world, "certs"), original);
+}

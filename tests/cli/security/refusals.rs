@@ -87,7 +87,7 @@ async fn invalid_flags() {
     error: --ca cannot be used with --drop-old-ca
     hint: see kubectl zk tls rotate --help
     $ tls client zk app (exit 2)
-    error: required flag --output <DIR>|--secret not set
+    error: required flag --output <DIR>|--secret|--secret-name <SECRET>|--secret-namespace <NAMESPACE>|--print-secret not set
     hint: see kubectl zk tls client --help
     $ tls client zk app --secret --days 0 (exit 2)
     error: invalid argument "0" for "--days" flag: 0 is not in 1..=3650

@@ -15,7 +15,9 @@ use crate::fake::trace;
 use crate::fake::traffic::SessionFault;
 use crate::security::created;
 use crate::security::findings;
+use crate::security::put_secret;
 use crate::security::restarts;
+use crate::security::says;
 use crate::security::secrets;
 use crate::security::value;
 
@@ -195,4 +197,17 @@ async fn a_znode_that_is_created_during_a_revocation_is_revoked_too() {
     world.zk("user delete zk app --yes").await.succeeded();
     assert_ne!(acl_of("/app"), granted);
     assert_eq!(acl_of("/app/late"), acl_of("/app"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn create_says_whether_it_created_the_user() {
+    let world = created("").await;
+    put_secret(
+        &world,
+        "zk-user-app",
+        &[("username", "app"), ("password", "secret")],
+    );
+    says(&world, "user create zk web", "user web created").await;
+    says(&world, "user create zk app", "user app created").await;
+    says(&world, "user create zk app", "user app exists already").await;
 }

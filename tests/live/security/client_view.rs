@@ -29,6 +29,36 @@ fn assert_client_works(zk: &Ensemble<'_>) {
     zk.await_no_findings();
 }
 
+fn logs_in_with_a_secret_of_another_namespace(zk: &Ensemble<'_>) {
+    let application = zk.namespace.beside("application");
+    let name = &application.name;
+    let line = format!("tls client zk web --secret-name certs --secret-namespace {name}");
+    for mode in ["server", "none", "none"] {
+        plugin(zk, &format!("{line} --dry-run={mode}")).ok();
+    }
+    assert_eq!(
+        application.get("secret", "certs")["type"],
+        "kubernetes.io/tls"
+    );
+    plugin(
+        zk,
+        "znode create zk /web value --acl x509:CN=web:cdrwa --login web",
+    )
+    .ok();
+    assert!(
+        plugin(zk, "znode get zk /web --login web")
+            .ok()
+            .contains("value")
+    );
+    plugin(zk, "znode rm zk /web --login web").ok();
+    assert!(
+        plugin(zk, "tls status zk -o json")
+            .ok()
+            .contains(&format!("{name}/certs"))
+    );
+    application.kubectl(&["delete", "secret", "certs"]).ok();
+}
+
 #[live_test(tier = full, area = tls, minutes = 2)]
 fn a_client_secret_follows_new_cas_and_a_companys_chain() {
     let namespace = Namespace::new("client-view");
@@ -43,6 +73,7 @@ fn a_client_secret_follows_new_cas_and_a_companys_chain() {
         plugin(zk, line).ok();
     }
     assert_client_works(zk);
+    logs_in_with_a_secret_of_another_namespace(zk);
 
     let directory = tempfile::tempdir().unwrap();
     let (files, name) = (directory.path(), &namespace.name);
