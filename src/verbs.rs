@@ -37,7 +37,6 @@ use crate::engine::member_lookup;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::flags::dry_run::DryRun;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
 
@@ -159,7 +158,7 @@ impl Command {
 
     /// Returns whether a credential plugin may prompt. It may not if the cluster is optional.
     pub(crate) fn may_prompt_for_login(&self) -> bool {
-        !matches!(self, Self::Create(args) if args.dry_run == DryRun::Client)
+        !matches!(self, Self::Create(args) if args.only_prints())
     }
 
     /// Runs the verb. The future's type is erased, because otherwise every crate that awaits it

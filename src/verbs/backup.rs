@@ -211,6 +211,14 @@ async fn preview(
     let mut saved = None;
     if place.is_encrypted() {
         secrets::include(context, capture.name, &mut manifest, &mut saved).await?;
+    } else if let Some(ensemble) = manifest.settings() {
+        let registered = context
+            .cluster
+            .registered_secret_names(&manifest.namespace, capture.name);
+        secrets::warn_of_omitted(ui, &ensemble, &registered.await.unwrap_or_default());
+    }
+    if matches!(place.sink, Sink::Bucket { .. }) {
+        ui.warning("a dry run does not test whether the bucket exists and accepts the file");
     }
     let target = match place.sink {
         Sink::Stdout => "to standard output".into(),

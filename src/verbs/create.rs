@@ -115,6 +115,11 @@ pub struct CreateArgs {
 }
 
 impl CreateArgs {
+    /// Whether the command prints the manifests, for which it needs no cluster.
+    pub(crate) fn only_prints(&self) -> bool {
+        self.dry_run == DryRun::Client && self.from.is_none()
+    }
+
     /// Builds the desired state, and warns about settings that are valid but unwise.
     fn into_intent(self, ui: &Ui) -> Result<(Ensemble, CreateOptions), Error> {
         let Self {
@@ -166,7 +171,7 @@ impl CreateArgs {
 
 /// Creates the ensemble. With `--from`, the backup is written to the first disk beforehand.
 pub(crate) async fn run(invocation: &Invocation<'_>, mut args: CreateArgs) -> Result<Exit, Error> {
-    if args.dry_run == DryRun::Client && args.from.is_none() {
+    if args.only_prints() {
         let namespace = invocation.connection.namespace.as_deref();
         return print(invocation.ui, args, namespace, async || {
             invocation.connect().await
@@ -219,11 +224,12 @@ async fn preview_restored(
         return report.print(context, &ensemble.name, "created", Ok(Exit::Success));
     };
     let (objects, namespace) = (manifest::build(ensemble), &context.cluster.namespace);
-    context.ui.data(&manifest_output::text(
+    context.ui.data(&manifest_output::with_secrets(
         &objects,
-        None,
+        &[],
         Some(namespace),
         output,
+        context.ui.headers(),
     )?)?;
     context
         .ui

@@ -22,7 +22,6 @@ use crate::ensemble::shell::quote;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
-use crate::manifest::user_records;
 use crate::plan::conflict;
 use crate::plan::user::UserRefusal;
 use crate::plan::user::UserStep;
@@ -272,8 +271,8 @@ fn report(account: &Account<'_>, steps: &[UserStep]) {
                 ));
             }
             ui.status(&format!("user {user} deleted"));
-            for record in user_records::registry(&account.identity.metadata).custom {
-                if let Some(namespace) = record.namespace.filter(|_| record.user == *user) {
+            for record in &account.exported {
+                if let Some(namespace) = &record.namespace {
                     let delete = format!("kubectl delete secret {} -n {namespace}", record.name);
                     ui.hint(&format!(
                         "to delete its Secret in another namespace: {delete}"

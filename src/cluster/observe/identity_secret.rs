@@ -19,9 +19,9 @@ use crate::ensemble::observed::identity::Identity;
 use crate::manifest::identity_secret::DIGEST;
 use crate::manifest::identity_secret::ENSEMBLE;
 use crate::manifest::identity_secret::PASSWORD;
+use crate::manifest::user_records::registry;
 use crate::observation::object_facts;
 use crate::observation::object_facts::externally_edited_fields::editor;
-use crate::manifest::user_records::registry;
 
 /// The maximum number of ensembles queried concurrently.
 const CONCURRENCY: usize = 16;

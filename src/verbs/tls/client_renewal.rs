@@ -10,6 +10,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::client_secret::ClientSecret;
 use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::error::Error;
+use crate::error::Kind;
 use crate::plan::certificates::ClientStep;
 use crate::plan::certificates::Rotation;
 use crate::workflow::security::client_files::ClientFiles;
@@ -83,15 +84,32 @@ impl<'a> ClientRenewal<'a> {
         })
     }
 
-    /// Prints the commands that renew the Secrets in other namespaces.
-    pub(super) fn print_exported(&self) {
-        for client in &self.exported {
-            self.context.ui.hint(&self.context.in_namespace(&format!(
-                "Secret {} is in another namespace, so renew it yourself: {}",
-                client.name,
-                client.renewal(&self.ensemble.name)
-            )));
+    /// Returns the commands that renew the Secrets in other namespaces.
+    pub(super) fn exported_hints(&self) -> impl Iterator<Item = String> {
+        self.exported.iter().map(|client| {
+            let command = self
+                .context
+                .in_namespace(&client.renewal(&self.ensemble.name));
+            format!(
+                "to renew Secret {} in its namespace: {command}",
+                client.name
+            )
+        })
+    }
+
+    /// Fails if a Secret in another namespace needs the old CA. Not even a restart would help its clients.
+    pub(super) fn require_exported_renewed(&self) -> Result<(), Error> {
+        if self.exported.is_empty() {
+            return Ok(());
         }
+        let error = Error::new(
+            Kind::Refused,
+            "dropping the old client CA would lock out clients in another namespace",
+        );
+        Err(self
+            .exported_hints()
+            .fold(error, Error::hint)
+            .hint("then restart the clients, and run the same command again"))
     }
 
     pub(super) fn steps(&self) -> Vec<ClientStep> {

@@ -78,13 +78,14 @@ pub(super) async fn run(
         ui.warning("the client CA has expired or is lost, and is replaced: every client needs new files from `tls client`, and a restart");
     }
     let mut clients = Box::pin(ClientRenewal::plan(context, ensemble, rotation, &after)).await?;
-    if args.drop_old_ca {
-        clients.print_exported();
-    }
+
     let is_dry_run = args.steps.dry_run != DryRun::None;
     let drops_ca = planned
         .iter()
         .any(|it| it.action == CertificateAction::RetireOldCa);
+    if drops_ca {
+        clients.require_exported_renewed()?;
+    }
     let question = format!(
         "Drop the old client CA of ensemble {name}? Clients that still have its files cannot reconnect."
     );
@@ -116,9 +117,7 @@ pub(super) async fn run(
         steps.extend(clients.run().await?.into_iter().map(StepView::from));
     }
     let result = report(context, seen, ensemble, args, &after, steps);
-    if !args.drop_old_ca {
-        clients.print_exported();
-    }
+    clients.exported_hints().for_each(|it| ui.hint(&it));
     result
 }
 

@@ -23,8 +23,8 @@ use crate::ensemble::declaration::Declaration;
 use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::observation::object_facts;
 use crate::flags::dry_run::DryRun;
+use crate::observation::object_facts;
 use crate::plan::certificates::Rotation;
 use crate::workflow::security::certificate_rotation::CertificateRun;
 use crate::workflow::security::certificate_rotation::simulate;
@@ -175,6 +175,14 @@ pub(crate) async fn current(
     }
     let mut registered = context.cluster.secret_registry(&seen.name).await?;
     for record in std::mem::take(&mut registered.custom) {
+        let found = context
+            .cluster
+            .for_client(&record)
+            .get::<Secret>(&record.name)
+            .await;
+        if matches!(found, Ok(None)) {
+            continue;
+        }
         context.ui.warning(&format!(
             "Secret {record} is left out, because a file cannot name or place a client's Secret"
         ));

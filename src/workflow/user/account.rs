@@ -16,6 +16,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::user_goal::UserAction;
 use crate::ensemble::announcement::user_goal::UserGoal;
+use crate::ensemble::certificate::client_record::ClientRecord;
 use crate::ensemble::observed::loaded_users::differing;
 use crate::ensemble::observed::user_logins::PasswordProblem;
 use crate::ensemble::observed::user_logins::refusing;
@@ -56,6 +57,8 @@ pub(super) struct Account<'a> {
     pub(super) secret: Option<Secret>,
     /// The Secrets that `tls client` wrote for the user in the ensemble's namespace.
     pub(super) certificates: Vec<Secret>,
+    /// The readable ones in other namespaces, which are not deleted.
+    pub(super) exported: Vec<ClientRecord>,
     pub(super) state: UserState,
 }
 
@@ -86,17 +89,17 @@ impl<'a> Account<'a> {
             .hint(context.in_namespace(&format!("kubectl zk status {name}")))
         })?;
         let registry = user_records::registry(&identity.metadata);
-        let mut certificates = Vec::new();
-        for record in registry.clients(name) {
-            if change.goal.action == UserAction::Delete
-                && record.user == user
-                && record.namespace.is_none()
-            {
-                let found: Option<Secret> = cluster.get(&record.name).await?;
-                certificates
-                    .extend(found.filter(|it| {
-                        client_secret::matches(it, &cluster.namespace, name, &record)
-                    }));
+        let (mut certificates, mut exported) = (Vec::new(), Vec::new());
+        let mut records = registry.clients(name);
+        records.retain(|it| change.goal.action == UserAction::Delete && it.user == user);
+        for record in records {
+            let found = cluster.for_client(&record).get(&record.name).await;
+            let is_own =
+                |it: &Secret| client_secret::matches(it, &cluster.namespace, name, &record);
+            if record.namespace.is_none() {
+                certificates.extend(found?.filter(is_own));
+            } else if found.is_ok_and(|it| it.as_ref().is_some_and(is_own)) {
+                exported.push(record);
             }
         }
         let state = UserState {
@@ -117,6 +120,7 @@ impl<'a> Account<'a> {
             secret_name,
             secret,
             certificates,
+            exported,
             state,
         });
         if account.ensemble.security.has_sasl() {

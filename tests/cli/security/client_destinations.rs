@@ -166,7 +166,7 @@ async fn only_tls_client_writes_to_another_namespace() {
     says(&world, "tls rotate zk --ca", EXPORTED)
         .await
         .succeeded();
-    let said = refusal(&world, "tls rotate zk --drop-old-ca").await;
+    let said = refusal(&world, "tls rotate zk --drop-old-ca --yes").await;
     assert!(
         said.contains("shop/zk-tls-app does not work without the old client CA\n"),
         "{said}"
