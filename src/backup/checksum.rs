@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn all_is_written_and_summed_up() {
+    fn all_bytes_are_written_and_hashed() {
         let (count, output) = write_hashed(Vec::new(), million).unwrap();
         let (bytes, file) = output.into_file(String::new());
         assert_eq!([count, bytes.len() as u64, file.size], [1_000_000; 3]);
@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn a_full_disk_is_told_and_not_the_pipe() {
+    fn a_full_disk_is_reported_instead_of_a_broken_pipe() {
         for room in [0, 500_000, 999_999] {
             let failed = write_hashed(&mut vec![0; room][..], million).err();
             assert_eq!(failed.map(|it| it.kind()), Some(io::ErrorKind::WriteZero));
@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_made_is_told() {
+    fn a_producer_error_is_returned() {
         let make =
             |output: &mut dyn Write| million(output).and(Err::<(), _>(io::Error::other("cut")));
         let failed = write_hashed(Vec::new(), make).err();

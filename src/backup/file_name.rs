@@ -97,7 +97,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_its_own_names_are_known_again() {
+    fn only_generated_names_are_recognised() {
         let now = "2026-12-25T03:00:00.25Z".parse().unwrap();
         assert!(is_generated(&format!("{}.tgz", stem("zk", now)), "zk"));
         assert!(is_generated(

@@ -42,7 +42,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_validate_path_takes() {
+    fn valid_paths_are_accepted() {
         for text in [
             "/a",
             "/a/b/c",
@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn what_validate_path_refuses() {
+    fn invalid_paths_are_refused() {
         for (text, why) in [
             ("", "a path must begin with /"),
             ("a", "a path must begin with /"),
@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn the_root_is_none() {
+    fn the_root_means_no_chroot() {
         let root: Chroot = "/".parse().unwrap();
         assert_eq!((root.path(), root.to_string()), (None, String::new()));
         assert_eq!(root.nodes().count(), 0);

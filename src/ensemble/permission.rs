@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn rights_are_told_once_and_in_order() {
+    fn permissions_are_sorted_and_deduplicated() {
         let rights = ["services", "pods/portforward", "configmaps", "services"];
         let rights = sorted_unique(rights.map(|resource| Permission::new("list", resource)));
         let expected = "get and create pods/portforward, list configmaps, list services";

@@ -110,7 +110,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_is_printed_is_read_back(number: u64) {
+        fn any_zxid_round_trips(number: u64) {
             prop_assert_eq!(Zxid(number).to_string().parse::<Zxid>(), Ok(Zxid(number)));
         }
 

@@ -101,7 +101,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_file_of_somebody() {
+    fn comments_and_identical_duplicates_are_accepted() {
         let text = "# theirs\ntickTime = 500\n\n! more\nsyncLimit=3\r\nsyncLimit=3\n";
         let settings = parse_settings(text).unwrap();
         let settings: Vec<(&str, &str)> = settings
@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn all_that_is_wrong_with_its_line() {
+    fn every_error_names_its_line() {
         let text =
             "tickTime=2000\ndataDir=/x\nserver.1=a:1:2\n\ntickTime=500\nmaxClientCnxns=abc\n";
         let wrong = parse_settings(text).unwrap_err();

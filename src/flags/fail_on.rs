@@ -81,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn what_fails() {
+    fn each_threshold_selects_its_failures() {
         assert_eq!(failures(3, Some(2)), [false, false, false]);
         assert_eq!(failures(3, None), [true, true, false]);
         assert_eq!(failures(2, Some(2)), [true, true, false]);

@@ -81,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_kubectl_takes() {
+    fn valid_selectors_are_accepted() {
         for text in [
             "",
             "a",
@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn what_it_refuses() {
+    fn invalid_selectors_are_refused() {
         for text in [
             ",", "a,", "=b", "a b", "a in b", "a in (b", "a=b c", "a=b=c", "a>x", "a/b/c=d", "!",
             "a=(b)",

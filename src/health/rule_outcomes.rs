@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn all_is_well() {
+    fn a_healthy_ensemble_passes_every_applicable_rule() {
         let [fine, found, unknown, skipped] = counts(&complete_observation());
         assert!(
             50 < fine && (found, unknown, skipped) == (0, 0, 5),
@@ -300,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_judged_is_not_fine() {
+    fn unevaluated_rules_are_unknown() {
         let mut seen = complete_observation();
         seen.updating = true;
         let changed = "the ensemble is not complete, or is being changed";
@@ -320,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn what_could_not_be_seen_is_not_fine() {
+    fn rules_with_unreadable_inputs_are_unknown() {
         let mut seen = fixture::ensemble(3, 2);
         assert_eq!(
             of("two-leaders", &seen),

@@ -64,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_is_read() {
+    fn addresses_round_trip_within_their_namespace() {
         let id = |number: u8| ServerId::try_from(number).unwrap();
         let addresses: Addresses = [
             (id(2), "10.96.0.2".to_owned()),

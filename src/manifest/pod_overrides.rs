@@ -78,7 +78,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_no_pod_has() {
+    fn invalid_pod_fields_are_refused() {
         let container = |fields: Value| json!({"spec": {"containers": [{"name": "x"}, fields]}});
         for (template, says) in [
             (

@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn whom_a_service_finds() {
+    fn a_service_selects_matching_pods() {
         let labels = json!({"name": "zookeeper-pod", "server": "1"});
         let other = json!({"name": "zookeeper-pod", "server": "2"});
         let (listed, service) = listed(&[labels.clone(), other, labels.clone()], &labels);

@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stands_between_servers() {
+    fn policies_that_block_peer_traffic_are_found() {
         let none = json!({"podSelector": {}, "policyTypes": ["Ingress"]});
         let of = |from: Value, ports: Value| json!({"podSelector": {"matchLabels": {"app": "zk"}}, "ingress": [{"from": from, "ports": ports}]});
         let servers = || json!([{"podSelector": {"matchLabels": {"app": "zk"}}}]);

@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn each_is_its_own_ensembles_again() {
+    fn relabelled_objects_are_assigned_to_their_ensembles() {
         let listed = with_original_labels(ObjectLists {
             stateful_sets: vec![
                 set("zk-server-1", "app", "zk"),

@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn whom_each_leads_to() {
+    fn routes_list_the_selected_servers() {
         let Fact::Known(routes) = for_ensemble(&listed(), &of_any) else {
             panic!("they may be listed");
         };
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn what_may_not_be_listed_is_not_missing() {
+    fn routes_are_unknown_without_permission() {
         let mut listed = listed();
         listed
             .missing_rights

@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn who_lags_does_not_count_and_a_lost_volume_is_no_disk() {
+    fn lagging_voters_and_lost_volumes_do_not_count() {
         let seen = losing(3, 2, &[1]);
         let refusal = change_refusal(&seen, &ids(&[1])).unwrap();
         assert_eq!(

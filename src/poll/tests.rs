@@ -74,7 +74,7 @@ async fn it_waits_longer_only_while_the_end_is_far() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_expected_is_looked_for_often_but_not_for_ever() {
+async fn an_expected_change_speeds_up_polling_for_a_limited_time() {
     let waits = waits(44, |pace, _| pace.expect_change()).await;
     assert_eq!(waits[..3], [150, 250, 250]);
     assert_eq!(waits[40..], [250, 500, 1000, 1000]);
@@ -105,7 +105,7 @@ async fn notified_poll_times(count: usize, times: &'static [u64], ends: bool) ->
 }
 
 #[tokio::test(start_paused = true)]
-async fn news_end_the_wait_and_what_comes_together_is_one() {
+async fn notifications_end_the_wait_and_are_coalesced() {
     let quiet = notified_poll_times(7, &[], false).await;
     assert_eq!(quiet, [0, 150, 450, 1050, 2050, 3050, 4050]);
     let busy = notified_poll_times(7, &[1200, 1210, 1220, 2000], false).await;
@@ -113,7 +113,7 @@ async fn news_end_the_wait_and_what_comes_together_is_one() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn it_is_quiet_only_where_news_could_have_come() {
+async fn only_a_poller_with_notifications_can_be_quiet() {
     let one = futures::stream::iter([()]).chain(futures::stream::pending());
     let (told, untold) = (Pace::with_notifications(one.boxed()), Pace::default());
     assert!(!told.is_quiet());
@@ -124,7 +124,7 @@ async fn it_is_quiet_only_where_news_could_have_come() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn where_nobody_can_tell_it_is_as_without_news() {
+async fn polling_continues_when_notifications_are_unavailable() {
     let none = notified_poll_times(5, &[], true).await;
     assert_eq!(none, poll_times(5, &[]).await);
 }

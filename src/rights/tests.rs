@@ -55,7 +55,7 @@ fn each_right_is_there_once_and_known() {
 /// terminating pod's labels, `tls` patches an annotation, and RBAC cannot restrict a patch to those.
 /// `update`, which creates StatefulSets too, creates a pod in a dry run.
 #[test]
-fn what_is_never_needed() {
+fn dangerous_permissions_are_limited_to_known_exceptions() {
     for (verb, need) in all_needs() {
         let rule = need.rule();
         let is_safe = verb == "adopt" || rule != "list secrets" && need.resource != "pods/exec";
@@ -105,7 +105,7 @@ fn several_verbs_are_one_role_in_any_order() {
 /// Port-forwarding gives client access to a server, so it is restricted to this ensemble. List and
 /// create requests cannot be restricted by name.
 #[test]
-fn of_one_ensemble() {
+fn a_role_for_one_ensemble_names_its_resources() {
     let exec = Grant {
         ensemble: Some("zk".parse().unwrap()),
         ..grant(&["exec", "delete"], None)

@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_http_is_said_to_be_none() {
+    fn malformed_responses_are_rejected() {
         for text in [
             "imok\r\n\r\n",
             "HTTP/1.1 OK\r\n\r\n",

@@ -255,7 +255,7 @@ mod tests {
         }
 
         #[test]
-        fn what_is_written_is_read_back(
+        fn any_value_round_trips(
             int: i32, long: i64, flag: bool, buffer: Option<Vec<u8>>, text: Option<String>, texts: Vec<String>,
         ) {
             let mut encoder = Encoder::default();

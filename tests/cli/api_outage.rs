@@ -75,7 +75,7 @@ async fn delete() {
 
 /// An outage that starts during the wait and ends before the deadline needs no rerun.
 #[tokio::test(start_paused = true)]
-async fn what_only_looks_goes_on_by_itself() {
+async fn create_survives_hung_reads_and_status_reports_a_reset() {
     let world = World::default();
     world.zk("create zk").await.succeeded();
     let making = world.api.requests_before_wait();

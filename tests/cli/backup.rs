@@ -96,7 +96,7 @@ async fn to_standard_output() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn without_a_leader_there_is_none() {
+async fn a_backup_fails_without_a_leader() {
     let world = World::with_zk().await;
     world.servers.change("zk-server-2-0", |server| {
         server.behaviour = Behaviour::Electing(99);
@@ -135,7 +135,7 @@ pub(crate) fn log_of(zxid: i64, path: &str) -> Vec<u8> {
 
 /// A data directory whose newest snapshot is only partly written.
 #[tokio::test(start_paused = true)]
-async fn of_what_a_server_has_on_its_disk() {
+async fn a_data_directory_can_be_the_source() {
     let world = World::with_zk().await;
     let backup = world.zk("backup zk -o -").await;
     let snapshot = &unpacked(&backup.succeeded().bytes)["snapshot.100000005"];

@@ -134,7 +134,7 @@ async fn a_healthy_ensemble() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_wrong_and_what_is_unknown() {
+async fn reports_findings_and_unknown_results() {
     let world = World::with_zk().await;
     world.servers.set_behaviour(2, Behaviour::Hangs);
     world.api.deny("list poddisruptionbudgets.policy");
@@ -237,7 +237,7 @@ async fn by_hand_and_as_json() {
 
 /// Running the suggested commands clears all findings.
 #[tokio::test(start_paused = true)]
-async fn what_it_tells_to_type_mends_it() {
+async fn the_printed_commands_fix_the_findings() {
     let world = World::default();
     let loose = "--image zookeeper --config autopurge.purgeInterval=0";
     world.zk(&format!("create zk -q {loose}")).await.succeeded();

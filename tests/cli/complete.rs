@@ -96,7 +96,7 @@ async fn ensembles_by_one_request() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn those_made_by_hand_too() {
+async fn manually_created_ensembles_are_offered() {
     let world = World::with_zk().await;
     world.add_manual_ensemble("old");
     assert_eq!(values(&world, "exec ").await, ["old", "zk"]);
@@ -216,7 +216,7 @@ async fn files_are_the_shells_to_offer() {
 
 /// An invalid flag before the cursor does not break completion.
 #[tokio::test(start_paused = true)]
-async fn beside_what_makes_no_sense() {
+async fn invalid_flags_do_not_prevent_completion() {
     let world = World::with_zk().await;
     for line in [
         "status --nonsense ",
@@ -244,7 +244,7 @@ async fn silent_where_it_fails() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn not_longer_than_a_moment() {
+async fn an_unresponsive_cluster_times_out() {
     let began = tokio::time::Instant::now();
     let words = ["kubectl-zk", "__complete", "status", ""].map(OsString::from);
     let never = async |_| std::future::pending().await;
@@ -255,7 +255,7 @@ async fn not_longer_than_a_moment() {
 /// Completion is requested by the symlink's name (also on Windows) or by cobra's protocol, and in
 /// no other way.
 #[tokio::test(start_paused = true)]
-async fn who_asks() {
+async fn completion_requests_are_recognised() {
     let nowhere = async |_| Err(Error::new(Kind::Cluster, "no way"));
     let asked = async |words: &[&str]| {
         let words: Vec<OsString> = words.iter().map(OsString::from).collect();

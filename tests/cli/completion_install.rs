@@ -48,7 +48,7 @@ impl Place {
 }
 
 #[test]
-fn put_up_and_taken_away() {
+fn installs_and_uninstalls_the_link() {
     let place = Place::new();
     let here = place.dir.path();
     assert_eq!(
@@ -80,7 +80,7 @@ fn put_up_and_taken_away() {
 }
 
 #[test]
-fn what_is_not_ours_stays() {
+fn unrelated_files_are_untouched() {
     let place = Place::new();
     let here = place.dir.path();
     for verb in ["install", "uninstall"] {
@@ -105,7 +105,7 @@ fn what_is_not_ours_stays() {
 
 /// A link is recognized by its target, even through another name of the plugin.
 #[test]
-fn known_again_by_where_it_leads() {
+fn a_link_is_recognised_by_its_target() {
     let place = Place::new();
     let here = place.dir.path();
     symlink(
@@ -121,7 +121,7 @@ fn known_again_by_where_it_leads() {
 }
 
 #[test]
-fn where_kubectl_does_not_look() {
+fn warns_if_kubectl_would_not_find_the_link() {
     let (place, other) = (Place::new(), Place::new());
     let (here, there) = (place.dir.path(), other.dir.path());
     let dir = here.display().to_string();

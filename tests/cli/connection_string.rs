@@ -194,7 +194,7 @@ async fn formats() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_not_there() {
+async fn a_missing_ensemble_or_service_is_reported() {
     let world = World::with_zk().await;
     insta::assert_snapshot!(world.zk("connection-string zl").await.failed(), @r#"
     exit 1

@@ -73,7 +73,7 @@ async fn check_status(world: &World) -> String {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_kubernetes_tells_of_pods() {
+async fn pod_status_messages_are_escaped() {
     for fate in [
         PodOutcome::Waits(EVIL, EVIL),
         PodOutcome::Unschedulable(EVIL),
@@ -120,7 +120,7 @@ async fn names_labels_and_annotations() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_intent_of_somebody_else() {
+async fn an_edited_intent_is_escaped() {
     let world = World::with_zk().await;
     world.api.store(|store| {
         store.change("configmaps", "zk", |map| {
@@ -149,7 +149,7 @@ async fn an_intent_of_somebody_else() {
 
 /// The rolling verbs, their dry runs and `diff`, on objects with untrusted text.
 #[tokio::test(start_paused = true)]
-async fn what_restarts_servers_and_what_differs() {
+async fn rollout_and_diff_output_is_escaped() {
     let world = World::with_zk().await;
     world.api.store(|store| {
         store.change("services", "zk-client", |service| {

@@ -132,7 +132,7 @@ async fn says_how_far_every_server_is() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_same_wish_changes_nothing() {
+async fn a_repeated_create_changes_nothing() {
     let world = World::with_zk().await;
     let outcome = world.zk("create zk").await;
     insta::assert_snapshot!(outcome, @r"
@@ -202,7 +202,7 @@ async fn without_waiting_no_server_is_asked() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn advice_is_given_and_the_wish_followed() {
+async fn risky_flags_warn_and_still_apply() {
     let world = World::default();
     world.servers.size(4);
     let outcome = world

@@ -93,7 +93,7 @@ async fn asks_and_keeps_the_data() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn no_is_no() {
+async fn a_declined_prompt_deletes_nothing() {
     let world = World::with_zk().await;
     for answer in ["n", "", "what?"] {
         let outcome = world.zk_answering(answer, "delete zk").await;
@@ -119,7 +119,7 @@ async fn without_a_terminal_it_wants_a_yes() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_data_goes_where_it_is_said() {
+async fn delete_data_removes_the_disks() {
     let world = World::with_zk().await;
     let outcome = world.zk_answering("y", "delete zk --delete-data").await;
     insta::assert_snapshot!(outcome.succeeded().stderr.lines().last().unwrap(), @"Delete ensemble zk AND ITS DATA in namespace default, context test? 3 clients are connected. (y/N):");
@@ -133,7 +133,7 @@ async fn the_data_goes_where_it_is_said() {
 
 /// An object that changed since it was observed is read again.
 #[tokio::test(start_paused = true)]
-async fn what_was_changed_meanwhile_is_looked_at_again() {
+async fn a_conflicting_deletion_is_retried() {
     let world = World::with_zk().await;
     world.api.fault(
         Trigger::Once("delete services/zk-client"),
@@ -159,7 +159,7 @@ async fn dry_runs_change_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_not_there() {
+async fn a_missing_ensemble_is_reported() {
     let world = World::with_zk().await;
     insta::assert_snapshot!(world.zk("delete zl --yes").await.failed(), @r#"
     exit 1
@@ -183,7 +183,7 @@ async fn what_is_not_there() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_others_made_is_not_ours_to_delete() {
+async fn an_unmanaged_ensemble_is_refused() {
     let world = World::default();
     world.add_manual_ensemble("old");
     insta::assert_snapshot!(world.zk("delete old --yes").await.failed(), @r"

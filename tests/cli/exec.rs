@@ -154,7 +154,7 @@ async fn words_that_reset_want_to_know_of_which_servers_and_a_yes() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_cannot_be_meant() {
+async fn invalid_arguments_are_refused() {
     let world = World::with_zk().await;
     let outcome = world.zk("exec zk mntt").await;
     assert_eq!(outcome.exit as u8, 2);

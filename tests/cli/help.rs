@@ -76,7 +76,7 @@ fn of_the_plugin() {
 
 /// Without arguments the plugin prints its help, as kubectl does.
 #[test]
-fn of_nothing() {
+fn no_arguments_print_the_help() {
     let help = run(&["--help"]);
     for words in [&[][..], &["-h"], &["help"]] {
         assert_eq!(run(words), help, "{words:?}");

@@ -51,7 +51,7 @@ async fn of_all_servers_by_time() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn of_a_level_or_with_a_text() {
+async fn filters_by_level_pattern_and_id() {
     let world = logged().await;
     let mut said = Vec::new();
     for flags in [
@@ -102,7 +102,7 @@ async fn an_object_for_each_line() {
 
 /// The other servers' logs are still shown.
 #[tokio::test(start_paused = true)]
-async fn one_that_cannot_be_read() {
+async fn an_unreadable_log_is_reported_beside_the_others() {
     let world = logged().await;
     let waits = Trigger::Always("get pods/zk-server-1-0/log");
     world.api.fault(waits, ApiFault::Status(400, "BadRequest"));

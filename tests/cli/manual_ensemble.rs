@@ -36,7 +36,7 @@ fn pods(status: &Value) -> Vec<Option<&str>> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn all_that_is_known_and_what_is_not() {
+async fn status_shows_known_and_unknown_facts() {
     insta::assert_snapshot!(world().zk("status old").await.succeeded(), @r"
     exit 0
     --- stdout

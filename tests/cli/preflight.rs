@@ -54,7 +54,7 @@ async fn nothing_would_stop_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_would() {
+async fn every_obstacle_is_reported() {
     let world = world(2);
     let stranger = json!({"metadata": {"name": "zk-client"}, "spec": {"ports": []}});
     world.api.store(|store| {
@@ -84,7 +84,7 @@ async fn what_would() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_may_not_be_seen_is_unknown() {
+async fn a_check_without_permission_is_unknown() {
     let world = world(3);
     world.api.deny("list nodes");
     let said = world.zk("check zk --pre -o json").await;
@@ -103,7 +103,7 @@ async fn what_may_not_be_seen_is_unknown() {
 
 /// A quota or a Pod Security Standard, and a quota that the ensemble itself uses up.
 #[tokio::test(start_paused = true)]
-async fn what_kubernetes_refuses() {
+async fn an_admission_refusal_is_critical() {
     let world = world(3);
     let full = || {
         ApiFault::Message(

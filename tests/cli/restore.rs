@@ -38,7 +38,7 @@ fn annotations(world: &World, claim: &str) -> Value {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_disk_from_which_create_goes_on() {
+async fn fills_a_disk_that_create_then_uses() {
     let from = backup("restore-a-disk.tgz").await;
     let world = World::default();
     let outcome = world.zk(&format!("restore new --from {from}")).await;
@@ -132,7 +132,7 @@ async fn a_file_that_is_no_backup_or_a_damaged_one() {
 /// A second run takes the disk over, so the first must not mark it as filled. The same holds for a
 /// disk that is being deleted.
 #[tokio::test(start_paused = true)]
-async fn of_two_runs_the_later_one_has_the_disk() {
+async fn the_later_of_two_runs_owns_the_disk() {
     let from = backup("restore-two-runs.tgz").await;
     let another = |store: &mut Store| {
         store.change("persistentvolumeclaims", "data-new-server-1-0", |claim| {

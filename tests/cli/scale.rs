@@ -209,7 +209,7 @@ async fn dry_run() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn as_it_is() {
+async fn the_current_size_changes_nothing() {
     let world = ensemble(3, 1).await;
     let outcome = scaled(&world, "--replicas 3").await;
     assert!(

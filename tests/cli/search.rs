@@ -399,7 +399,7 @@ fn without_compare_and_set_a_stalled_undo_deletes_the_voters() {
 }
 
 #[test]
-fn without_the_slot_a_deletion_stops_the_servers_that_took_the_votes() {
+fn without_the_lease_a_deletion_stops_the_servers_that_took_the_votes() {
     let faults = faults_found("1; swap; delete;; no-slot", AIMED);
     assert!(
         faults.iter().any(|it| it == "votes: the quorum was lost"),
@@ -543,7 +543,7 @@ fn faults_found(text: &str, strides: Strides) -> Vec<String> {
 /// Each command must fence all disks and observe before the other deletes one. That takes three
 /// switches: the first before any announcement, and two that are searched for.
 #[test]
-fn without_the_slot_two_replacements_destroy_it() {
+fn without_the_lease_two_replacements_lose_data() {
     let starts = Starts::new();
     let mut moments = (26..34).flat_map(|second| (20..36).map(move |third| (second, third)));
     let found = moments.find_map(|(second, third)| {

@@ -79,7 +79,7 @@ async fn no_verb_tells_the_password() {
 
 /// `--with-identity` prints a fresh one, for users who seal secrets themselves.
 #[tokio::test(start_paused = true)]
-async fn but_the_one_that_was_asked_for() {
+async fn with_identity_prints_the_secret() {
     let world = World::default();
     let outcome = world.zk("create zk --dry-run=client --with-identity").await;
     assert!(outcome.succeeded().stdout.contains("\n  superDigest: "));

@@ -208,7 +208,7 @@ async fn the_exit_code_tells_health_when_it_is_asked_to() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_not_there() {
+async fn a_missing_ensemble_gets_suggestions() {
     let world = World::with_zk().await;
     insta::assert_snapshot!(world.zk("status zkk").await.failed(), @r#"
     exit 1

@@ -59,7 +59,7 @@ fn nonsense() {
 }
 
 #[test]
-fn nobody_reads() {
+fn a_closed_stdout_exits_with_zero() {
     let mut child = zk(&["create", "zk", "--dry-run=client"])
         .stdout(Stdio::piped())
         .stderr(Stdio::null())

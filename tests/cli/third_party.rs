@@ -131,7 +131,7 @@ const HARMS: [Harm; 7] = [
 
 /// No false `no quorum`, no delay, no unescaped output, and no effect on the neighbouring ensemble.
 #[tokio::test(start_paused = true)]
-async fn pods_that_mean_harm() {
+async fn malicious_responses_affect_no_other_ensemble() {
     let mut table = Vec::new();
     for (what, harm) in HARMS {
         for count in [1, 3] {

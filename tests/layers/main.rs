@@ -163,7 +163,7 @@ fn paths_are_written_out() {
 }
 
 #[test]
-fn what_decides_does_nothing_else() {
+fn pure_modules_do_no_io() {
     refuse(|source| {
         let pure = PURE.contains(&module(&source.path));
         let word = IMPURE.iter().find(|word| source.code.contains(**word))?;

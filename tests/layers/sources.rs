@@ -80,7 +80,7 @@ pub(crate) fn walk(dir: &Path, extension: &str, paths: &mut Vec<String>) {
 }
 
 #[test]
-fn tests_are_told_from_code() {
+fn test_code_is_distinguished_from_product_code() {
     let text = "a\n#[cfg(test)]\nmod tests;\nb\n#[cfg(test)]\nmod more {\n    c\n}\nd\n";
     assert_eq!(without_tests(text), "a\nb\nd\n");
     assert!(
@@ -90,7 +90,7 @@ fn tests_are_told_from_code() {
 }
 
 #[test]
-fn words_are_told_from_parts_of_words() {
+fn only_whole_words_match() {
     assert!(contains_word("use kube::Client;", "kube::"));
     assert!(!contains_word(
         "mykube::Client; attached.stdout()",

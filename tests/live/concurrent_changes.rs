@@ -112,7 +112,7 @@ fn three_pairs_under_writers() {
 
 /// The ensemble is either gone or recreated completely.
 #[live_test(tier = full, area = disks, minutes = 1)]
-fn deleted_beside_what_is_changed() {
+fn delete_races_with_other_changes() {
     let namespace = Namespace::new("deleted-beside");
     let zk = namespace.create("zk", &[]);
     let written = zk.write(100);

@@ -20,7 +20,7 @@ const KEPT: &str = "nio.sessionlessCnxnTimeout=600000";
 const PAUSE: &str = "sleep 0.25";
 
 #[live_test(tier = full, area = status, minutes = 1)]
-fn no_answer_is_no_word_against_the_quorum() {
+fn unreachable_servers_do_not_imply_a_lost_quorum() {
     let namespace = Namespace::new("silence");
     let zk = namespace.create("zk", &["--config", MOST, "--config", KEPT]);
     let hurried = ["status", "zk", "--exit-code", "--probe-timeout", "1ms"];

@@ -37,7 +37,7 @@ fn string(run: Run) -> String {
 }
 
 #[live_test(tier = gate, area = clients, minutes = 2)]
-fn what_is_printed_answers() {
+fn every_printed_address_accepts_clients() {
     let namespace = Namespace::new("connection");
     namespace.create("zk", &[]);
     in_the_cluster(&namespace);

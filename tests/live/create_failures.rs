@@ -93,7 +93,7 @@ pub(crate) fn run_hint(line: &str) -> Run {
 }
 
 #[live_test(tier = full, area = create, minutes = 1)]
-fn a_wish_that_cannot_be_fulfilled() {
+fn each_startup_failure_names_its_cause() {
     let namespace = Namespace::new("causes");
     let causes = [
         Cause {

@@ -215,7 +215,7 @@ const TROUBLES: [Trouble<'_>; 28] = [
 ];
 
 #[live_test(tier = full, area = status, minutes = 4)]
-fn each_is_healed_by_what_is_printed() {
+fn the_printed_commands_fix_each_fault() {
     let namespace = Namespace::new("hints");
     let zk = namespace.create("zk", &[]);
     let written = zk.write(100);

@@ -22,7 +22,7 @@ fn without(namespace: &Namespace, name: &str, team: &str) -> String {
 }
 
 #[live_test(tier = full, area = rolling, minutes = 1)]
-fn what_kubectl_applied_is_changed_without_force() {
+fn objects_applied_by_kubectl_update_without_force() {
     let namespace = Namespace::new("pipelines");
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path().to_str().unwrap();

@@ -5,7 +5,7 @@ use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::await_until;
 
 #[live_test(tier = full, area = rolling, minutes = 5)]
-fn all_and_one_and_one_that_is_down() {
+fn restarts_all_servers_one_server_and_a_frozen_server() {
     let namespace = Namespace::new("restart");
     let zk = namespace.create("zk", &["--observers", "1"]);
     let writers = zk.start_writers(1..=3);

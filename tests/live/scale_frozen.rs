@@ -50,7 +50,7 @@ fn nothing_is_begun_while_a_server_that_stays_is_frozen(zk: &Ensemble<'_>) {
 }
 
 #[live_test(tier = full, area = scale, minutes = 3)]
-fn what_was_begun_waits_for_a_frozen_server() {
+fn a_started_scale_waits_for_a_frozen_server() {
     let namespace = Namespace::new("frozen-midway");
     let zk = namespace.create("zk", &[]);
     let writers = zk.start_writers(1..=3);

@@ -37,7 +37,7 @@ pub(crate) fn assert_valid(schema: &str, json: &str) -> Value {
 }
 
 #[live_test(tier = full, area = status, minutes = 1)]
-fn what_is_printed_is_as_the_schemas_say() {
+fn json_output_matches_the_schemas() {
     let namespace = Namespace::new("schemas");
     let holds = |schema: &str, line: &str| holds(&namespace, schema, line);
     assert_eq!(

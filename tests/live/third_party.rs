@@ -130,7 +130,7 @@ pub(crate) fn like_the_tutorial(but: &[(&str, &str)]) -> &'static str {
 
 /// Ids from 7, other labels, and clients that need a certificate. The port for plain text is declared nowhere.
 #[live_test(tier = full, area = third_party, minutes = 4)]
-fn of_nobody_with_tls() {
+fn custom_layout_with_tls() {
     let secure = "clientPort 4712 secureClientPort 5281 serverCnxnFactory org.apache.zookeeper.server.NettyServerCnxnFactory \
         ssl.keyStore.location /tls/store.pem ssl.trustStore.location /tls/store.pem ssl.hostnameVerification false";
     let other = [
@@ -167,7 +167,7 @@ fn of_nobody_with_tls() {
 }
 
 #[live_test(tier = full, area = third_party, minutes = 1)]
-fn of_nobody_with_sasl() {
+fn custom_layout_with_sasl() {
     let sasl = "whitelist srvr,mntr,ruok sessionRequireClientSASLAuth true authProvider.1 org.apache.zookeeper.server.auth.SASLAuthenticationProvider";
     wants_sasl(Layout {
         manifest: like_the_tutorial(&[("whitelist '*'", sasl)]),
@@ -177,7 +177,7 @@ fn of_nobody_with_sasl() {
 
 /// Names, ports and ids that no tool uses.
 #[live_test(tier = full, area = third_party, minutes = 4)]
-fn of_nobody() {
+fn custom_layout() {
     let other = [
         ("name: zk}", "name: depot}"),
         ("zk-", "depot-"),

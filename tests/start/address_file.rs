@@ -96,7 +96,7 @@ fn half_a_file_is_refused() {
 }
 
 #[test]
-fn lines_that_are_none_of_a_server_are_left_out() {
+fn invalid_lines_are_ignored() {
     let noise = [
         "# ZK_PEER_2_SERVICE_HOST=10.1.1.1",
         "ZK_PEER_2_SERVICE_HOST=$(touch x)",
@@ -140,7 +140,7 @@ fn a_file_of_another_namespace_is_not_read() {
 
 /// Services of these names would make these variables; with service links off, somebody must have set them.
 #[test]
-fn the_environment_has_no_say() {
+fn service_variables_are_ignored() {
     let mut pod = pod(&three());
     pod.set("ZK_PEER_2_SERVICE_PORT", "tcp://10.96.92.181:9000");
     pod.set("ZK_PEER_1_SERVICE_HOST", "10.1.1.1");

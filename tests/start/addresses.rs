@@ -75,7 +75,7 @@ fn a_member_without_a_service_keeps_its_address() {
 }
 
 #[test]
-fn an_address_handed_to_another_service_becomes_nobodys() {
+fn a_reassigned_address_is_replaced_by_an_unused_one() {
     for host in ["10.96.0.3", "fd00::3"] {
         let written = if host.contains(':') {
             format!("[{host}]")

@@ -24,7 +24,7 @@ fn ids(pod: &Pod) -> Vec<String> {
 }
 
 #[test]
-fn all_that_the_environment_defines_found() {
+fn all_servers_in_the_environment_bootstrap() {
     let pod = plain();
     pod.starts();
     assert_eq!(ids(&pod), ["2", "3", "1"]);
@@ -77,7 +77,7 @@ fn a_server_that_is_defined_in_part_is_waited_for() {
 }
 
 #[test]
-fn nobody_founds_alone_because_the_others_are_not_defined_yet() {
+fn a_lone_server_does_not_bootstrap_by_default() {
     let mut pod = plain();
     pod.no_service(2);
     pod.no_service(3);
@@ -89,7 +89,7 @@ fn nobody_founds_alone_because_the_others_are_not_defined_yet() {
 }
 
 #[test]
-fn a_member_goes_on_whatever_the_environment_defines() {
+fn a_member_keeps_its_list_despite_the_environment() {
     let list = "server.1=10.96.0.1:2888:3888:participant;2181\nserver.2=10.96.0.2:2888:3888:participant;2181\n";
     let mut pod = plain();
     pod.write("ensemble", "1\n");
@@ -111,7 +111,7 @@ fn a_list_that_is_given_counts_and_not_what_is_defined() {
 }
 
 #[test]
-fn what_is_set_and_empty_is_refused() {
+fn empty_variables_are_refused() {
     let mut pod = plain();
     pod.set("ZK_SERVERS", "");
     pod.refused("ZK_SERVERS is empty");
@@ -122,7 +122,7 @@ fn what_is_set_and_empty_is_refused() {
 }
 
 #[test]
-fn the_seal_and_the_word_that_stands_for_it() {
+fn zk_founded_acts_like_the_seal() {
     let sealed = plain();
     sealed.seal();
     let mut said = plain();
@@ -163,7 +163,7 @@ fn pods_of_any_controller() {
 }
 
 #[test]
-fn a_peer_service_without_the_elections_port_is_told_of() {
+fn a_missing_election_port_causes_a_warning() {
     let lacks = "the Service of peer 2 lacks the election's port 3888";
     let mut pod = plain();
     pod.set("ZK_ELECTION_2_SERVICE_HOST", "10.96.0.102");
@@ -176,7 +176,7 @@ fn a_peer_service_without_the_elections_port_is_told_of() {
 }
 
 #[test]
-fn one_host_for_both_ports_has_nothing_to_be_told() {
+fn one_host_for_both_ports_causes_no_warning() {
     let mut pod = plain();
     pod.set("ZK_ELECTION_2_SERVICE_HOST", "10.96.0.2");
     pod.set("ZK_PEER_2_PORT", "tcp://10.96.0.2:2888");

@@ -64,7 +64,7 @@ fn data_without_a_claim_is_refused() {
 }
 
 #[test]
-fn a_power_cut_that_empties_a_claim_before_there_is_data_is_mended() {
+fn an_emptied_claim_is_rewritten_if_there_is_no_data() {
     for claim in ["ensemble", "myid"] {
         let pod = Pod::new();
         pod.starts();

@@ -20,7 +20,7 @@ fn knows(pod: &mut Pod, names: &[(&str, &str)]) {
 }
 
 #[test]
-fn what_dns_says_comes_first() {
+fn dns_overrides_the_file() {
     let mut pod = pod(&three());
     dns(
         &mut pod,
@@ -65,7 +65,7 @@ fn dns_that_hangs_or_says_nonsense_is_not_waited_for() {
 }
 
 #[test]
-fn where_no_zone_is_the_clusters_dns_is_not_asked() {
+fn dns_is_skipped_without_a_cluster_search_domain() {
     for text in ["nameserver 1.1.1.1\n", "search corp.example\n", ""] {
         let pod = pod(&three());
         pod.mount("resolv.conf", text);
@@ -77,7 +77,7 @@ fn where_no_zone_is_the_clusters_dns_is_not_asked() {
 
 /// The address of its Service may be another ensemble's by now, whatever the file says.
 #[test]
-fn a_member_without_a_service_gets_nobodys_address() {
+fn a_member_without_a_service_gets_an_unused_address() {
     for file in [three(), three() + &lines(4, "10.96.0.4")] {
         let mut pod = pod(&file);
         pod.claims();
@@ -181,7 +181,7 @@ fn its_service_made_again_while_it_starts() {
 /// If DNS was late with the server's own name, other unknown names may be late too, rather than
 /// deleted.
 #[test]
-fn where_dns_was_late_the_others_are_waited_for() {
+fn late_dns_records_of_peers_are_awaited() {
     let mut pod = pod(&three());
     pod.claims();
     pod.activates("100000000", OF_THREE);

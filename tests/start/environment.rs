@@ -75,7 +75,7 @@ fn every_variable_of_a_founders_services_is_needed() {
 }
 
 #[test]
-fn an_id_that_is_none_is_refused() {
+fn an_invalid_id_is_refused() {
     for id in ["", "0", "01", "one", "1 2", "256", "1000", "-1"] {
         let mut pod = Pod::new();
         pod.set("ZK_SERVER_ID", id);

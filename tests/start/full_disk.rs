@@ -117,7 +117,7 @@ fn a_list_that_the_server_has_written_is_left_alone() {
 }
 
 #[test]
-fn what_is_no_answer_is_never_written() {
+fn an_invalid_response_is_never_written() {
     for (list, version) in [
         ("", "300000001"),
         (LIST, "0"),

@@ -97,7 +97,7 @@ fn the_last_member_of_a_list_without_a_final_newline_stays() {
 }
 
 #[test]
-fn a_list_goes_on_when_it_lists_more_than_the_environment_knows() {
+fn members_missing_from_the_environment_are_kept() {
     let mut pod = with_data();
     let five = format!(
         "{ACTIVE}server.4=10.96.0.4:2888:3888:participant;0.0.0.0:2181\nserver.5=10.96.0.5:2888:3888:participant;0.0.0.0:2181\n"
@@ -120,7 +120,7 @@ fn a_disk_that_ever_activated_a_list_never_founds() {
 }
 
 #[test]
-fn a_member_never_starts_with_a_leave_to_be_empty() {
+fn a_member_removes_the_initialize_marker() {
     let pod = with_data();
     pod.activates("100000005", ACTIVE);
     pod.write("initialize", "");
@@ -172,7 +172,7 @@ fn a_power_cut_that_empties_the_newest_list_leaves_the_one_before() {
 }
 
 #[test]
-fn what_the_server_left_half_written_is_no_list() {
+fn temporary_list_files_are_ignored() {
     let pod = with_data();
     pod.activates("100000000", ACTIVE);
     for name in [

@@ -77,7 +77,7 @@ fn killed(commands: usize) -> String {
 }
 
 #[test]
-fn killed_anywhere_it_leaves_all_or_nothing_and_begins_anew() {
+fn a_killed_fill_is_atomic_and_can_be_repeated() {
     let whole = (0..199).find(|&commands| {
         let disk = disk(&[]);
         let disk = disk.path();
@@ -126,7 +126,7 @@ fn too_little_or_something_else_is_no_data() {
 }
 
 #[test]
-fn nothing_is_touched_before_the_word_nor_on_a_disk_that_was_used() {
+fn a_fill_needs_the_handshake_and_an_unused_disk() {
     let (begun, used) = (disk(&WHOLE), disk(&USED));
     assert_eq!(
         run(FILL, begun.path(), "", "no\nabc").status.code(),
@@ -165,7 +165,7 @@ fn the_epoch_is_far_above_that_of_the_disk() {
 }
 
 #[test]
-fn only_a_disk_of_the_ensemble_is_read_and_its_size_is_told() {
+fn reading_checks_the_disks_owner_and_sends_the_size() {
     let once = "n=0; nc() { cat; }; sleep() { ((n++ == 0)); }";
     let sent = run(READ, disk(&WHOLE).path(), once, "").stdout;
     let (head, archive) = sent.split_at(25);

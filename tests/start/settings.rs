@@ -100,7 +100,7 @@ fn a_base_cannot_break_what_is_ours() {
 }
 
 #[test]
-fn a_last_line_that_goes_on_does_not_swallow_ours() {
+fn a_trailing_continuation_does_not_swallow_added_settings() {
     let pod = with_base("4lw.commands.whitelist=conf,\\");
     assert!(
         pod.read("conf/zoo.cfg").contains("conf,\\\n\n"),

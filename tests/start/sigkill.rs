@@ -137,7 +137,7 @@ fn while_founding_and_sealed_by_the_others() {
 }
 
 #[test]
-fn a_kill_that_leaves_half_a_new_file_is_mended() {
+fn partially_written_files_are_replaced() {
     let pod = member();
     for name in [
         "conf/zoo.cfg.new",

@@ -97,7 +97,7 @@ fn it_ends_the_wait_for_a_disk_in_use() {
 }
 
 #[test]
-fn the_server_is_told_and_has_its_time() {
+fn the_signal_is_forwarded_and_the_server_awaited() {
     let pod = Pod::new();
     let stub = r#"trap 'echo told >"$ZK_DATA/told"; exit 7' TERM; echo up >"$ZK_DATA/up"; while :; do sleep 0.01; done"#;
     let mut running = pod.start(&["bash", "-c", stub, "stub"]);

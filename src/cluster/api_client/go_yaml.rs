@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_usual_stays_as_it_is_written() {
+    fn ordinary_yaml_is_not_rewritten() {
         let usual = "clusters: [{name: a, cluster: {server: 'https://a'}}]\ncurrent-context: 012\n";
         let number = "users: [{name: a, user: {password: 012345678901234567890, token: ~}}]";
         for text in [usual, number, "clusters: {", ""] {

@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn what_a_plugin_prints_is_never_told() {
+    async fn errors_never_contain_plugin_output() {
         let dir = tempfile::tempdir().unwrap();
         for printed in [
             "s3cret",

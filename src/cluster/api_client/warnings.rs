@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn each_is_handed_out_once() {
+    fn each_warning_is_returned_once() {
         let warnings = Warnings::default();
         let mut headers = HeaderMap::new();
         headers.append(WARNING, r#"299 - "a""#.parse().unwrap());

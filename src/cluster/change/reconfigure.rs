@@ -185,7 +185,7 @@ mod tests {
     use std::time::Duration;
 
     #[tokio::test(start_paused = true)]
-    async fn what_comes_too_late_is_given_up_and_its_outcome_is_not_known() {
+    async fn a_timeout_is_a_transient_error() {
         let by = Instant::now() + Duration::from_secs(9);
         let undone = with_deadline(by, std::future::pending()).await.unwrap_err();
         assert_eq!(Instant::now(), by);
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn what_passes_is_looked_at_again_and_what_does_not_is_said() {
+    fn error_codes_are_classified_as_transient_or_permanent() {
         let of = |code| ReconfigError::from(SessionError::from(code));
         for code in [
             Code::BadVersion,

@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn reasons_are_told_in_kubectls_words() {
+    fn status_messages_match_kubectl() {
         check(
             r#"{"status":"Failure","message":"pods \"nope\" not found","reason":"NotFound","details":{"name":"nope","kind":"pods"},"code":404}"#,
             r#"Error from server (NotFound): pods "nope" not found"#,
@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_invalid_is_named() {
+    fn an_invalid_field_is_named() {
         check(
             r#"{"status":"Failure","message":"Pod \"Bad\" is invalid: metadata.name: no","reason":"Invalid","details":{"name":"Bad","kind":"Pod","causes":[{"reason":"FieldValueInvalid","message":"no","field":"metadata.name"}]},"code":422}"#,
             r#"The Pod "Bad" is invalid: metadata.name: no"#,
@@ -231,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn a_budget_is_told_from_overload() {
+    fn a_disruption_budget_is_distinguished_from_overload() {
         let fault = read(
             r#"{"status":"Failure","message":"Cannot evict pod as it would violate the pod's disruption budget.","reason":"TooManyRequests","details":{"causes":[{"reason":"DisruptionBudget","message":"The disruption budget zk needs 2 healthy pods and has 2 currently"}]},"code":429}"#,
         );
@@ -242,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_status_is_told_as_it_is() {
+    fn responses_without_a_status_object_are_reported() {
         let page =
             |code, body: &str| fault(Status::failure(body, NO_STATUS).with_code(code)).to_string();
         assert_eq!(

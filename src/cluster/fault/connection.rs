@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn refused_names_and_tls_are_told_apart() {
+    fn connection_dns_and_tls_errors_are_distinguished() {
         let refused = || io::Error::from(io::ErrorKind::ConnectionRefused);
         check(
             &["client error (Connect)", "tcp connect error"],
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn a_connection_that_breaks_is_told_as_kubectl_does() {
+    fn disconnect_messages_match_kubectl() {
         let cut = "peer closed connection without sending TLS close_notify: https://docs.rs/rustls";
         let error = io::Error::new(io::ErrorKind::UnexpectedEof, cut);
         assert_eq!(

@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_server_does_not_say_is_known_from_what_was_asked() {
+    fn the_missing_permission_is_inferred_from_the_request() {
         let message = "pods \"p\" is forbidden: ";
         let denied = Denied::parse(message).of_upgrade("pods/portforward", "n");
         assert_eq!(denied.right.to_string(), "get and create pods/portforward");
@@ -205,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_told_to_give_rights_to_everybody() {
+    fn no_role_is_suggested_for_the_anonymous_user() {
         check(
             r#"pods is forbidden: User "system:anonymous" cannot list resource "pods" in API group "" in the namespace "n""#,
             &["the server does not know you: the kubeconfig context has no credentials"],

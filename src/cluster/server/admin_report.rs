@@ -223,7 +223,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn who_does_not_ping() {
+    fn silent_clients_are_found() {
         let one = |name: &str, heard: i64| json!({"remote_socket_address": name, "last_response_time": heard, "session_timeout": 30_000});
         let all = [
             one("busy", 90_000),

@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_another_reason() {
+    fn the_limit_is_not_blamed_without_evidence() {
         let two = ["127.0.0.1:1", "127.0.0.1:2"];
         assert_eq!(seen(&two, 3), None);
         assert_eq!(seen(&two, 0), None, "no limit");

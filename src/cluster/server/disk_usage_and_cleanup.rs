@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn all_of_it_or_nothing() {
+    fn incomplete_output_is_rejected() {
         let said = "Filesystem 1024-blocks Used Available Capacity Mounted on\nnfs:/a b  100 60 35  64% /my data\n7\t/my data\n";
         let paths = ["/my data", "/log"].map(str::to_owned);
         let one = parse_volumes(&paths[..1], said).unwrap().remove(0);

@@ -72,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_told_holds() {
+    fn an_explicit_timeout_is_not_extended() {
         let timeout = ProbeTimeout::told(Some(Duration::from_millis(1)));
         timeout.record_latency(Duration::from_secs(1));
         assert_eq!(timeout.of(USUAL), Duration::from_millis(1));

@@ -7,7 +7,7 @@ fn aim(text: &str) -> ChangeGoal {
 }
 
 #[test]
-fn what_is_being_done_and_the_command_that_goes_on() {
+fn each_change_has_a_description_and_a_resume_command() {
     let name = "zk".parse().unwrap();
     let told = [
         (r#"{"verb":"create"}"#, "it is being created", "create zk"),
@@ -100,7 +100,7 @@ fn since_when_and_by_whom() {
 }
 
 #[test]
-fn who_is_silent_or_has_left_drives_nothing() {
+fn an_expired_or_released_lease_is_not_held() {
     let change = |seen, left| Announcement {
         seen,
         left,

@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn what_counts_without_a_size_alone() {
+    fn ineffective_ram_ratio_flags_are_found() {
         let flags = "-XX:MaxRAMPercentage=75.0 -XX:+UseZGC -XX:MaxRAM=4g -XX:InitialRAMPercentage=5 -XX:MinRAMFraction=2";
         let found: Vec<&str> = ineffective_flags(flags).collect();
         assert_eq!(found, ["-XX:MaxRAMPercentage=75.0", "-XX:MinRAMFraction=2"]);

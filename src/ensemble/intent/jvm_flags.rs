@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_java_takes_is_accepted() {
+    fn valid_flags_are_accepted() {
         for flags in [
             "",
             " -Da=$(B)\t-Db=it's\n-Xlog:gc*:file=\"/logs/gc\":time",

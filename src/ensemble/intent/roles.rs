@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn who_founded_it_is_remembered_while_it_differs() {
+    fn the_bootstrap_size_is_stored_while_it_differs() {
         let three = Ensemble::new("zk".parse().unwrap());
         let five = three.scaled(size(5), 2);
         assert_eq!(

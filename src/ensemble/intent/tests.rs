@@ -7,7 +7,7 @@ fn intent() -> Ensemble {
 }
 
 #[test]
-fn what_is_written_is_read_back() {
+fn the_intent_survives_a_json_round_trip() {
     let text = serde_json::to_string(&intent()).unwrap();
     assert_eq!(serde_json::from_str::<Ensemble>(&text).unwrap(), intent());
     assert!(serde_json::from_str::<Ensemble>(&text.replace("\"zk\"", "\"-\"")).is_err());

@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn other_lines_are_none() {
+    fn malformed_lines_are_rejected() {
         for (kind, number, value) in [
             ("group", "1", "a:b"),
             ("group", "x", "1"),

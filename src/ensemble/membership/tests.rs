@@ -20,7 +20,7 @@ fn check(text: &str, printed: &str) -> ServerLine {
 }
 
 #[test]
-fn what_the_servers_write_is_read_and_printed_byte_for_byte() {
+fn a_recorded_member_list_round_trips_exactly() {
     let membership = parse_config(RECORDED).unwrap();
     assert_eq!(membership.to_string(), RECORDED);
     assert_eq!(membership.version, Some(0x1_0000_0010));
@@ -91,7 +91,7 @@ fn every_form_of_a_line() {
 }
 
 #[test]
-fn what_is_no_line_is_refused() {
+fn malformed_server_lines_are_refused() {
     for text in [
         "",
         ":",
@@ -125,7 +125,7 @@ fn what_is_no_line_is_refused() {
 }
 
 #[test]
-fn what_is_no_membership_is_refused_and_said() {
+fn malformed_member_lists_are_refused_with_a_reason() {
     #[track_caller]
     fn refused(text: &str, message: &str) {
         assert_eq!(parse_config(text).unwrap_err().to_string(), message);
@@ -175,7 +175,7 @@ prop_compose! {
 
 proptest! {
     #[test]
-    fn what_is_printed_is_read_back(
+    fn any_member_list_round_trips(
         servers in proptest::collection::btree_map((1..=255u8).prop_map(id), line(), 0..6),
         version: Option<u64>,
     ) {

@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn one_that_was_not_made() {
+    fn a_missed_backup_is_reported() {
         let due = Some(10 * DAY - 2 * MAX_BACKUP_SECONDS);
         assert_eq!(
             found(due, Some(7 * DAY)),

@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn one_that_is_missing() {
+    fn a_missing_identity_is_reported() {
         assert_eq!(
             finding_lines(&NO_IDENTITY, &with(Fact::Known(None))),
             [
@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn one_that_is_newer_than_servers() {
+    fn an_identity_newer_than_the_servers_is_reported() {
         assert_eq!(
             finding_lines(&NEW_IDENTITY, &with(Fact::Known(Some(25)))),
             [

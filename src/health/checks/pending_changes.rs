@@ -270,7 +270,7 @@ mod tests {
     }
 
     #[test]
-    fn a_torso() {
+    fn objects_without_an_intent_are_reported() {
         let mut seen = with_disks(3, &[]);
         seen.intent = Intent::Absent;
         let mut by_hand = seen.clone();

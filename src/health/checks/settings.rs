@@ -240,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn what_create_warned_of() {
+    fn risky_settings_are_reported() {
         assert!(found(&UNWISE_SETTINGS, |_| ()).is_empty());
         assert_eq!(
             found(&UNWISE_SETTINGS, |it| it.storage = Storage::Ephemeral),

@@ -153,7 +153,7 @@ fn kubernetes_objects() {
 }
 
 #[test]
-fn ensembles_of_others_need_no_seal_and_no_budget() {
+fn unmanaged_ensembles_need_no_seal_and_no_budget() {
     check(
         |seen| {
             fixture::make_unmanaged(seen);
@@ -227,7 +227,7 @@ fn with_a_fourth(seen: &mut Observed) {
 }
 
 #[test]
-fn what_a_scale_left_unfinished() {
+fn an_unfinished_scale_is_reported() {
     let intend = |seen: &mut Observed, voters: u8, observers| {
         let ensemble = seen.ensemble().unwrap();
         let scaled = ensemble.scaled(voters.try_into().unwrap(), observers);

@@ -54,7 +54,7 @@ fn lines() {
 
 /// Covers every combination of three probe results and the leader's follower count.
 #[test]
-fn silence_is_no_word_against_a_quorum() {
+fn unreachable_servers_do_not_imply_a_lost_quorum() {
     let words = [
         Leads, Follows, SaysNo, NoPod, Refuses, ReadOnly, Silent, Denied,
     ];
@@ -143,7 +143,7 @@ fn the_leader_counts_those_that_could_not_be_asked() {
 }
 
 #[test]
-fn nobody_could_be_asked() {
+fn an_unreachable_majority_gives_an_unknown_verdict() {
     let line = |said| summarize(&told(said, None)).line();
     assert_eq!(
         line([Silent, Silent, Silent]),
@@ -177,7 +177,7 @@ fn the_goal_of_a_scale_does_not_say_who_votes() {
 }
 
 #[test]
-fn who_follows_has_a_leader() {
+fn followers_imply_an_unreachable_leader() {
     let mut seen = fixture::ensemble(3, 3);
     seen.sealed = Fact::Known(true);
     let first = seen.members.values_mut().next().unwrap();
@@ -189,7 +189,7 @@ fn who_follows_has_a_leader() {
 }
 
 #[test]
-fn who_votes_may_not_be_known() {
+fn unknown_voters_give_an_unknown_verdict() {
     let mut seen = fixture::ensemble(3, 3);
     for member in seen.members.values_mut() {
         fixture::response_mut(member).config = None;
@@ -225,7 +225,7 @@ fn an_unsealed_ensemble_is_not_finished() {
 }
 
 #[test]
-fn who_may_not_ask_does_not_know() {
+fn forbidden_probes_give_an_unknown_verdict() {
     let mut seen = fixture::ensemble(3, 0);
     for member in seen.members.values_mut() {
         member.probe = Probe::Forbidden(Permission::new("create", "pods/portforward"));

@@ -114,7 +114,7 @@ mod tests {
     /// Defaults stay, external edits and our obsolete fields are removed, and desired fields are
     /// added.
     #[test]
-    fn as_if_it_were_applied() {
+    fn the_preview_merges_like_server_side_apply() {
         let ours = json!({"f:metadata": {"f:annotations": {"f:old": {}}}, "f:spec": {
             "f:type": {}, "f:ports": {"k:{\"port\":1,\"protocol\":\"TCP\"}": {".": {}, "f:port": {}, "f:name": {}}}}});
         let theirs = json!({"f:spec": {"f:sessionAffinity": {}}});

@@ -265,7 +265,7 @@ mod tests {
 
     /// An init container's first failure is not treated as final.
     #[test]
-    fn what_it_waits_for_or_ended_with() {
+    fn waiting_and_termination_reasons_are_reported() {
         let none = json!({});
         let exited = json!({"terminated": {"exitCode": 4}});
         let again = json!({"waiting": {"reason": "CrashLoopBackOff", "message": "back-off 10s"}});

@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn where_a_client_port_is_named() {
+    fn client_ports_are_detected() {
         for fields in [
             variable("ZOOKEEPER_CLIENT_PORT", "4711"),
             variable("ZOO_PORT_NUMBER", "4711"),
@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn where_an_admin_port_is_named() {
+    fn admin_ports_are_detected() {
         let get = |path| json!({"startupProbe": {"httpGet": {"path": path, "port": 9990}}});
         for fields in [
             variable("JVMFLAGS", "-Xmx1g -Dzookeeper.admin.serverPort=9990"),

@@ -51,7 +51,7 @@ fn row(mine: Operation, state: ChangeState) -> String {
 
 /// Rows are the new command and columns the announced one. `o` preempts, `-` is refused.
 #[test]
-fn every_cell() {
+fn every_pair_of_operations_has_the_expected_resolution() {
     let table = |state| VERBS.map(|mine| row(mine, state));
     //                       csruURpd: create, scale, restart, update, undo, replace, repair, delete
     let driven = [
@@ -78,7 +78,7 @@ fn every_cell() {
 }
 
 #[test]
-fn the_same_goes_on_and_what_is_over_is_nothing() {
+fn the_same_goal_resumes_and_a_finished_change_blocks_nothing() {
     for verb in VERBS {
         let mine = ChangeGoal::of(verb);
         let announced = change(mine.clone());

@@ -123,7 +123,7 @@ impl World {
 }
 
 #[test]
-fn whoever_is_lost_cut_off_anywhere_and_with_servers_that_come_back() {
+fn a_recovery_finishes_despite_interruptions_and_returning_servers() {
     for (lost, cut, back) in
         (0..31).flat_map(|lost| (0..400).map(move |at| (lost, at / 20, at % 20)))
     {
@@ -142,7 +142,7 @@ fn whoever_is_lost_cut_off_anywhere_and_with_servers_that_come_back() {
 }
 
 #[test]
-fn what_another_backup_left_is_not_taken_for_this_one() {
+fn a_disk_filled_from_another_backup_is_refilled() {
     let mut world = World::new(ChangeGoal::of(Operation::Restore));
     while world.change.seeded.is_none() {
         world.step("new".to_owned());
@@ -218,7 +218,7 @@ fn whichever_old_disk_comes_back_at_any_step() {
 
 /// A single server starts by itself after an interruption, and clients may have written since.
 #[test]
-fn what_has_finished_by_itself_is_not_restored_again_within_an_hour() {
+fn a_finished_restore_is_not_repeated_within_an_hour() {
     let (goal, mut seen) = (ChangeGoal::of(Operation::Restore), fixture::ensemble(1, 1));
     (seen.sealed, seen.now) = (Fact::Known(true), 10_000);
     let continues = [3_599, 3_600].map(|ago| {

@@ -25,7 +25,7 @@ fn without_a_quorum_nobody_knows_what_comes_after() {
 }
 
 #[test]
-fn who_is_made_anew_serves_once_the_world_is_left_alone() {
+fn a_recreated_server_serves_after_settling() {
     let server = id(2);
     let restart = Step::Restart {
         server,

@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn what_reorders_is_shown_and_means_the_same() {
+    fn bidirectional_controls_are_escaped_losslessly() {
         for text in [
             "\u{202e}a",
             "a: \u{2066}",

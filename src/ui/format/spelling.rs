@@ -22,7 +22,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_meant_is_found() {
+    fn typos_find_the_nearest_word() {
         let words = ["srvr", "mntr", "ruok", "stat", "wchs", "wchp"];
         for (typed, meant) in [
             ("srvr", Some("srvr")),

@@ -85,7 +85,7 @@ mod tests {
     const YEAR: i64 = 365 * DAY;
 
     #[test]
-    fn unknown_is_said_so() {
+    fn an_unknown_age_is_a_dash() {
         assert_eq!(age(None), "-");
     }
 

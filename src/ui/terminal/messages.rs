@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn causes_are_told_once() {
+    fn repeated_causes_are_printed_once() {
         for (texts, told) in [
             (&["scaling failed"][..], "scaling failed"),
             (

@@ -311,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_said_meanwhile_stands_above() {
+    fn messages_appear_above_the_progress_block() {
         let (ui, capture) = terminal(80);
         let mut progress = Progress::with_delay(&ui, Duration::ZERO);
         progress.update(&[line("server 1", "starting")]);
@@ -336,7 +336,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_over_soon_leaves_no_trace() {
+    fn a_short_operation_shows_no_progress() {
         let (ui, capture) = terminal(80);
         let mut progress = Progress::with_delay(&ui, Duration::from_secs(3600));
         progress.update(&[line("server 1", "ready")]);
@@ -345,7 +345,7 @@ mod tests {
     }
 
     #[test]
-    fn quiet_is_quiet() {
+    fn quiet_suppresses_progress() {
         let quiet = true;
         let (ui, capture) = Ui::capture_with(UiOptions {
             quiet,

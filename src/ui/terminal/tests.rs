@@ -19,7 +19,7 @@ fn speak(ui: &Ui) {
 }
 
 #[test]
-fn data_and_the_rest_go_their_ways() {
+fn data_goes_to_stdout_and_messages_to_stderr() {
     let (ui, capture) = Ui::capture();
     speak(&ui);
     assert_eq!(capture.stdout_bytes(), b"NAME\n\xff");
@@ -52,7 +52,7 @@ fn colour_on_a_terminal() {
 }
 
 #[test]
-fn only_yes_is_yes() {
+fn only_y_or_yes_confirms() {
     for (answer, yes) in [
         ("y\n", true),
         ("Yes\n", true),
@@ -71,7 +71,7 @@ fn only_yes_is_yes() {
 }
 
 #[test]
-fn nobody_to_ask() {
+fn confirmation_without_a_terminal_requires_the_yes_flag() {
     let (ui, captured) = Ui::capture();
     let error = ui.confirm("delete zk?").unwrap_err();
     assert_eq!(

@@ -336,7 +336,7 @@ mod tests {
     }
 
     #[test]
-    fn one_that_is_not_exact_takes_the_place_of_none_that_is() {
+    fn an_inexact_backup_never_displaces_an_exact_one() {
         let any =
             archive_writer::read_manifest(File::open("tests/cli/restore/zk.tgz").unwrap()).unwrap();
         let on = |day: u8, exact| {

@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_ours_and_what_is_not() {
+    fn own_links_are_distinguished_from_unrelated_files() {
         let dir = tempfile::tempdir().unwrap();
         let at = executable_path(dir.path(), "kubectl_complete-zk");
         let program = dir.path().join("zk-of-another-name");

@@ -153,7 +153,7 @@ mod tests {
 
     /// The merge waits once for a quiet stream, and again only after that stream yields a line.
     #[tokio::test(start_paused = true)]
-    async fn those_that_write_go_on_without_one_that_is_quiet() {
+    async fn an_idle_log_does_not_delay_the_others() {
         let busy: Vec<u64> = (1..1000).collect();
         let logs = vec![("1", &busy[..], 0), ("2", &[500, 100_000], 0)];
         let (times, took) = merged(logs, Some(200)).await;

@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_reached_with_so_many() {
+    fn conditions_depend_on_the_number_of_serving_voters() {
         assert_eq!(reached(&sealed(3)), [true, true, true]);
         assert_eq!(reached(&sealed(2)), [false, true, false]);
         assert_eq!(reached(&sealed(1)), [false, false, false]);
@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_reached_though_all_serve() {
+    fn conditions_can_fail_although_all_servers_serve() {
         let with = |change: fn(&mut Member)| {
             let mut seen = sealed(3);
             seen.members.values_mut().for_each(change);

@@ -71,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_that_is_refused_stops_all() {
+    fn the_failed_operation_is_identified() {
         let mut answer = Encoder::default();
         for number in [0, -110, -2] {
             answer.int(REFUSED).bool(false).int(number).int(number);

@@ -177,7 +177,7 @@ fn reconfig_says_null_where_nothing_is_meant() {
 }
 
 #[test]
-fn connect_names_the_session_to_go_on_with() {
+fn connect_encodes_the_session_to_resume() {
     let credentials = Credentials {
         id: 5,
         password: SessionPassword::new(b"0123456789abcdef"),

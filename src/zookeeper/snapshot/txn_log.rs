@@ -274,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_cut_off_was_not_acknowledged() {
+    fn a_truncated_record_is_never_returned() {
         let log = log();
         let first = HEAD + entry(1).len();
         for end in 0..log.len() {

@@ -213,7 +213,7 @@ async fn a_renewal_does_not_replace_a_lost_ca() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_cannot_work_is_refused_before_any_write() {
+async fn conflicts_and_invalid_specs_are_refused_before_any_write() {
     let world = applied("").await;
     put(&world, "secrets", "zk-tls-app");
     put(&world, "configmaps", "zk-dashboard");

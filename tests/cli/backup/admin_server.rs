@@ -15,7 +15,7 @@ async fn backup(sends: SnapshotSupport) -> (World, NamedTempFile, String) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_that_is_exact() {
+async fn an_exact_snapshot_can_be_restored() {
     let (world, file, said) = backup(SnapshotSupport::Snapshot).await;
     insta::assert_snapshot!(said, @"
     exit 0
@@ -30,7 +30,7 @@ async fn one_that_is_exact() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_that_is_not_needs_a_flag() {
+async fn an_inexact_snapshot_needs_a_flag_to_restore() {
     let (world, file, said) = backup(SnapshotSupport::FuzzySnapshot).await;
     insta::assert_snapshot!(said, @"
     exit 0
@@ -96,7 +96,7 @@ async fn none_or_half_of_one_leaves_the_file_as_it_was() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_that_is_not_exact_replaces_only_its_like() {
+async fn an_inexact_backup_overwrites_only_an_inexact_one() {
     for (first, stays) in [
         (SnapshotSupport::Stream, true),
         (SnapshotSupport::FuzzySnapshot, false),

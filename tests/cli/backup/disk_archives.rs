@@ -69,7 +69,7 @@ async fn of_real_releases() {
 
 /// The archive that `tar -C /data .` produces after an in-place restore.
 #[tokio::test(start_paused = true)]
-async fn what_a_restore_put_aside_is_not_read() {
+async fn data_set_aside_by_a_restore_is_ignored() {
     let (now, aside) = (
         files("version-2", 9, 1).await,
         files("before/version-2", 1, 3).await,
@@ -110,7 +110,7 @@ async fn logs_may_be_in_a_folder_of_their_own_but_two_servers_are_refused() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_log_that_goes_on_behind_its_end_may_lack_data() {
+async fn records_after_the_end_of_a_log_cause_a_warning() {
     let mut files = files("version-2", 1, 1).await;
     assert!(!said("verify", &files).await.contains("may lack data"));
     files[1].1.extend(&log_of(ZXID + 2, "/lost")[16..]);

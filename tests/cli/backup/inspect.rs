@@ -157,7 +157,7 @@ async fn two_in_one_second_are_both_kept() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_no_place_in_a_bucket_is_found_first() {
+async fn invalid_s3_destinations_fail_before_any_request() {
     let (world, mut all) = (World::with_zk().await, String::new());
     for line in [
         "zk -o s3://",

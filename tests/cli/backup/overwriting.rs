@@ -9,7 +9,7 @@ use crate::backup::samples::Scratch;
 use crate::fake::World;
 
 #[tokio::test(start_paused = true)]
-async fn a_damaged_backup_takes_no_place() {
+async fn a_damaged_backup_does_not_count_for_retention() {
     let world = World::with_zk().await;
     let folder = tempfile::tempdir().unwrap();
     let back_up = async || {

@@ -76,7 +76,7 @@ async fn verdicts(original: &str, scripts: &[&str]) -> String {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_wrong_with_a_disk_is_named() {
+async fn each_kind_of_disk_damage_is_named() {
     insta::assert_snapshot!(verdicts(DISK, &[
         "cp original out; put out $(($(wc -c <out) - 8)) XX",
         "ln -sf /gone in/*/log.100000011; tar -czf out in",
@@ -185,7 +185,7 @@ async fn a_damaged_snapshot_shows_how_far_the_logs_must_reach() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_wrong_with_a_backup_is_named() {
+async fn each_kind_of_backup_damage_is_named() {
     insta::assert_snapshot!(verdicts(BACKUP, &[
         ": >out",
         "echo 'Error from server' | gzip >out",

@@ -10,7 +10,7 @@ use crate::fake::World;
 use crate::subprocess::run;
 
 #[test]
-fn what_is_printed() {
+fn prints_the_cron_job() {
     let image = "kubectl-zk:0.1.0";
     let said = run(&[
         "backup", "schedule", "zk", "--at", "@daily", "--claim", "backups", "--image", image,
@@ -85,7 +85,7 @@ fn what_is_printed() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_makes_no_schedule() {
+async fn invalid_flags_are_refused() {
     let mut said = String::new();
     for flags in [
         "--at daily --claim backups --image zk",
@@ -249,7 +249,7 @@ async fn it_outlives_its_ensemble() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_only_has_its_name_is_not_touched() {
+async fn an_unrelated_object_of_the_same_name_is_untouched() {
     let world = World::with_zk().await;
     world.zk("create zk-backup").await.succeeded();
     world.api.reset();
@@ -275,7 +275,7 @@ fn names(folder: &Path) -> Vec<String> {
 
 /// Each of two concurrent backups sees the other's file.
 #[tokio::test(start_paused = true)]
-async fn of_two_at_once_one_stays() {
+async fn concurrent_pruning_keeps_a_backup() {
     let (world, folder) = (World::with_zk().await, tempfile::tempdir().unwrap());
     let line = format!("backup zk {}/ --keep 1", folder.path().display());
     let (first, second) = tokio::join!(world.zk(&line), world.zk(&line));

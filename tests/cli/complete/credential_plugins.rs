@@ -54,7 +54,7 @@ fn a_plugin_that_must_ask_is_not_run() {
 }
 
 #[test]
-fn a_plugin_that_may_ask_is_told_not_to() {
+fn optional_interaction_is_disabled() {
     for mode in ["IfAvailable", "Never"] {
         let (screen, info) = pressed(mode);
         assert_eq!(screen, ":4\r\n");

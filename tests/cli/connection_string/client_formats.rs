@@ -115,7 +115,7 @@ async fn objects_as_yaml_or_json() {
 
 /// Options that a format cannot express are refused before anything is created.
 #[tokio::test(start_paused = true)]
-async fn what_does_not_fit() {
+async fn hbase_refuses_an_ipv6_address_before_any_write() {
     let world = World::with_zk().await;
     crate::connection_string::service(&world, "zk-client", |service| {
         service["spec"]["type"] = "LoadBalancer".into();

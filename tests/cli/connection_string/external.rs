@@ -78,7 +78,7 @@ async fn the_load_balancers_address() {
 
 /// Host names from the cluster end up in a terminal and in other programs' configuration.
 #[tokio::test(start_paused = true)]
-async fn an_address_that_is_none() {
+async fn an_invalid_hostname_is_refused() {
     let world = exposed("LoadBalancer").await;
     ingress(&world, &json!([{"hostname": "a\u{1b}[31m,b"}]));
     insta::assert_snapshot!(world.zk("connection-string zk --external").await.failed(), @r#"
@@ -168,7 +168,7 @@ async fn the_nodes_of_ready_pods() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_that_is_not_exposed() {
+async fn an_unexposed_ensemble_gets_hints() {
     let world = World::with_zk().await;
     insta::assert_snapshot!(world.zk("connection-string zk --external").await.failed(), @r#"
     exit 1

@@ -86,7 +86,7 @@ async fn a_member_without_a_service_is_left_out() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn where_no_server_tells_it_nothing_is_printed() {
+async fn nothing_is_printed_without_a_member_list() {
     let world = World::with_zk().await;
     for (mood, stage) in [
         (Behaviour::Refuses, "unreachable"),
@@ -107,7 +107,7 @@ async fn where_no_server_tells_it_nothing_is_printed() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_may_not_ask_the_servers_is_told_so() {
+async fn a_missing_permission_is_named() {
     let world = World::with_zk().await;
     for id in 1..=3 {
         world.servers.set_behaviour(id, Behaviour::Forbidden);
@@ -151,7 +151,7 @@ async fn one_made_by_hand_whose_peer_services_carry_no_client_port() {
 /// The servers have no Services of their own, only host names in the member list. The first leader
 /// lists itself as `0.0.0.0`.
 #[tokio::test(start_paused = true)]
-async fn one_that_another_tool_made() {
+async fn third_party_members_are_listed() {
     let world = World::default();
     let labels = json!({"app.kubernetes.io/name": "zookeeper"});
     let line = |id: u8| {

@@ -72,7 +72,7 @@ async fn servers_that_open_no_session() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn nobody_behind_it() {
+async fn fails_without_a_ready_pod() {
     let world = World::with_zk().await;
     for id in 1..=3 {
         world

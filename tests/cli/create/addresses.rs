@@ -32,7 +32,7 @@ async fn without_service() -> World {
 }
 
 #[tokio::test(start_paused = true)]
-async fn are_there_before_a_server_is() {
+async fn addresses_are_written_before_servers_start() {
     let world = World::default();
     world.zk("create zk").await.succeeded();
     let changes = world.api.changes();
@@ -60,7 +60,7 @@ async fn a_service_that_is_made_again_asks_for_its_own() {
 
 /// The address now belongs to another Service, or is outside every range.
 #[tokio::test(start_paused = true)]
-async fn and_takes_another_where_that_is_refused() {
+async fn a_service_takes_a_new_address_if_its_old_one_is_refused() {
     for line in ["create zk", "update zk"] {
         let world = without_service().await;
         let taken = ApiFault::Status(422, "Invalid");
@@ -76,7 +76,7 @@ async fn and_takes_another_where_that_is_refused() {
 
 /// `zk-addresses` is also the name of the intent ConfigMap of an ensemble called `zk-addresses`.
 #[tokio::test(start_paused = true)]
-async fn are_not_written_over_what_is_anothers() {
+async fn an_unrelated_config_map_is_not_overwritten() {
     let world = World::default();
     let theirs = json!({"metadata": {"name": "zk-addresses", "labels": {"app.kubernetes.io/instance": "zk-addresses", "app.kubernetes.io/managed-by": "kubectl-zk"}}, "data": {"ensemble.json": "{}"}});
     world
@@ -92,7 +92,7 @@ async fn are_not_written_over_what_is_anothers() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_somebody_wrote_into_them_is_told_and_goes() {
+async fn edited_addresses_are_reported_and_restored() {
     let world = World::with_zk().await;
     world.api.store(|store| {
         store.change("configmaps", "zk-addresses", |map| {
@@ -112,7 +112,7 @@ async fn what_somebody_wrote_into_them_is_told_and_goes() {
 
 /// Like every other object that lost its labels.
 #[tokio::test(start_paused = true)]
-async fn are_found_again_without_their_labels() {
+async fn missing_labels_are_reported_and_restored() {
     let world = World::with_zk().await;
     world.api.store(|store| {
         store.change("configmaps", "zk-addresses", |map| {
@@ -134,7 +134,7 @@ async fn are_found_again_without_their_labels() {
 
 /// After this command reads the Services, another recreates one and records its address first.
 #[tokio::test(start_paused = true)]
-async fn of_two_writers_the_older_news_is_not_written() {
+async fn stale_addresses_do_not_overwrite_newer_ones() {
     let world = without_service().await;
     let other = ApiFault::Meanwhile(|store| {
         store.change("services", "zk-peer-3", |it| {

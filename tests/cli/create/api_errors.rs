@@ -45,7 +45,7 @@ async fn without_having_looked_nothing_is_made() {
 
 /// The seal is created even if the user cannot list ConfigMaps to see it.
 #[tokio::test(start_paused = true)]
-async fn what_cannot_be_seen_is_sealed_too() {
+async fn seals_without_permission_to_list_config_maps() {
     let (world, outcome) = created(Trigger::Always("list configmaps"), ApiFault::Forbidden).await;
     outcome.succeeded();
     assert!(world.api.object("configmaps", "zk-founded").is_some());

@@ -13,7 +13,7 @@ const LATE: Duration = Duration::from_secs(20);
 
 /// Both find the name free, one claims it, and both converge on the same ensemble.
 #[tokio::test(start_paused = true)]
-async fn the_same_wish_makes_one_ensemble() {
+async fn identical_commands_create_one_ensemble() {
     let (world, alone) = (World::default(), World::with_zk().await);
     let (one, other) = tokio::join!(world.zk("create zk"), world.zk("create zk"));
     one.succeeded();
@@ -30,7 +30,7 @@ async fn the_same_wish_makes_one_ensemble() {
 /// The slower command finds its change already ended, and the faster one relies on the objects that
 /// it created.
 #[tokio::test(start_paused = true)]
-async fn what_the_slower_of_two_alike_has_made_stays() {
+async fn the_slower_of_two_identical_commands_keeps_its_objects() {
     for (line, slow) in [
         ("create zk", "patch poddisruptionbudgets/zk"),
         ("scale zk --replicas 5", "patch services/zk-peer-4"),
@@ -69,7 +69,7 @@ async fn without_budget(line: &str) -> World {
 
 /// An update completes during the last request of `create`, so the requested state no longer holds.
 #[tokio::test(start_paused = true)]
-async fn one_that_an_update_has_followed_does_not_report_success() {
+async fn a_create_overtaken_by_an_update_fails() {
     let (world, line) = (crate::scale::ensemble(3, 0).await, "create zk --memory 1Gi");
     world.api.fault(
         Trigger::Once("patch statefulsets/zk-server-3"),
@@ -90,7 +90,7 @@ async fn one_that_an_update_has_followed_does_not_report_success() {
 /// Another `create` has ended this one's change. The ensemble is deleted just before this one
 /// starts over.
 #[tokio::test(start_paused = true)]
-async fn one_that_begins_again_does_not_bring_back_what_was_deleted() {
+async fn a_retried_create_does_not_revive_a_deleted_ensemble() {
     let world = without_budget("create").await;
     let slow = |request| {
         world
@@ -113,7 +113,7 @@ async fn one_that_begins_again_does_not_bring_back_what_was_deleted() {
 
 /// The second command is refused before it changes anything.
 #[tokio::test(start_paused = true)]
-async fn of_two_wishes_the_first_is_fulfilled() {
+async fn the_first_of_two_different_commands_wins() {
     let world = World::default();
     let (one, other) = tokio::join!(
         world.zk("create zk --memory 1Gi"),

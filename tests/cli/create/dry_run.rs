@@ -42,7 +42,7 @@ async fn a_dry_run_of_the_client_needs_no_server() {
 
 /// Options that are accepted although they have no effect or do not work.
 #[tokio::test(start_paused = true)]
-async fn what_is_unwise_is_said() {
+async fn risky_flags_cause_warnings() {
     let world = World::default();
     let line = "create zk --dry-run=client -o name --image bitnami/zookeeper:3.9.3 --jvm-flags=-XX:MaxRAMPercentage=50";
     insta::assert_snapshot!(world.zk(line).await.succeeded().stderr, @r"
@@ -97,7 +97,7 @@ async fn a_dry_run_of_the_server_has_it_judge_a_pod() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_was_made_in_other_formats() {
+async fn created_objects_print_as_names_and_json() {
     let outcome = World::default().zk("create zk -o name -q").await;
     insta::assert_snapshot!(without_hash(&outcome.to_string()), @r"
     exit 0
@@ -127,7 +127,7 @@ async fn what_was_made_in_other_formats() {
 
 /// Templates and columns take their paths from the list that `-o json` prints.
 #[tokio::test(start_paused = true)]
-async fn what_would_be_made_in_templates_and_columns() {
+async fn supports_jsonpath_and_custom_columns() {
     let world = World::default();
     let services = r#"-o jsonpath={.items[?(@.kind=="Service")].metadata.name}"#;
     let outcome = world
@@ -169,7 +169,7 @@ async fn a_value_that_begins_with_a_hyphen() {
 
 /// As with kubectl, the objects have a namespace only if one was given. They have no status.
 #[tokio::test(start_paused = true)]
-async fn what_is_printed_can_be_applied_anywhere() {
+async fn manifests_have_a_namespace_only_on_request() {
     let world = World::default();
     let anywhere = world.zk("create zk --dry-run=client").await;
     let there = world.zk("create zk --dry-run=client -n demo").await;

@@ -15,7 +15,7 @@ async fn refused(world: &World, arguments: &str) -> Outcome {
 }
 
 #[tokio::test(start_paused = true)]
-async fn another_wish() {
+async fn different_settings() {
     let world = World::with_zk().await;
     let wish =
         "create zk --replicas 5 --storage 9Gi --config tickTime=3000 --image zookeeper:3.8.4";
@@ -32,7 +32,7 @@ async fn another_wish() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn things_of_others() {
+async fn unrelated_objects_with_the_same_names() {
     let world = World::default();
     let labels = json!({"app.kubernetes.io/instance": "zk"});
     world.api.store(|store| {
@@ -52,7 +52,7 @@ async fn things_of_others() {
 /// A manually created peer Service without `instance` would also select the new server with that
 /// ID.
 #[tokio::test(start_paused = true)]
-async fn rivals() {
+async fn a_service_that_would_select_the_new_pods() {
     let world = World::default();
     world.api.store(|store| {
         let selector = json!({"name": "zookeeper-pod", "server": "1"});

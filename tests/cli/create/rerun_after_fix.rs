@@ -30,7 +30,7 @@ async fn failed_then_mended(fate: PodOutcome) -> World {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_crashed_pod_is_made_anew() {
+async fn a_crashed_pod_is_recreated() {
     let world = failed_then_mended(REFUSED).await;
     world.zk("create zk").await.succeeded();
     assert!(world.api.changes().contains("delete pods/zk-server-2-0"));
@@ -46,7 +46,7 @@ async fn a_stateful_set_without_a_pod_is_touched() {
 
 /// There is one retry; a second failure is reported.
 #[tokio::test(start_paused = true)]
-async fn what_is_not_mended_is_tried_once() {
+async fn a_persistent_failure_is_retried_once() {
     let world = failed_then_mended(REFUSED).await;
     decide(&world, REFUSED);
     let outcome = world.zk("create zk").await;

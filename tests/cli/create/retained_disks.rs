@@ -156,7 +156,7 @@ fn marked(world: &World, id: u8, uuid: &str) {
 
 /// Each error suggests the remedy that loses no data first.
 #[tokio::test(start_paused = true)]
-async fn what_is_not_lost_yet_is_kept_first() {
+async fn hints_offer_to_keep_data_before_discarding_it() {
     let mut said = String::new();
     let world = remains(&[]).await;
     said += &world.zk("create zk --ephemeral").await.failed().stderr;

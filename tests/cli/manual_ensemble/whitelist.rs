@@ -49,7 +49,7 @@ async fn servers_that_answer_srvr_alone() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_the_admin_server_knows() {
+async fn exec_falls_back_to_the_admin_server() {
     let world = world();
     unlisted(&world, &["ruok"], true);
     let said = world.zk("exec old ruok --id 1").await;

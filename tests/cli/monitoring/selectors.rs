@@ -76,7 +76,7 @@ async fn selectors_are_read_as_the_operator_reads_them() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_cannot_be_read_is_said() {
+async fn unreadable_resources_are_reported() {
     let world = created("").await;
     put_prometheus(
         &world,

@@ -38,7 +38,7 @@ async fn delete_says_that_it_does_not_know_the_clients() {
 
 /// An ensemble that is not found may merely be invisible to the user.
 #[tokio::test(start_paused = true)]
-async fn what_may_not_be_seen_is_not_said_to_be_absent() {
+async fn not_found_messages_name_missing_permissions() {
     let world = World::default();
     world
         .api

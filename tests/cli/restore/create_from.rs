@@ -125,7 +125,7 @@ async fn a_filled_disk_of_another_size_or_that_goes_starts_no_server() {
 
 /// Kubernetes takes seconds to report that a pod has ended.
 #[tokio::test(start_paused = true)]
-async fn the_word_of_its_own_pod_is_enough() {
+async fn only_its_own_helper_pod_can_report_success() {
     for (ending, exit) in [
         (Ending::Said, Exit::Success),
         (Ending::OfAnother, Exit::Deadline),

@@ -236,7 +236,7 @@ async fn an_unusable_secret_or_a_missing_right_stops_it_first() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_clone_carries_them_only_if_told() {
+async fn a_clone_copies_credentials_only_on_request() {
     let source = Source::on(crate::preflight::world(3), "--tls=both --sasl").await;
     let world = &source.world;
     ready(world);

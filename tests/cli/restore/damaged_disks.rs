@@ -26,7 +26,7 @@ async fn repair(first: Vec<u8>, second: Vec<u8>) -> Outcome {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_a_crash_or_a_restore_leaves_is_named_and_accepted() {
+async fn leftovers_of_a_crash_or_restore_are_named_and_accepted() {
     let mut crashed = files("version-2", 1, 1).await;
     crashed.push(("version-2/log.100000100".into(), b"ZKLG\0\0\0".into()));
     for (disk, remark) in [

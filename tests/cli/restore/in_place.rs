@@ -137,7 +137,7 @@ async fn cut_off_at_each_change_it_continues_or_is_undone() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn just_after_it_was_killed_only_the_same_backup_goes_on() {
+async fn a_held_lease_admits_only_the_same_backup() {
     let ((line, _folder), whole) = (line("--confirm zk --timeout 20s"), World::with_zk().await);
     let other = line.replace("tests/cli/restore/zk.tgz", &backup("another.tgz").await);
     whole.zk(&line).await.succeeded();

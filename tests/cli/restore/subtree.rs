@@ -15,7 +15,7 @@ fn written(world: &World) -> Vec<String> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_missing_is_created_and_what_is_there_stays() {
+async fn missing_znodes_are_created_and_existing_ones_kept() {
     let from = backup("subtree.tgz").await;
     let world = World::with_zk().await;
     let line = format!("restore zk --from {from} --path /app/a");
@@ -35,7 +35,7 @@ async fn what_is_missing_is_created_and_what_is_there_stays() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn newer_data_is_overwritten_only_if_told_and_after_asking() {
+async fn overwriting_needs_the_flag_and_a_confirmation() {
     let from = backup("subtree-other.tgz").await;
     let world = World::with_zk().await;
     world.servers.tree(|tree| {
@@ -71,7 +71,7 @@ async fn empty_data_is_overwritten_with_null() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_stops_it() {
+async fn invalid_targets_and_denied_writes_are_reported() {
     let from = backup("subtree-refused.tgz").await;
     let world = World::with_zk().await;
     let mut said = String::new();

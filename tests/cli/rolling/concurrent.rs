@@ -12,7 +12,7 @@ use crate::rolling::ensemble;
 const LATE: Duration = Duration::from_secs(20);
 
 #[tokio::test(start_paused = true)]
-async fn one_that_ends_before_its_first_step_leaves_the_change_to_the_other() {
+async fn an_early_failure_does_not_disturb_the_other_run() {
     let world = ensemble(3, 0).await;
     let once = |request, how| world.api.fault(Trigger::Once(request), how);
     once("patch persistentvolumeclaims", ApiFault::Slow(LATE / 2));
@@ -54,7 +54,7 @@ async fn the_slower_update_succeeds_or_names_the_other() {
 
 /// Without StatefulSets no server is left to restart, while their pods may still serve.
 #[tokio::test(start_paused = true)]
-async fn one_that_a_delete_has_overtaken_does_not_report_success() {
+async fn a_change_overtaken_by_a_delete_fails() {
     for line in ["restart zk", "update zk --config snapCount=777"] {
         let (world, alone) = (ensemble(3, 0).await, ensemble(3, 0).await);
         alone.zk(line).await.succeeded();

@@ -56,7 +56,7 @@ async fn changed() -> World {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_others_have_changed() {
+async fn shows_external_changes() {
     let world = changed().await;
     insta::assert_snapshot!(world.zk("diff zk").await.failed(), @"
     exit 1
@@ -139,7 +139,7 @@ async fn what_others_have_changed() {
 
 /// `update NAME` without flags restores the desired state.
 #[tokio::test(start_paused = true)]
-async fn and_update_mends_it() {
+async fn update_reverts_external_changes() {
     let world = changed().await;
     insta::assert_snapshot!(world.zk("update zk").await.succeeded().stderr, @"
     apply 1 networkpolicy, 2 services, 1 statefulset
@@ -150,7 +150,7 @@ async fn and_update_mends_it() {
 
 /// An unmanaged policy with the same name is not treated as the ensemble's.
 #[tokio::test(start_paused = true)]
-async fn a_policy_of_somebody_else() {
+async fn an_unrelated_policy_is_ignored() {
     let world = ensemble(3, 0).await;
     world
         .zk("update zk --network-policy=false")
@@ -167,7 +167,7 @@ async fn a_policy_of_somebody_else() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_an_update_would_change() {
+async fn previews_an_update() {
     let world = ensemble(3, 0).await;
     world
         .zk("update zk --network-policy=false")
@@ -213,7 +213,7 @@ async fn what_an_update_would_change() {
 
 /// Fields are compared regardless of their manager.
 #[tokio::test(start_paused = true)]
-async fn fields_of_others() {
+async fn a_field_conflict_does_not_prevent_a_diff() {
     let world = ensemble(3, 0).await;
     let owned = ApiFault::FieldConflict("kubectl-edit", ".spec.type");
     world

@@ -119,7 +119,7 @@ async fn others_have_taken_the_names() {
 
 /// A field conflict is reported before any change, and overridden only on request.
 #[tokio::test(start_paused = true)]
-async fn fields_of_others() {
+async fn a_field_conflict_needs_force() {
     let world = ensemble(3, 0).await;
     let owned = ApiFault::FieldConflict("kubectl-edit", ".metadata.annotations");
     world
@@ -237,7 +237,7 @@ async fn two_updates_at_once() {
 
 /// The disruption budget would block the eviction forever, although a restart may be the fix.
 #[tokio::test(start_paused = true)]
-async fn one_that_is_not_ready_is_deleted_and_not_evicted() {
+async fn an_unready_pod_is_deleted_instead_of_evicted() {
     let world = ensemble(3, 0).await;
     world.api.store(|store| {
         store.change("pods", "zk-server-2-0", |pod| {

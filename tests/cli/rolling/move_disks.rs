@@ -290,7 +290,7 @@ async fn a_new_disk_is_marked_before_the_next_is_deleted() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_continued_move_fences_the_disks_anew() {
+async fn a_continued_move_fences_the_disks_again() {
     let world = half_moved().await;
     world.zk(MOVE).await.succeeded();
     let log = done(&world);

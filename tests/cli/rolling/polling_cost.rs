@@ -13,7 +13,7 @@ use crate::fake::ensemble::Behaviour;
 use crate::rolling::ensemble;
 
 #[tokio::test(start_paused = true)]
-async fn who_waits_asks_for_little() {
+async fn waiting_sends_few_requests() {
     let world = World::default();
     world
         .servers
@@ -78,7 +78,7 @@ impl Costs<'_> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_done_is_decided_from_a_whole_look() {
+async fn steps_are_decided_from_a_full_observation() {
     let world = ensemble(3, 0).await;
     let cluster = world.cluster(&Connection::default());
     let name = "zk".parse().unwrap();

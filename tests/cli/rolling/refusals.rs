@@ -103,7 +103,7 @@ async fn a_scale_is_not_finished() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_leader_that_does_not_answer_is_no_word_against_the_quorum() {
+async fn an_unreachable_leader_makes_the_quorum_unknown() {
     let world = ensemble(3, 0).await;
     world.servers.set_behaviour(1, Behaviour::Hangs);
     for verb in ["restart zk", "replace zk --id 1", "scale zk --replicas 5"] {
@@ -187,7 +187,7 @@ async fn disks_that_do_not_grow_or_shrink() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_makes_no_sense_for_this_ensemble() {
+async fn invalid_settings_are_refused() {
     let world = ensemble(3, 0).await;
     insta::assert_snapshot!(refused(&world, "update zk --image zookeeper:3.7.2").await, @"
     error: ZooKeeper 3.7.2 is too old: its release line gets no more fixes, and has known defects that lose data and were fixed later
@@ -262,7 +262,7 @@ async fn missing_rights() {
 
 /// A timeout before the first observation prints no reason rather than an empty one.
 #[tokio::test(start_paused = true)]
-async fn no_time_at_all() {
+async fn a_timeout_says_how_to_continue() {
     let world = ensemble(3, 0).await;
     for id in 1..=3 {
         world.servers.set_behaviour(id, Behaviour::Hangs);

@@ -72,7 +72,7 @@ async fn asks_and_does_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn no_is_no() {
+async fn a_declined_prompt_changes_nothing() {
     let world = broken().await;
     for answer in ["n", "", "what?"] {
         let outcome = world.zk_answering(answer, "replace zk --id 2").await;
@@ -92,7 +92,7 @@ async fn no_is_no() {
 
 /// A serving server may be replaced too, with a note that it is healthy.
 #[tokio::test(start_paused = true)]
-async fn one_that_serves() {
+async fn a_healthy_server_can_be_replaced() {
     let world = ensemble(3, 0).await;
     insta::assert_snapshot!(world.zk("replace zk --id 1").await.failed().stderr, @"
     server 1 (node node-1): it is serving as leader, with no known problem; in sync, with all data: 2 and 3
@@ -202,7 +202,7 @@ async fn a_pod_that_does_not_end() {
 
 /// A rerun neither deletes the new disk, which is syncing, nor prompts.
 #[tokio::test(start_paused = true)]
-async fn run_again_it_goes_on() {
+async fn a_second_run_resumes() {
     let world = broken().await;
     world
         .api

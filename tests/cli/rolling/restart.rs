@@ -12,7 +12,7 @@ use crate::rolling::pods;
 use crate::rolling::restarted;
 
 #[tokio::test(start_paused = true)]
-async fn all_of_them() {
+async fn restarts_all_servers() {
     let world = ensemble(3, 1).await;
     let before = pods(&world);
     insta::assert_snapshot!(world.zk("restart zk").await, @r"
@@ -131,7 +131,7 @@ async fn as_json() {
 
 /// A frozen server goes first and bypasses the budget, which would refuse its eviction forever.
 #[tokio::test(start_paused = true)]
-async fn one_that_does_not_serve() {
+async fn a_failed_server_restarts_first() {
     let world = ensemble(3, 0).await;
     world.servers.set_behaviour(3, Behaviour::Hangs);
     world.api.store(|store| {

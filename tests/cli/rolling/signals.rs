@@ -25,7 +25,7 @@ fn ended_by(signal: &str, server: &str) -> (Option<i32>, String) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn they_lose_nothing() {
+async fn a_signal_stops_a_change_with_a_resume_hint() {
     let world = ensemble(3, 0).await;
     let server = listen(&world.api);
     let (code, said) = ended_by("-INT", &server);
@@ -45,7 +45,7 @@ async fn they_lose_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn they_end_a_watch() {
+async fn a_signal_ends_a_watch() {
     let world = ensemble(3, 0).await;
     let server = listen(&world.api);
     for (signal, code) in [("-INT", 130), ("-TERM", 143)] {

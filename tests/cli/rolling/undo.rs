@@ -95,7 +95,7 @@ async fn an_undo_that_is_cut_off() {
 
 /// Downgrades and releases that lose data get a warning, but are rolled out.
 #[tokio::test(start_paused = true)]
-async fn releases_that_deserve_a_word() {
+async fn downgrades_and_unsafe_releases_cause_warnings() {
     for (image, words) in [
         ("zookeeper:3.9.4", &["is a downgrade"][..]),
         ("zookeeper:3.9.3", &["is a downgrade", "can lose committed"]),
@@ -156,7 +156,7 @@ async fn after_two_failures() {
 
 /// Exposing the ensemble gets the same warning as in `create`, but only once.
 #[tokio::test(start_paused = true)]
-async fn what_deserves_a_word() {
+async fn risky_settings_warn_only_when_they_change() {
     let world = ensemble(3, 0).await;
     let flags = "--service-type NodePort --config my.own=1";
     let outcome = updated(&world, flags).await;

@@ -71,7 +71,7 @@ fn size(world: &World) -> String {
 /// The earlier update completes between the observation and the write, so its state becomes the
 /// undo target.
 #[tokio::test(start_paused = true)]
-async fn one_that_ends_meanwhile() {
+async fn a_concurrently_finished_update_becomes_the_undo_target() {
     let ended = |store: &mut Store| {
         store.change("configmaps", "zk", |map| {
             let annotations = map["metadata"]["annotations"].as_object_mut().unwrap();
@@ -91,7 +91,7 @@ async fn one_that_ends_meanwhile() {
 
 /// The dry run of an undo is exact too: the other pods already have that template.
 #[tokio::test(start_paused = true)]
-async fn the_way_back_is_told() {
+async fn the_dry_run_predicts_the_undo() {
     let world = ensemble(3, 0).await;
     cannot_be_pulled(&world, "zookeeper:3.9.55");
     updated(&world, "--image zookeeper:3.9.55 -q")

@@ -9,7 +9,7 @@ use crate::rolling::update::updated;
 
 /// Adding or removing Services and the network policy restarts no server.
 #[tokio::test(start_paused = true)]
-async fn what_restarts_nobody() {
+async fn service_and_policy_changes_restart_no_server() {
     let world = ensemble(3, 0).await;
     let before = pods(&world);
     let there = "--service-annotation a/b=c --network-policy --service-type LoadBalancer --load-balancer-source-range 10.0.0.0/8";

@@ -70,7 +70,7 @@ async fn the_answer_to_a_reconfiguration_is_lost() {
 /// Reconfig in progress, no quorum in the new list and a version mismatch are transient. An
 /// authorization error is not.
 #[tokio::test(start_paused = true)]
-async fn what_the_servers_refuse() {
+async fn refused_reconfigurations_are_retried_or_explained() {
     let world = ensemble(3, 0).await;
     world
         .servers

@@ -42,7 +42,7 @@ async fn no_quorum() {
 
 /// Without a member list from any server, the steps after the wait for a quorum are unknown.
 #[tokio::test(start_paused = true)]
-async fn nobody_serves_and_the_goal_is_set() {
+async fn a_dry_run_fails_without_a_leader() {
     let world = ensemble(3, 0).await;
     for id in [1, 2, 3] {
         world.servers.set_behaviour(id, Behaviour::Refuses);
@@ -54,7 +54,7 @@ async fn nobody_serves_and_the_goal_is_set() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_not_there_or_not_ours() {
+async fn a_missing_ensemble_or_a_conflicting_object() {
     let world = ensemble(3, 0).await;
     insta::assert_snapshot!(world.zk("scale zoo --replicas 5").await, @r#"
     exit 1
@@ -83,7 +83,7 @@ async fn another_number_than_was_thought() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn nobody_says_yes() {
+async fn scaling_down_needs_confirmation() {
     let world = ensemble(3, 0).await;
     insta::assert_snapshot!(world.zk("scale zk --replicas 1").await, @"
     exit 1
@@ -132,7 +132,7 @@ async fn a_missing_right() {
 
 /// A transient API error is not a refusal.
 #[tokio::test(start_paused = true)]
-async fn what_passes() {
+async fn a_transient_api_error_is_retried() {
     let world = ensemble(3, 0).await;
     let once = Trigger::Once("patch poddisruptionbudgets/zk");
     world
@@ -143,7 +143,7 @@ async fn what_passes() {
 
 /// An externally edited budget is taken over only on request.
 #[tokio::test(start_paused = true)]
-async fn what_others_manage() {
+async fn a_field_conflict_needs_force() {
     let world = ensemble(3, 0).await;
     let owned = || ApiFault::FieldConflict("kubectl-edit", ".spec.minAvailable");
     world

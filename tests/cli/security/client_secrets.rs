@@ -86,7 +86,7 @@ async fn a_rotation_renews_it_for_the_same_lifetime() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_that_depends_on_the_old_ca_is_named_before_that_is_dropped() {
+async fn dependent_secrets_are_named_before_the_old_ca_is_dropped() {
     for right in ["get secrets/zk-tls-app", "patch secrets/zk-tls-app"] {
         let world = with_client("").await;
         world.api.fault(Trigger::Always(right), ApiFault::Forbidden);

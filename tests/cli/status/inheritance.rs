@@ -145,7 +145,7 @@ async fn a_broken_route_is_healed_with_or_without_the_record() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_was_deleted_is_created_again() {
+async fn deleted_inherited_objects_are_recreated() {
     let world = adopted().await;
     for (resource, name, text) in [
         ("services", "old", "was deleted"),

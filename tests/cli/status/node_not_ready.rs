@@ -8,7 +8,7 @@ use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 
 #[tokio::test(start_paused = true)]
-async fn a_node_that_is_not_ready_is_told() {
+async fn an_unready_node_is_reported() {
     let world = World::with_zk().await;
     world.servers.set_behaviour(3, Behaviour::Hangs);
     let ready = json!({"type": "Ready", "status": "Unknown", "message": "Kubelet stopped posting node status."});

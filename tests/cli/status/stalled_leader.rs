@@ -31,7 +31,7 @@ async fn a_leader_that_commits_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_that_is_busy_or_takes_no_more_connections_is_not_blamed() {
+async fn a_busy_or_saturated_leader_is_not_reported_as_stalled() {
     for (writes, sessions) in [(Writes::Done, 0), (Writes::Busy, 1), (Writes::Unheard, 1)] {
         let world = with(writes).await;
         let before = world.servers.query_count("zk-server-2-0 session");

@@ -23,7 +23,7 @@ fn pod(world: &World, id: u8, fate: &PodOutcome) {
 
 /// The server's last warning is shown below the finding, unless logs are turned off.
 #[tokio::test(start_paused = true)]
-async fn what_a_server_warned_of_last() {
+async fn the_last_log_warning_is_shown() {
     let world = World::with_zk().await;
     world.servers.set_behaviour(3, Behaviour::Electing(99));
     world.api.store(|store| {
@@ -243,7 +243,7 @@ async fn a_follower_far_behind() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_missing_or_other_than_it_should_be() {
+async fn missing_and_changed_objects_are_reported() {
     let world = World::with_zk().await;
     world.api.store(|store| {
         store.remove("configmaps", "zk-founded");

@@ -43,7 +43,7 @@ async fn it_says_what_was_missing_and_changes_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_makes_no_sense() {
+async fn invalid_flags_and_names_are_refused() {
     let world = World::with_zk().await;
     for line in [
         "status --wait",
@@ -61,7 +61,7 @@ async fn what_makes_no_sense() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_found_is_a_failure() {
+async fn findings_set_the_exit_code_on_request() {
     let world = World::with_zk().await;
     let codes = async |world: &World| {
         let mut codes = Vec::new();

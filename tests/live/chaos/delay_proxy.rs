@@ -56,7 +56,7 @@ fn may_be_late(bytes: &[u8]) -> bool {
 }
 
 #[test]
-fn what_looks_is_never_late() {
+fn only_writes_are_delayed() {
     assert!(may_be_late(b"PATCH /api/v1/x HTTP/1.1\r\nhost: x\r\n\r\n"));
     assert!(!may_be_late(b"GET /api/v1/x HTTP/1.1\r\n\r\nPOST "));
     assert!(!may_be_late(b"POST /api/v1/x/portforward HTTP/1.1\r\n\r\n"));

@@ -285,7 +285,7 @@ fn a_seed_plans_the_same_rounds_again() {
 }
 
 #[test]
-fn everything_has_its_round() {
+fn every_verb_is_paired_with_every_fault() {
     let all = plans(7, 3);
     for fault in SCALED {
         assert!(is_planned(&all, Verb::Scale, fault), "{fault:?}");
@@ -308,7 +308,7 @@ fn the_first_eight_rounds_have_each_recovery_twice() {
 
 /// A single server has no peer to resync from.
 #[test]
-fn a_single_server_is_not_replaced_by_the_first_hand() {
+fn the_main_command_never_replaces_a_single_server() {
     let alone = plans(7, 1);
     assert!(alone.iter().all(|plan| !plan.line.starts_with("replace")));
     assert!(alone.iter().all(|plan| plan.drift.is_none()));

@@ -89,7 +89,7 @@ pub(crate) fn all() -> Vec<String> {
 }
 
 #[test]
-fn a_page_comes_together_again() {
+fn splitting_and_joining_preserves_each_page() {
     for path in all() {
         let page = std::fs::read_to_string(format!("{ROOT}/{path}")).unwrap();
         assert_eq!(join(&cut(&page)), page, "{path}");

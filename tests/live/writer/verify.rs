@@ -80,24 +80,24 @@ mod tests {
     }
 
     #[test]
-    fn the_stall_is_between_acknowledgements_and_a_torn_line_is_none() {
+    fn stalls_span_acknowledgements_and_partial_lines_are_ignored() {
         let text = "acknowledged 2, present 2, lost 0, counter 2 of 2, longest stall 1.30 s";
         assert_eq!(judged(&["n-1", "n-3"], 2).unwrap(), text);
     }
 
     #[test]
-    fn what_was_not_answered_may_be_there_or_not() {
+    fn unacknowledged_writes_are_optional() {
         assert!(judged(&["n-1", "n-2", "n-3", "n-4"], 3).is_ok());
     }
 
     #[test]
-    fn what_was_acknowledged_must_be_there() {
+    fn a_missing_acknowledged_write_fails() {
         assert!(judged(&["n-1", "n-2"], 2).unwrap_err().contains("lost 1"));
         assert!(judged(&["n-1", "n-3"], 1).is_err());
     }
 
     #[test]
-    fn what_nobody_wrote_must_not() {
+    fn an_unexpected_write_fails() {
         assert!(judged(&["n-1", "n-3", "n-4", "n-5"], 2).is_err());
         assert!(judged(&["n-1", "n-3"], 4).is_err());
     }

@@ -84,7 +84,7 @@ fn optional_values_and_several() {
 }
 
 #[test]
-fn what_was_given() {
+fn typed_arguments_are_collected() {
     let program = program();
     let words = ["verb", "x", "-s", "--name", "y", "-nz", ""].map(str::to_owned);
     let typed = read(&program, &words);

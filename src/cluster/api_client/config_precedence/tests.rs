@@ -97,7 +97,7 @@ pub(crate) fn some(text: &str) -> Option<String> {
 
 #[cfg(unix)]
 #[test]
-fn names_choose_and_unknown_ones_are_told() {
+fn flags_select_entries_and_unknown_names_are_reported() {
     let files = Files::new();
     let check = |set: fn(&mut Connection), expected: &str| {
         assert_eq!(line(files.settings(&["dev"], &flags(set))), expected);

@@ -100,7 +100,7 @@ fn the_endpoints_of_aws() {
 }
 
 #[test]
-fn the_library_is_told_where_instance_metadata_is() {
+fn metadata_endpoints_are_passed_to_the_library() {
     let moved = ("AWS_EC2_METADATA_SERVICE_ENDPOINT", "http://127.0.0.1:9/");
     assert_eq!(value("metadata_endpoint", [moved]), "http://127.0.0.1:9");
     let full = ("AWS_CONTAINER_CREDENTIALS_FULL_URI", "http://127.0.0.1:9/c");

@@ -75,7 +75,7 @@ fn from_where_it_is_reached() {
 }
 
 #[test]
-fn whose_it_is() {
+fn ownership_follows_labels_or_selector() {
     let known = |labels: &serde_json::Value, selector: &serde_json::Value| {
         service(json!({"metadata": {"name": "zk-client", "labels": labels}, "spec": {"selector": selector}}), true).is_known
     };
@@ -93,7 +93,7 @@ fn whose_it_is() {
 }
 
 #[test]
-fn what_a_pod_listens_at() {
+fn target_ports_are_resolved() {
     let at = |target: serde_json::Value| {
         let ports = json!([{"name": "client", "port": 80, "targetPort": target}]);
         let pod: Pod = serde_json::from_value(json!({"metadata": {"name": "zk-1"}, "status": {"hostIP": "10.0.0.1"},

@@ -56,7 +56,7 @@ async fn each_stream_has_its_own_bytes_both_ways() {
 }
 
 #[tokio::test]
-async fn a_refused_port_is_not_an_empty_answer_and_the_others_go_on() {
+async fn a_refused_port_fails_only_its_own_stream() {
     let (mut first, mut second, mut kubelet) = two().await;
     begin(&mut kubelet).await;
     let said =
@@ -70,7 +70,7 @@ async fn a_refused_port_is_not_an_empty_answer_and_the_others_go_on() {
 
 /// The kubelet closes the socket if no port can be dialled, possibly before any query is sent.
 #[tokio::test]
-async fn what_is_asked_too_late_is_refused_too_and_without_a_word_it_is_empty() {
+async fn a_query_after_the_close_is_refused_or_empty() {
     for said in [Some(&b"connect: connection refused"[..]), None] {
         let (first, second, mut kubelet) = two().await;
         begin(&mut kubelet).await;
@@ -108,7 +108,7 @@ async fn a_connection_that_breaks_is_no_end_of_an_answer() {
 }
 
 #[tokio::test]
-async fn any_other_failure_is_told() {
+async fn other_failures_keep_their_message() {
     let (mut first, _second, mut kubelet) = two().await;
     begin(&mut kubelet).await;
     say(&mut kubelet, 1, b"network namespace is closed").await;
@@ -121,7 +121,7 @@ async fn any_other_failure_is_told() {
 
 /// A server closes connections this way at its connection limit.
 #[tokio::test]
-async fn a_server_that_closes_is_told_without_the_words_of_containerd() {
+async fn a_close_by_the_server_is_an_empty_response() {
     for words in CLOSED {
         let (first, _second, mut kubelet) = two().await;
         begin(&mut kubelet).await;
@@ -134,7 +134,7 @@ async fn a_server_that_closes_is_told_without_the_words_of_containerd() {
 }
 
 #[tokio::test]
-async fn one_that_nobody_reads_any_more_holds_up_none() {
+async fn a_dropped_stream_blocks_no_other() {
     let (mut first, second, mut kubelet) = two().await;
     begin(&mut kubelet).await;
     drop(second);

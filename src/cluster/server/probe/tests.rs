@@ -233,7 +233,7 @@ async fn two_connections_are_enough() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_not_answered_beside_another_is_asked_alone() {
+async fn an_unanswered_parallel_query_is_retried_alone() {
     let server = Server::new(9, b"conf");
     let answer = server.probed(Depth::Brief).await;
     assert!(server.asked().starts_with("conf of 3, srvr of 3, "));

@@ -8,7 +8,7 @@ fn refused(template: Value) -> String {
 }
 
 #[test]
-fn what_may_be_added() {
+fn additions_are_merged() {
     let template = json!({
         "metadata": {"annotations": {"a": "b"}},
         "spec": {
@@ -44,7 +44,7 @@ fn what_may_be_added() {
 }
 
 #[test]
-fn what_must_stay() {
+fn protected_fields_are_refused() {
     let server = |fields: Value| {
         let mut container = fields;
         container["name"] = SERVER.into();

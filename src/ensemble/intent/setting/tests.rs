@@ -50,7 +50,7 @@ fn values_that_no_server_starts_with() {
 }
 
 #[test]
-fn what_the_administrators_guide_documents_is_known() {
+fn documented_keys_are_known() {
     for key in [
         "syncEnabled",
         "enforceQuota",
@@ -168,7 +168,7 @@ fn the_users_settings_win() {
 }
 
 #[test]
-fn what_wants_other_settings() {
+fn dependent_settings_are_validated() {
     let user = |lines: &[&str]| parse(lines.iter().copied()).unwrap();
     let port = user(&["secureClientPort=2281", "serverCnxnFactory=x"]);
     let missing = check_consistency(&port, "").unwrap_err().to_string();

@@ -248,7 +248,7 @@ fn servers_without_a_pod() {
 }
 
 #[test]
-fn a_refusal_is_told_until_the_next_start_succeeds() {
+fn a_refusal_is_reported_until_the_next_start_succeeds() {
     let starting = |code, was_started| {
         let mut member = ended(code, "Error", "this disk is b's", 1);
         let pod = member.pod.as_mut().unwrap();
@@ -268,7 +268,7 @@ fn a_refusal_is_told_until_the_next_start_succeeds() {
 }
 
 #[test]
-fn what_mends_it() {
+fn each_cause_has_its_fix_command() {
     let fix = |member: &Member| trouble(member, 99).unwrap().fix.unwrap();
     let lost = waiting(
         "CreateContainerConfigError",

@@ -29,7 +29,7 @@ fn of(fields: &[ExternalEdit]) -> Observed {
 }
 
 #[test]
-fn what_and_where_and_who() {
+fn drift_names_the_field_object_and_manager() {
     let selector = |of| {
         set(
             "kubectl-patch",
@@ -68,7 +68,7 @@ fn what_and_where_and_who() {
 }
 
 #[test]
-fn what_has_its_own_rule_and_what_changes_now() {
+fn image_changes_and_running_updates_are_not_foreign_fields() {
     let set_in = "statefulset.apps/zk-server-2";
     let image = set(
         "a",
@@ -112,7 +112,7 @@ fn objects_with_the_label_of_another() {
 }
 
 #[test]
-fn pods_of_others_with_its_labels() {
+fn foreign_pods_with_the_ensembles_labels_are_reported() {
     let mut seen = of(&[]);
     let stranger = |pod: &str, owner: Option<&str>| StrayPod {
         pod: pod.to_owned(),

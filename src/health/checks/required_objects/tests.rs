@@ -162,7 +162,7 @@ fn the_servers_own_services() {
 }
 
 #[test]
-fn what_pods_start_from() {
+fn missing_config_maps_and_stateful_sets_are_reported() {
     check(
         &NO_CONFIG,
         |seen| seen.config_maps = Fact::Known(BTreeSet::new()),
@@ -238,7 +238,7 @@ fn the_intent() {
 
 /// A restart would run the externally set image.
 #[test]
-fn an_image_of_somebody() {
+fn an_externally_changed_image_is_reported() {
     let other = |seen: &mut Observed| {
         let workload = workload(seen, 2);
         workload.image = Some("zookeeper:9.9.9".to_owned());

@@ -7,7 +7,7 @@ use crate::ensemble::observed::fixture;
 use crate::health::checks::tests::finding_lines;
 
 #[test]
-fn an_update_that_is_not_finished_says_how_to_go_on_and_back() {
+fn an_unfinished_update_says_how_to_resume_and_undo() {
     let mut seen = fixture::ensemble(3, 3);
     seen.updating = true;
     let last = seen.members.values_mut().last().unwrap();

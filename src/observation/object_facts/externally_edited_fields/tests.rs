@@ -36,7 +36,7 @@ fn pod(spec: &Value) -> Value {
 }
 
 #[test]
-fn what_others_alone_manage_once_from_its_top() {
+fn each_foreign_subtree_is_reported_once() {
     let spec = json!({
         "f:nodeSelector": {},
         "f:initContainers": {".": {}, "k:{\"name\":\"first\"}": {".": {}, "f:name": {}}},
@@ -65,7 +65,7 @@ fn what_others_alone_manage_once_from_its_top() {
 }
 
 #[test]
-fn the_mark_of_a_restart_is_nobodys() {
+fn the_restart_annotation_is_not_drift() {
     let mark = json!({"f:spec": {"f:template": {"f:metadata": {"f:annotations": {".": {}, "f:kubectl.kubernetes.io/restartedAt": {}}}}}});
     assert_eq!(shown(&metadata(mark)), Vec::<String>::new());
 }
@@ -81,7 +81,7 @@ fn an_object_that_others_applied_is_theirs() {
 }
 
 #[test]
-fn they_are_taken_out_in_the_order_of_the_patch() {
+fn the_patch_removes_foreign_fields_in_a_valid_order() {
     let spec = json!({
         "f:nodeSelector": {},
         "f:containers": {"k:{\"name\":\"a\"}": {".": {}}, "k:{\"name\":\"b\"}": {".": {}}},
@@ -113,7 +113,7 @@ fn they_are_taken_out_in_the_order_of_the_patch() {
 }
 
 #[test]
-fn what_is_ours_gets_its_value_back() {
+fn managed_fields_are_reset_to_their_values() {
     let spec = json!({"f:dnsPolicy": {}, "f:nodeSelector": {}, "f:containers": {"k:{\"name\":\"zookeeper-server-1\"}": {"f:image": {}, "f:tty": {}}}});
     let mut metadata = metadata(pod(&spec));
     let ours = metadata.managed_fields.as_mut().unwrap()[0]
@@ -140,14 +140,14 @@ fn what_is_ours_gets_its_value_back() {
 }
 
 #[test]
-fn who_applied_the_whole_object_is_in_charge() {
+fn a_manager_of_the_whole_object_causes_no_drift() {
     let mut whole = pod(&json!({"f:dnsPolicy": {}}));
     whole["f:spec"]["f:selector"] = json!({});
     assert_eq!(shown(&metadata(whole)), Vec::<String>::new());
 }
 
 #[test]
-fn what_load_balancers_write_is_theirs() {
+fn load_balancer_fields_are_not_drift() {
     let service = json!({"f:spec": {"f:loadBalancerIP": {}, "f:sessionAffinity": {}}});
     assert_eq!(shown(&metadata(service)), ["spec.sessionAffinity"]);
 }
@@ -173,7 +173,7 @@ fn entries_are_forgotten_from_the_last_on() {
 }
 
 #[test]
-fn what_a_field_is_of() {
+fn fields_are_classified_by_scope() {
     let part = |metadata: &ObjectMeta| external_fields(metadata)[0].part();
     let of_pod = |spec: &Value| part(&metadata(pod(spec)));
     assert_eq!(of_pod(&json!({"f:nodeSelector": {}})), EditScope::Pod);

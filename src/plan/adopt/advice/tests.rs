@@ -176,7 +176,7 @@ fn a_release_stays_while_the_ensemble_needs_one_of_its_objects() {
 }
 
 #[test]
-fn what_a_client_uses_is_kept() {
+fn objects_that_clients_use_are_kept() {
     let client = json!([{"metadata": {"name": "app"}, "spec": {"containers": [], "volumes": [
         {"name": "login", "secret": {"secretName": "old"}},
         {"name": "data", "persistentVolumeClaim": {"claimName": "data-old-0"}},
@@ -403,7 +403,7 @@ fn the_preview_deletes_nothing() {
 }
 
 #[test]
-fn what_flux_would_prune_is_annotated() {
+fn objects_that_flux_would_prune_are_annotated() {
     let server = json!({"template": {"spec": {"volumes": [{"configMap": {"name": "shared"}}]}}});
     check(
         &steps_with(&under_flux(), PolicyMode::Open, server),

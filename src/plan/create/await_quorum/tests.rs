@@ -105,7 +105,7 @@ fn two_leaders_and_differing_lists_are_no_quorum() {
 }
 
 #[test]
-fn what_was_wrong_before_gets_a_moment() {
+fn an_earlier_failure_gets_a_retry_and_a_grace_period() {
     let mut seen = fixture::ensemble(3, 0);
     let first = seen.members.values_mut().next().unwrap();
     first.pod = None;
@@ -130,7 +130,7 @@ fn what_was_wrong_before_gets_a_moment() {
 }
 
 #[test]
-fn what_fails_in_a_pod_of_its_own_making_is_final_at_once() {
+fn a_failure_in_a_pod_of_this_run_is_final() {
     let mut seen = fixture::ensemble(3, 0);
     seen.now = 100;
     let first = seen.members.values_mut().next().unwrap();
@@ -177,7 +177,7 @@ fn a_pod_that_came_before_the_identity_is_retried_at_once() {
 }
 
 #[test]
-fn what_is_retried_late_gets_its_moment_too() {
+fn a_late_retry_also_gets_a_grace_period() {
     let (mut seen, id) = first_waits(40, "ImagePullBackOff", "not found");
     let mut wait = Waiting {
         began: 70,
@@ -197,7 +197,7 @@ fn what_is_retried_late_gets_its_moment_too() {
 
 /// Without a disk, deleting the pod would lose the crashed container's data.
 #[test]
-fn a_pod_that_holds_data_is_never_made_anew() {
+fn a_pod_that_holds_data_is_never_recreated() {
     let retries = |ephemeral: bool, ran: bool| {
         let mut seen = fixture::ensemble(3, 0);
         let Intent::Known(ensemble) = &mut seen.intent else {

@@ -52,7 +52,7 @@ fn remains(voters: u8, left: &[u8], founded: bool) -> Existing {
 }
 
 #[test]
-fn on_free_ground_a_new_identity() {
+fn a_new_ensemble_gets_a_new_identity() {
     let begin = begin(&of(3), &empty()).unwrap();
     let expected = Begin {
         identity: Identity::New,
@@ -75,7 +75,7 @@ fn a_disk_that_is_being_restored_is_waited_for() {
 }
 
 #[test]
-fn things_of_others_are_in_the_way() {
+fn conflicting_objects_are_refused() {
     let strangers = Existing {
         strangers: vec![ConflictingObject {
             kind: "Service".to_owned(),
@@ -95,7 +95,7 @@ fn things_of_others_are_in_the_way() {
 }
 
 #[test]
-fn the_same_wish_goes_on_and_another_is_refused_with_the_difference() {
+fn equal_settings_resume_and_different_ones_are_refused() {
     let half_made = Existing {
         intent: Intent::Known(Box::new(of(3))),
         ..empty()
@@ -165,7 +165,7 @@ fn a_mark_on_a_single_disk_seals_even_if_the_intent_is_there() {
 }
 
 #[test]
-fn unfinished_disks_go_on_all_together_or_not_at_all() {
+fn an_unfinished_bootstrap_needs_all_disks_or_none() {
     assert!(begin(&of(3), &remains(3, &[1, 2, 3], false)).is_ok());
     assert!(begin(&of(3), &remains(3, &[], false)).is_ok());
     assert!(matches!(

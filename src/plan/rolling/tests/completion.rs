@@ -56,7 +56,7 @@ fn none_ready(seen: &mut Observed) {
 }
 
 #[test]
-fn done_is_what_the_servers_and_the_leader_say() {
+fn completion_requires_synced_and_ready_servers() {
     let after = |change| in_the_end(&restart(), change);
     assert_eq!(after(|_| {}), Next::Done);
     let said = |next| waits(next).to_string();
@@ -71,7 +71,7 @@ fn done_is_what_the_servers_and_the_leader_say() {
 }
 
 #[test]
-fn of_some_it_is_done_when_those_are() {
+fn a_partial_restart_waits_only_for_its_servers() {
     let first = restart_of(&[1]);
     for change in [silent, late, uncounted] {
         assert_eq!(in_the_end(&first, change), Next::Done);

@@ -54,7 +54,7 @@ fn whoever_is_elected(mut plan: simulate::Plan) -> simulate::Plan {
 }
 
 #[test]
-fn every_plan_is_foretold() {
+fn the_dry_run_predicts_every_plan() {
     let mut cases = 0;
     for_each_initial_state(4, 61, |start| {
         if start.leader.is_some() {
@@ -73,7 +73,7 @@ fn every_plan_is_foretold() {
 }
 
 #[test]
-fn a_new_disk_and_the_seal_are_foretold() {
+fn the_dry_run_predicts_new_disks_and_the_seal() {
     for_each_initial_state(2, 997, |start| {
         if start.leader.is_some() {
             let mut world = start.world();
@@ -92,7 +92,7 @@ fn a_new_disk_and_the_seal_are_foretold() {
 
 /// Undoing an update that failed on its first server restarts only that server.
 #[test]
-fn the_way_back_is_foretold() {
+fn the_dry_run_predicts_a_rollback() {
     let mut cases = 0;
     for_each_initial_state(4, 61, |start| {
         let mut world = start.world();

@@ -37,7 +37,7 @@ fn ephemeral(mut world: World) -> World {
 }
 
 #[test]
-fn of_one_or_two_nobody_is_restarted() {
+fn one_or_two_voters_are_not_restarted() {
     for (voters, text) in [
         (
             1,
@@ -60,7 +60,7 @@ fn of_one_or_two_nobody_is_restarted() {
 
 /// If no server restarts, it does not matter where the data is.
 #[test]
-fn of_one_the_intent_may_change() {
+fn a_single_server_accepts_updates_without_a_restart() {
     let mut world = ephemeral(World::new(goal(1, 0), id(1)));
     let desired = Ensemble {
         network_policy: true,
@@ -71,7 +71,7 @@ fn of_one_the_intent_may_change() {
 
 /// Covers a server that was down at the start and is serving now.
 #[test]
-fn of_two_nobody_is_restarted_later_either() {
+fn a_resumed_restart_of_two_voters_is_refused() {
     let size = goal(2, 0);
     let mut world = ephemeral(World::with_state(size, None, &ids(&[1]), &ids(&[1, 2])));
     let mut plan = TestDriver::new(restart(), &world);
@@ -82,7 +82,7 @@ fn of_two_nobody_is_restarted_later_either() {
 }
 
 #[test]
-fn of_three_and_more_all_are_restarted() {
+fn three_or_more_voters_are_restarted() {
     for size in sizes(5, 1).filter(|size| 3 <= size.voters.get()) {
         let mut world = ephemeral(World::new(size, id(2)));
         run_to_goal(&restart(), &mut world);
@@ -108,7 +108,7 @@ fn in_an_outage_pods_stay() {
 
 /// A container that never ran has written nothing.
 #[test]
-fn pods_that_never_ran_are_made_anew() {
+fn pods_that_never_ran_are_recreated() {
     let mut world = ephemeral(World::new(goal(3, 0), id(1)));
     let nowhere = "zookeeper:nowhere";
     world

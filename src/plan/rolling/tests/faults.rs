@@ -96,7 +96,7 @@ fn waits_for_a_leader(plan: &mut TestDriver<World>, world: &mut World) {
 
 /// After the election timeout, a server that reports not serving is restarted, and all recover.
 #[test]
-fn nobody_leads_for_long() {
+fn a_long_election_only_delays_the_change() {
     let mut cases = 0;
     for_each_scenario(|order, before| {
         every_moment(order, before.clone(), |plan, world| {
@@ -123,7 +123,7 @@ fn paces() -> impl Iterator<Item = Delays> {
 }
 
 #[test]
-fn slow_worlds_come_to_the_same() {
+fn slow_clusters_reach_the_same_result() {
     let mut cases = 0;
     for pace in paces() {
         for size in [goal(1, 0), goal(3, 1)] {

@@ -90,7 +90,7 @@ pub(crate) fn assert_no_repeats(order: &Request, before: &World, after: &World) 
 }
 
 #[test]
-fn cut_off_anywhere_it_goes_on() {
+fn an_interrupted_change_resumes_without_repeats() {
     let mut cases = 0;
     for_each_scenario(|order, before| {
         every_moment(order, before.clone(), |_, world| {

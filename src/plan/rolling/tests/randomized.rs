@@ -79,7 +79,7 @@ fn check(seed: u64) {
 }
 
 #[test]
-fn whatever_goes_wrong_no_step_is_unsafe_and_the_last_order_is_done() {
+fn random_faults_cause_no_unsafe_step_and_the_change_finishes() {
     let first = seed() * CASES;
     println!("{CASES} cases with PLAN_SEED={}", seed());
     for seed in first..first + CASES {

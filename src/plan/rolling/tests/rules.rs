@@ -95,7 +95,7 @@ fn a_leader_that_does_not_count_is_refused() {
 }
 
 #[test]
-fn who_serves_goes_only_if_all_go_by_the_list() {
+fn a_restart_waits_until_all_have_the_current_member_list() {
     let world = old(3, 1);
     let text =
         |number: u8| format!("server {number} is not in sync under the ensemble's member list");
@@ -109,7 +109,7 @@ fn who_serves_goes_only_if_all_go_by_the_list() {
 }
 
 #[test]
-fn whoever_ends_ends_first() {
+fn a_terminating_pod_is_awaited_first() {
     let world = old(3, 0);
     let ends = |seen: &mut Observed| {
         let pod = seen.members.get_mut(&id(3)).unwrap().pod.as_mut();
@@ -161,7 +161,7 @@ fn a_controller_that_is_late_is_waited_for() {
 /// The leader's count decides whether an unreachable server is serving. If all voters are counted,
 /// one may be restarted.
 #[test]
-fn who_cannot_be_asked_goes_if_all_are_counted_or_nobody_counts_it() {
+fn an_unreachable_server_restarts_only_if_the_leaders_count_is_conclusive() {
     let mut world = old(3, 0);
     world.mute.extend([id(3)]);
     world.observe();
@@ -208,13 +208,13 @@ fn an_observer_that_cannot_be_asked_has_no_vote_to_miss() {
 
 /// The planner never calls this for a serving server, but the result must still be safe.
 #[test]
-fn who_is_counted_is_missed() {
+fn the_quorum_depends_on_a_counted_server() {
     assert!(!has_quorum_without(&old(3, 0).seen, id(1)));
 }
 
 /// Two of four are not a majority, whatever the leader reports.
 #[test]
-fn who_is_needed_for_a_majority_is_missed() {
+fn an_unreachable_server_stays_if_the_majority_may_need_it() {
     let mut world = old(4, 0);
     world.mute.extend([id(3), id(4)]);
     world.observe();

@@ -95,7 +95,7 @@ fn a_server_that_does_not_come_back_ends_it() {
 /// Two servers cannot start, and the last only lacks a quorum. The run stops at the first and
 /// leaves the last untouched.
 #[test]
-fn who_only_waits_for_the_others_is_left_alone() {
+fn servers_that_only_lack_a_quorum_are_not_restarted() {
     for size in sizes(5, 0).filter(|size| 3 <= size.voters.get()) {
         let mut world = World::new(size, size.voters.ids().last().unwrap());
         let broken: Vec<ServerId> = size.voters.ids().take(size.voters.quorum()).collect();
@@ -114,7 +114,7 @@ fn who_only_waits_for_the_others_is_left_alone() {
 
 /// An image update works even when every server is permanently down.
 #[test]
-fn an_outage_of_all_is_mended_by_an_update() {
+fn an_update_repairs_a_total_outage() {
     for size in sizes(5, 2) {
         let mut world = World::new(size, size.voters.ids().next().unwrap());
         world
@@ -132,7 +132,7 @@ fn an_outage_of_all_is_mended_by_an_update() {
 
 /// Servers that were already broken are restarted first, while the others keep serving.
 #[test]
-fn who_is_broken_is_restarted_first() {
+fn a_broken_server_restarts_first() {
     for size in sizes(5, 2).filter(|size| 3 <= size.voters.get()) {
         for broken in size.roles().into_keys() {
             let mut world = World::new(size, size.voters.ids().last().unwrap());

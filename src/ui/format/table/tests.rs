@@ -78,7 +78,7 @@ fn no_headers_and_no_rows() {
 }
 
 #[test]
-fn what_does_not_fit_goes_on_below() {
+fn overflowing_columns_continue_in_a_second_table() {
     let mut table = Table::new(["id", "pod", "node"]).with_key_columns(1);
     table.row(["1", "zk-server-1-0", "ip-10-0-12-34"].map(Cell::new));
     let paper = TableStyle {

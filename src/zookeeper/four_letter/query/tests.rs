@@ -141,7 +141,7 @@ async fn mntr_ends_when_there_is_enough() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn every_silence_is_told_apart() {
+async fn each_kind_of_missing_response_has_its_error() {
     assert_eq!(silence(Word::Srvr, b"").await, QueryError::Empty);
     assert_eq!(
         silence(Word::Srvr, recorded!("3.8.6/srvr-looking")).await,
@@ -176,7 +176,7 @@ async fn an_answer_without_end_is_given_up() {
 }
 
 #[tokio::test]
-async fn a_refused_connection_is_told_from_a_broken_one() {
+async fn refused_and_reset_connections_are_distinguished() {
     let failing = |kind: io::ErrorKind| classify_io_error(&kind.into());
     assert!(matches!(
         failing(io::ErrorKind::ConnectionRefused),
@@ -198,7 +198,7 @@ proptest! {
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_that_is_begun_does_not_wait_and_is_whole_after_the_next_answer() {
+async fn a_split_query_completes_without_waiting_for_the_close() {
     let late = Duration::from_secs(1);
     let answer = recorded!("3.9.5/conf-leader");
     for cut in 1..answer.len() {
@@ -215,7 +215,7 @@ async fn one_that_is_begun_does_not_wait_and_is_whole_after_the_next_answer() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_that_is_begun_and_has_no_end_is_none() {
+async fn an_incomplete_split_query_returns_nothing() {
     let late = Duration::from_secs(60);
     let mut stream = server(&[b"clientPort=2181\n"], late);
     let begun = begin_query(&mut stream, Word::Conf, DEADLINE)

@@ -22,7 +22,7 @@ macro_rules! said {
 }
 
 #[test]
-fn who_serves_and_who_belongs_to_it() {
+fn responses_of_old_releases_are_parsed() {
     for (release, mode, [srvr, mntr, conf]) in said!("3.4.10" "3.4.14" "3.5.10" "3.6.4" "3.7.2") {
         let said = Srvr::parse(text(srvr));
         let version = said.version.map(|version| version.to_string());

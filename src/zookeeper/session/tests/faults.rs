@@ -126,7 +126,7 @@ async fn a_stream_that_ends_within_a_reply_is_lost() {
 }
 
 #[tokio::test]
-async fn what_is_no_server_is_said_to_be_none() {
+async fn replies_in_another_protocol_are_malformed() {
     let error = refused(vec![Answer::Bytes(
         b"HTTP/1.1 400 Bad Request\r\n\r\n".to_vec(),
     )])

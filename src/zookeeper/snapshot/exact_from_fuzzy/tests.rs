@@ -239,7 +239,7 @@ fn nodes_that_nobody_names_go_with_their_session() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(2000))]
     #[test]
-    fn it_is_the_tree_at_the_end(
+    fn the_result_equals_the_final_tree(
         before in prop::collection::vec(any::<u16>(), 0..60),
         during in prop::collection::vec(any::<u16>(), 0..200),
     ) {

@@ -164,7 +164,7 @@ fn counted(packets: &[(i32, i64)]) -> (Vec<i64>, LearnerError) {
 }
 
 #[test]
-fn what_is_proposed_counts_once_it_is_committed() {
+fn only_committed_proposals_count() {
     let proposed = [1, 2, 3].map(|it| (kind::PROPOSAL, it));
     let committed = [(kind::COMMIT, 1), (kind::COMMIT_AND_ACTIVATE, 2)];
     assert_eq!(counted(&[&proposed[..], &committed].concat()).0, [1, 2]);

@@ -55,7 +55,7 @@ fn a_node_and_all_below_it_is_picked() {
 }
 
 #[test]
-fn what_ends_with_its_session_is_left_out_and_access_lists_stay() {
+fn ephemerals_are_omitted_and_acls_are_kept() {
     let mut picker = SubtreeSelector::new("/a", "/a");
     let locked = vec![Acl::world(Acl::READ)];
     picker.part(Part::Acl(1, locked.clone()));
@@ -109,7 +109,7 @@ fn large_numbers_come_last() {
 }
 
 #[test]
-fn clients_are_told_how_often_children_came_or_went() {
+fn the_sequence_counter_is_derived_from_cversion() {
     let told = |cversion, num_children| {
         children(&Stat {
             cversion,

@@ -3,7 +3,7 @@
 use super::is_same;
 
 #[test]
-fn what_changes_is_no_difference_and_all_else_is() {
+fn only_volatile_values_are_ignored() {
     let row = |row: &str| vec![row.to_owned()];
     let shown = row("1   follower   serving   zk-server-1-0   n2   0.3ms   14s");
     assert!(is_same(
@@ -41,7 +41,7 @@ fn what_changes_is_no_difference_and_all_else_is() {
 }
 
 #[test]
-fn whose_turn_it_is_is_no_difference_and_who_is_restarted_is() {
+fn restart_order_is_ignored_but_not_the_servers() {
     let same = |shown: &str, said: &str| {
         let shown: Vec<String> = shown.lines().map(str::to_owned).collect();
         is_same(&shown, said)

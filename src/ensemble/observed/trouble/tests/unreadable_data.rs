@@ -57,7 +57,7 @@ fn snapshots_that_cannot_be_read_have_two_causes() {
 /// The port is briefly open in each round of the crash loop. A server that runs for longer has
 /// loaded its data and hangs for another reason.
 #[test]
-fn damaged_data_is_told_between_two_crashes_too() {
+fn damaged_data_is_also_reported_between_crashes() {
     let between = |since| {
         let mut member = member_with_load_error("CRC check failed");
         let pod = member.pod.as_mut().unwrap();

@@ -7,7 +7,7 @@ use crate::health::checks::all;
 
 /// Covers objects that are about to be created or deleted, or cannot be listed.
 #[test]
-fn nothing_is_said_of_what_is_made_goes_or_is_hidden() {
+fn no_findings_during_creation_or_deletion_or_without_permission() {
     let mut bare = complete_ensemble();
     all_routes(&mut bare).clear();
     bare.config_maps = Fact::Known(BTreeSet::new());

@@ -104,7 +104,7 @@ fn drive(world: &mut World) -> usize {
 }
 
 #[test]
-fn every_address_comes_to_the_list() {
+fn every_changed_address_reaches_the_member_list() {
     let mut cases = 0;
     for size in sizes(5, 1) {
         let all: Vec<ServerId> = size.roles().into_keys().collect();
@@ -142,7 +142,7 @@ fn refusal(change: impl FnOnce(&mut Observed)) -> Refusal {
 }
 
 #[test]
-fn what_cannot_be_stated_is_refused() {
+fn unmet_preconditions_are_refused() {
     let no_intent = refusal(|seen| seen.intent = Intent::Absent);
     assert_eq!(no_intent, Refusal::Unreadable("there is none".to_owned()));
     let observes = refusal(|seen| {

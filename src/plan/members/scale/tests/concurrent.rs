@@ -205,7 +205,7 @@ fn races() -> Vec<(Goal, [Goal; 2])> {
 /// Interleaves the runs in blocks: an optional early observation by the second, then the first, the
 /// second, and the first again.
 #[test]
-fn of_two_at_once_the_later_one_has_its_way() {
+fn the_later_of_two_concurrent_goals_wins() {
     let (mut cases, mut late) = (0, 0);
     for (from, goals) in races() {
         for (some, more) in (0..24).flat_map(|some| (1..24).map(move |more| (some, more))) {
@@ -226,7 +226,7 @@ fn of_two_at_once_the_later_one_has_its_way() {
 }
 
 #[test]
-fn of_two_at_once_in_any_order_one_has_its_way() {
+fn one_of_two_goals_wins_in_any_interleaving() {
     println!("PLAN_SEED={}", seed());
     let mut cases = 0;
     let mut dice = Rng::with_seed(seed());
@@ -248,7 +248,7 @@ fn of_two_at_once_in_any_order_one_has_its_way() {
 /// The first run's step is delayed until the second, which observed earlier, has finished. The
 /// second must not have stopped a server that this step adds to the list.
 #[test]
-fn what_was_under_way_is_done_before_anyone_is_stopped() {
+fn a_pending_step_finishes_before_any_server_stops() {
     let mut race = Race::new(goal(3, 0), [goal(5, 0), goal(3, 0)]);
     let order = [(0, 6), (1, 1), (0, 2), (1, 6), (0, 1)];
     race.run(

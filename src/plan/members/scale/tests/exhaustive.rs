@@ -110,7 +110,7 @@ fn for_each_initial_state(mut each: impl FnMut(Goal, &BTreeSet<ServerId>, Option
 }
 
 #[test]
-fn every_ensemble_with_every_server_down_comes_to_every_goal() {
+fn every_size_outage_and_goal_is_handled_safely() {
     let mut number = 0;
     for_each_initial_state(|from, down, leader| {
         let mut world = World::new(from, leader.unwrap_or(id(1)));
@@ -136,7 +136,7 @@ fn every_ensemble_with_every_server_down_comes_to_every_goal() {
 
 /// `--dry-run` shows the steps of the real run.
 #[test]
-fn every_plan_is_foretold() {
+fn the_dry_run_predicts_every_plan() {
     let mut cases = 0;
     for (from, to) in pairs(5, 2) {
         for leader in from.voters.ids() {

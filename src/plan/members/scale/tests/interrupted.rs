@@ -34,7 +34,7 @@ fn every_moment(from: Goal, to: Goal, mut look: impl FnMut(&TestDriver<World>, &
 }
 
 #[test]
-fn cut_off_anywhere_it_goes_on_or_back() {
+fn an_interrupted_scale_resumes_or_reverts() {
     let mut cases = 0;
     for (from, to) in pairs(5, 2) {
         let to = match cases % 2 {

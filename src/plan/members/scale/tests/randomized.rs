@@ -65,7 +65,7 @@ fn check(seed: u64) {
 }
 
 #[test]
-fn whatever_goes_wrong_no_step_is_unsafe_and_the_last_goal_is_reached() {
+fn random_faults_cause_no_unsafe_step_and_the_goal_is_reached() {
     let first = seed() * CASES;
     println!("{CASES} cases with PLAN_SEED={}", seed());
     for seed in first..first + CASES {

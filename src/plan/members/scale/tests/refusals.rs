@@ -26,7 +26,7 @@ fn world(voters: u8, observers: u8) -> World {
 }
 
 #[test]
-fn what_may_not_be_seen_is_not_changed() {
+fn an_incomplete_observation_is_refused() {
     let right = |resource: &str| {
         let right = Permission::new("list", resource);
         first_decision(goal(5, 0), world(3, 0), |seen| {
@@ -97,7 +97,7 @@ fn the_arithmetic_of_those_that_stay() {
 }
 
 #[test]
-fn who_is_superseded_is_told_the_other_goal() {
+fn a_superseded_run_names_the_new_goal() {
     let mut world = world(3, 0);
     let mut plan = TestDriver::new(goal(5, 0), &world);
     plan.until(&mut world, |step| matches!(step, Step::Intend { .. }));
@@ -131,7 +131,7 @@ fn the_seal_comes_first_and_with_a_quorum() {
 }
 
 #[test]
-fn a_joiner_that_cannot_come_is_told_with_its_cause() {
+fn a_stuck_joiner_is_reported_with_its_cause() {
     let mut world = world(3, 0);
     let mut plan = TestDriver::new(goal(5, 0), &world);
     plan.until(&mut world, |step| matches!(step, Step::Start { .. }));

@@ -51,7 +51,7 @@ fn the_leader_counts_who_is_in_sync() {
 }
 
 #[test]
-fn who_joins_follows_by_the_list() {
+fn joiners_must_follow_under_the_current_member_list() {
     let (mut plan, world) = before_the_change(goal(3, 0), goal(4, 1));
     let mut joiner = |change: fn(&mut crate::ensemble::observed::ProbeResponse)| {
         let mut world = world.clone();
@@ -101,7 +101,7 @@ fn a_majority_of_the_old_voters_is_in_sync() {
 }
 
 #[test]
-fn what_is_begun_waits_for_who_stays() {
+fn a_started_scale_waits_for_the_remaining_servers() {
     let (mut plan, mut world) = before_the_change(goal(5, 0), goal(3, 0));
     world.crash([id(2)]);
     let late = waits(plan.decide(&world));
@@ -114,7 +114,7 @@ fn what_is_begun_waits_for_who_stays() {
 /// The delay restarts with a new run, because the previous one may have been interrupted right
 /// after reconfiguring.
 #[test]
-fn who_leaves_has_time_to_write_the_list_down() {
+fn servers_get_time_to_persist_the_member_list() {
     let (mut plan, mut world) = before_the_change(goal(5, 0), goal(3, 1));
     plan.until(&mut world, |step| matches!(step, Step::Reconfigure { .. }));
     world.tick();
@@ -135,7 +135,7 @@ fn who_leaves_has_time_to_write_the_list_down() {
 
 /// The member list alone does not prove that a demoted server has stopped voting.
 #[test]
-fn who_observes_says_so() {
+fn a_demoted_voter_must_report_observer_mode() {
     let mut world = world(3, 0);
     let mut plan = TestDriver::new(goal(2, 1), &world);
     plan.until(&mut world, |step| matches!(step, Step::Reconfigure { .. }));
@@ -165,7 +165,7 @@ fn a_write_counts_under_its_list_alone() {
 
 /// Covers servers recorded as leaving that a later run desires again, or finds in the member list.
 #[test]
-fn who_was_told_to_go_goes() {
+fn a_started_removal_finishes_before_scaling_back_up() {
     let mut world = world(5, 0);
     let mut plan = TestDriver::new(goal(3, 0), &world);
     plan.until(&mut world, |step| matches!(step, Step::Stop { .. }));
@@ -196,7 +196,7 @@ fn who_was_told_to_go_goes() {
 }
 
 #[test]
-fn the_budget_is_made_and_mended() {
+fn the_budget_is_created_and_corrected() {
     let kept = |kept| {
         first_decision(goal(3, 1), world(3, 1), |seen| {
             seen.budget = Fact::Known(kept);
@@ -210,7 +210,7 @@ fn the_budget_is_made_and_mended() {
 }
 
 #[test]
-fn done_is_what_the_servers_say() {
+fn completion_requires_every_server_in_sync() {
     let mut world = world(1, 0);
     let mut plan = TestDriver::new(goal(1, 1), &world);
     plan.until(&mut world, |step| matches!(step, Step::Barrier { .. }));
@@ -223,7 +223,7 @@ fn done_is_what_the_servers_say() {
 
 /// Every voter reports that it follows, but the leader's count disagrees.
 #[test]
-fn done_is_what_the_leader_says() {
+fn completion_requires_the_leaders_follower_count() {
     let mut world = world(1, 0);
     let mut plan = TestDriver::new(goal(2, 0), &world);
     plan.until(&mut world, |step| matches!(step, Step::Barrier { .. }));

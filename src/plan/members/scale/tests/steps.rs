@@ -13,7 +13,7 @@ use crate::plan::tests::TestDriver;
 
 /// Removing votes or data needs a confirmation.
 #[test]
-fn what_takes_away_is_known() {
+fn destructive_steps_are_identified() {
     let taken = |from: Goal, to: Goal| -> Vec<String> {
         let mut world = World::new(from, id(1));
         let mut plan = TestDriver::new(to, &world);
@@ -53,7 +53,7 @@ fn plan(from: Goal, leader: ServerId, to: Goal, steps: &[&str]) {
 const BARRIER: &str = "commit a write under the new member list";
 
 #[test]
-fn all_that_join_join_together() {
+fn new_servers_join_in_one_reconfiguration() {
     let steps = [
         "set the goal: 5 voters and 1 observer",
         "set the disruption budget: 5 of 6 servers must be there",
@@ -109,7 +109,7 @@ fn observers_that_a_majority_needs_leave_first() {
 
 /// A reconfiguration is sent through a leaving leader only if no other server is available.
 #[test]
-fn who_is_changed_is_not_asked() {
+fn reconfiguration_prefers_an_unaffected_server() {
     let via = |world: &World, to: Goal| {
         let mut plan = TestDriver::new(to, world);
         plan.decide(world);

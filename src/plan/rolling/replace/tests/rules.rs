@@ -43,7 +43,7 @@ fn pod(seen: &mut Observed, number: u8) -> &mut Pod {
 }
 
 #[test]
-fn what_may_not_be_seen_is_not_replaced() {
+fn missing_permissions_and_unknown_servers_are_refused() {
     let unseen = after(&world(3, 0), |seen| {
         seen.missing_rights = vec![Permission::new("list", "pods")];
     });
@@ -83,7 +83,7 @@ fn the_others_are_a_majority() {
 
 /// A terminating pod keeps serving briefly.
 #[test]
-fn who_is_about_to_go_is_no_part_of_a_majority() {
+fn terminating_pods_do_not_count_towards_a_majority() {
     let mut world = world(5, 0);
     world.crash([id(4)]);
     let ends = |seen: &mut Observed| pod(seen, 5).deleting = true;
@@ -115,7 +115,7 @@ fn lost_disks_and_terminating_pods_are_counted_together() {
 }
 
 #[test]
-fn who_cannot_be_asked_must_not_be_counted() {
+fn an_unreachable_voter_that_is_in_sync_is_not_replaced() {
     let mut world = world(3, 1);
     world.mute.extend(ids(&[3, 4]));
     world.observe();
@@ -205,7 +205,7 @@ fn nothing_is_emptied_twice() {
 
 /// Only the replaced server has to be serving.
 #[test]
-fn done_is_what_the_server_says() {
+fn completion_requires_the_replaced_server_in_sync() {
     let mut world = world(5, 1);
     world.servers.get_mut(&id(3)).unwrap().disk.marked = false;
     world.crash(ids(&[5, 6]));

@@ -31,7 +31,7 @@ fn mark(numbers: &[u8]) -> Next {
 }
 
 #[test]
-fn what_may_not_be_seen_is_not_restarted() {
+fn an_incomplete_observation_is_refused() {
     let refusal =
         |change: fn(&mut Observed)| refused(first_decision(&restart(), &world(3, 0), change));
     let unseen = refusal(|seen| seen.missing_rights = vec![Permission::new("list", "pods")]);
@@ -98,7 +98,7 @@ fn nothing_begins_while_an_address_is_another() {
 }
 
 #[test]
-fn who_serves_does_not_go_beside_one_that_does_not() {
+fn no_healthy_server_restarts_while_another_is_down() {
     let mut world = world(5, 1);
     world.crash(ids(&[2, 6]));
     let beside = refused(first_decision(&restart_of(&[1, 2]), &world, |_| {}));
@@ -140,7 +140,7 @@ fn the_seal_comes_first_and_with_a_quorum() {
 
 /// An interrupted restart is resumed, regardless of the servers that are not targets.
 #[test]
-fn who_is_old_is_not_marked() {
+fn outdated_pods_are_not_marked_again() {
     let begun = World::with_state(goal(3, 0), Some(id(1)), &ids(&[]), &ids(&[3]));
     let next = first_decision(&restart(), &begun, |_| {});
     assert!(matches!(next, Next::Do(Step::Restart { server, .. }) if server == id(3)));
@@ -152,7 +152,7 @@ fn who_is_old_is_not_marked() {
 
 /// Once the restart has begun, the failure of another server causes a wait instead of a refusal.
 #[test]
-fn what_has_begun_is_not_refused() {
+fn a_started_restart_waits_instead_of_refusing() {
     let mut world = world(5, 0);
     let mut plan = TestDriver::new(restart_of(&[1, 2]), &world);
     assert_eq!(plan.advance(&mut world), None);

@@ -121,7 +121,7 @@ fn desired(world: &World) -> Box<Ensemble> {
 }
 
 #[test]
-fn every_update_comes_to_its_end() {
+fn every_update_terminates() {
     let mut cases = 0;
     for_each_initial_state(4, 97, |start| {
         Case::new(start).check();

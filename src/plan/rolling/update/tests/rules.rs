@@ -65,7 +65,7 @@ fn each_step_comes_once_and_in_its_order() {
 }
 
 #[test]
-fn what_needs_no_restart_restarts_nobody() {
+fn a_policy_change_restarts_no_server() {
     let mut world = world();
     let before = world.servers.clone();
     let plan = run_to_goal(&policy(&world), &mut world);
@@ -74,7 +74,7 @@ fn what_needs_no_restart_restarts_nobody() {
 }
 
 #[test]
-fn what_somebody_else_put_into_a_template_is_not_rolled_out() {
+fn external_template_edits_are_not_rolled_out() {
     let world = world();
     let rolls = |changes: &Changes, updating: bool| {
         let mut seen = world.seen.clone();
@@ -95,7 +95,7 @@ fn what_somebody_else_put_into_a_template_is_not_rolled_out() {
 }
 
 #[test]
-fn whom_an_update_leaves_as_it_is() {
+fn edited_servers_are_skipped_unless_their_template_changes() {
     let world = world();
     let mut seen = world.seen.clone();
     seen.foreign = vec![ExternalEdit {
@@ -118,7 +118,7 @@ fn whom_an_update_leaves_as_it_is() {
 }
 
 #[test]
-fn what_is_so_is_done() {
+fn an_update_without_changes_is_done_at_once() {
     let world = world();
     let same = update_to(IMAGE, &world);
     assert_eq!(first_decision(&same, &world, |_| {}), Next::Done);
@@ -148,7 +148,7 @@ fn objects_need_no_quorum() {
 }
 
 #[test]
-fn what_changes_the_intent_or_restarts_begins_like_a_restart() {
+fn updates_are_refused_during_a_scale() {
     let changing = |seen: &mut Observed| seen.leaving = ids(&[4]);
     let world = world();
     for order in [policy(&world), update_to(NEWER, &world)] {
@@ -164,7 +164,7 @@ fn what_changes_the_intent_or_restarts_begins_like_a_restart() {
 }
 
 #[test]
-fn what_may_not_be_seen_is_not_updated() {
+fn an_incomplete_observation_is_refused() {
     let world = world();
     let unseen = first_decision(&update_to(NEWER, &world), &world, |seen| {
         seen.missing_rights = vec![Permission::new("list", "pods")];
@@ -174,7 +174,7 @@ fn what_may_not_be_seen_is_not_updated() {
 
 /// Of two concurrent updates, the later one wins.
 #[test]
-fn who_is_overtaken_is_told() {
+fn a_concurrent_intent_change_is_reported() {
     let mut world = world();
     let mut plan = TestDriver::new(update_to(NEWER, &world), &world);
     assert_eq!(plan.advance(&mut world), None);
@@ -191,7 +191,7 @@ fn who_is_overtaken_is_told() {
 /// An intent that is already as desired needs no write. Any other intent comes from a concurrent
 /// change.
 #[test]
-fn who_is_overtaken_before_the_first_step_is_told() {
+fn an_intent_change_before_the_first_step_is_reported() {
     let world = world();
     let changes = world.changes(world.intent());
     let mut seen = world.seen.clone();
@@ -204,7 +204,7 @@ fn who_is_overtaken_before_the_first_step_is_told() {
 
 /// No step is repeated, although the differences are computed only once.
 #[test]
-fn what_was_done_is_remembered() {
+fn completed_steps_are_not_repeated() {
     let mut world = world();
     world.small = ids(&[2]);
     let mut plan = TestDriver::new(update_to(NEWER, &world), &world);
@@ -221,7 +221,7 @@ fn what_was_done_is_remembered() {
 }
 
 #[test]
-fn done_is_what_the_servers_say() {
+fn completion_requires_every_server_in_sync() {
     let mut world = world();
     let mut plan = TestDriver::new(policy(&world), &world);
     while plan.steps.len() < 2 {
