@@ -331,7 +331,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__adopt)
-            opts="-o -h -n -s -v -q -y --name --observe --undo --controller-stopped --keep-release --save-to --no-backup --dns-delay --dry-run --output --timeout --replicas --observers --storage-class --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --ephemeral --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --name --observe --undo --controller-stopped --keep-release --save-to --no-backup --dns-delay --dry-run --output --timeout --replicas --observers --storage-class --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --ephemeral --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -628,7 +628,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__apply)
-            opts="-f -R -o -h -n -s -v -q -y --filename --recursive --delete-users --replace-disks --weaken-security --force --force-conflicts --bootstrap --scheduled --dry-run --timeout --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-f -R -o -h -n -s -v -q -y --filename --recursive --delete-users --replace-disks --weaken-security --force --force-conflicts --bootstrap --scheduled --dry-run --timeout --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1106,7 +1106,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__backup__subcmd__schedule)
-            opts="-o -h -n -s -v -q -y --at --claim --image --keep --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --at --claim --image --keep --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1240,7 +1240,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__backup__subcmd__show)
-            opts="-o -h -n -s -v -q -y --s3-endpoint --decrypt-with --children --tree --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --s3-endpoint --decrypt-with --children --tree --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1506,7 +1506,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__check)
-            opts="-o -h -n -s -v -q -y --pre --df --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --output --exit-code --fail-on --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --pre --df --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --output --exit-code --fail-on --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1784,7 +1784,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__clone)
-            opts="-o -h -n -s -v -q -y --to-namespace --to-context --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --with-credentials --allow-inexact --dry-run --output --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --to-namespace --to-context --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --with-credentials --allow-inexact --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -2404,7 +2404,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__completion__subcmd__install)
-            opts="-h -n -s -v -q -y --dir --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-h -n -s -v -q -y --dir --dry-run --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -2415,6 +2415,10 @@ _kubectl__zk() {
                     if [[ "${BASH_VERSINFO[0]}" -ge 4 ]]; then
                         compopt -o plusdirs
                     fi
+                    return 0
+                    ;;
+                --dry-run)
+                    COMPREPLY=($(compgen -W "none client server" -- "${cur}"))
                     return 0
                     ;;
                 --kubeconfig)
@@ -2631,7 +2635,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__completion__subcmd__uninstall)
-            opts="-h -n -s -v -q -y --dir --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-h -n -s -v -q -y --dir --dry-run --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -2642,6 +2646,10 @@ _kubectl__zk() {
                     if [[ "${BASH_VERSINFO[0]}" -ge 4 ]]; then
                         compopt -o plusdirs
                     fi
+                    return 0
+                    ;;
+                --dry-run)
+                    COMPREPLY=($(compgen -W "none client server" -- "${cur}"))
                     return 0
                     ;;
                 --kubeconfig)
@@ -2858,7 +2866,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__connection__subcmd__string)
-            opts="-o -h -n -s -v -q -y --servers --external --chroot --create-chroot --cluster-domain --for --verify --wait --timeout --output --plaintext --tls-dir --login --jaas-file --show-password --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --servers --external --chroot --create-chroot --dry-run --cluster-domain --for --verify --wait --timeout --output --plaintext --tls-dir --login --jaas-file --show-password --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -2866,6 +2874,10 @@ _kubectl__zk() {
             case "${prev}" in
                 --chroot)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --dry-run)
+                    COMPREPLY=($(compgen -W "none client server" -- "${cur}"))
                     return 0
                     ;;
                 --cluster-domain)
@@ -3004,7 +3016,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__create)
-            opts="-o -h -n -s -v -q -y --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --from --s3-endpoint --decrypt-with --allow-inexact --discard-data --dry-run --with-identity --force-conflicts --output --wait --no-wait --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --from --s3-endpoint --decrypt-with --allow-inexact --discard-data --dry-run --with-identity --force-conflicts --output --wait --no-wait --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -3427,7 +3439,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__diff)
-            opts="-f -R -o -h -n -s -v -q -y --filename --recursive --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --storage-class --replace-disks --unset --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-f -R -o -h -n -s -v -q -y --filename --recursive --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --storage-class --replace-disks --unset --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -3701,7 +3713,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__exec)
-            opts="-o -h -n -s -v -q -y --id --all --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --id --all --dry-run --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -3709,6 +3721,10 @@ _kubectl__zk() {
             case "${prev}" in
                 --id)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --dry-run)
+                    COMPREPLY=($(compgen -W "none client server" -- "${cur}"))
                     return 0
                     ;;
                 --output)
@@ -4079,7 +4095,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__monitoring)
-            opts="-o -h -n -s -v -q -y --for --label --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --for --label --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -4315,7 +4331,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__rbac)
-            opts="-A -o -h -n -s -v -q -y --for --ensemble --name --all-namespaces --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-A -o -h -n -s -v -q -y --for --ensemble --name --all-namespaces --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -4445,7 +4461,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__repair)
-            opts="-o -h -n -s -v -q -y --addresses --quorum --data --lost --confirm --save-to --dry-run --output --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --addresses --quorum --data --lost --confirm --save-to --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -4586,7 +4602,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__replace)
-            opts="-o -h -n -s -v -q -y --id --dry-run --output --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --id --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -4856,7 +4872,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__restart)
-            opts="-o -h -n -s -v -q -y --id --dry-run --output --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --id --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -4986,7 +5002,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__restore)
-            opts="-o -h -n -s -v -q -y --from --s3-endpoint --decrypt-with --allow-inexact --confirm --save-to --no-backup --undo --discard --path --to --replace --overwrite --default-settings --replicas --image --storage --storage-class --dry-run --output --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --from --s3-endpoint --decrypt-with --allow-inexact --confirm --save-to --no-backup --undo --discard --path --to --replace --overwrite --default-settings --replicas --image --storage --storage-class --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -5170,7 +5186,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__scale)
-            opts="-o -h -n -s -v -q -y --replicas --observers --current-replicas --delete-data --dry-run --force-conflicts --output --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --replicas --observers --current-replicas --delete-data --dry-run --force-conflicts --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -5564,7 +5580,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__tls__subcmd__client)
-            opts="-o -h -n -s -v -q -y --output --secret --days --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --output --secret --secret-name --secret-namespace --print-secret --days --dry-run --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -5584,8 +5600,20 @@ _kubectl__zk() {
                     fi
                     return 0
                     ;;
+                --secret-name)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --secret-namespace)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
                 --days)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --dry-run)
+                    COMPREPLY=($(compgen -W "none client server" -- "${cur}"))
                     return 0
                     ;;
                 --kubeconfig)
@@ -5692,7 +5720,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__tls__subcmd__rotate)
-            opts="-o -h -n -s -v -q -y --ca --drop-old-ca --dry-run --output --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --ca --drop-old-ca --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -5818,7 +5846,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__tls__subcmd__status)
-            opts="-o -h -n -s -v -q -y --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -6066,7 +6094,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__update)
-            opts="-o -h -n -s -v -q -y --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --storage-class --replace-disks --unset --undo --force-conflicts --force --dry-run --output --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --storage-class --replace-disks --unset --undo --force-conflicts --force --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -6690,7 +6718,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__user__subcmd__list)
-            opts="-o -h -n -s -v -q -y --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -7264,7 +7292,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__acl__subcmd__audit)
-            opts="-o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 4 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -7398,7 +7426,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__acl__subcmd__get)
-            opts="-R -o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --recursive --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-R -o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --recursive --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 4 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -7804,7 +7832,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__create)
-            opts="-f -p -o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --filename --parents --sequential --container --ttl --acl --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-f -p -o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --filename --parents --sequential --container --ttl --acl --output --dry-run --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -7848,6 +7876,10 @@ _kubectl__zk() {
                     ;;
                 -o)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --dry-run)
+                    COMPREPLY=($(compgen -W "none client server" -- "${cur}"))
                     return 0
                     ;;
                 --kubeconfig)
@@ -7954,7 +7986,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__du)
-            opts="-o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --top --source --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --top --source --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -8096,7 +8128,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__edit)
-            opts="-h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --dry-run --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -8116,6 +8148,10 @@ _kubectl__zk() {
                     ;;
                 --id)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --dry-run)
+                    COMPREPLY=($(compgen -W "none client server" -- "${cur}"))
                     return 0
                     ;;
                 --kubeconfig)
@@ -8222,7 +8258,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__find)
-            opts="-o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --depth --output --name --data --min-size --max-size --older-than --newer-than --min-children --max-children --ephemeral --owner --source --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --depth --output --name --data --min-size --max-size --older-than --newer-than --min-children --max-children --ephemeral --owner --source --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -8400,7 +8436,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__get)
-            opts="-o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -8534,7 +8570,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__ls)
-            opts="-o -R -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --depth --output --recursive --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -R -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --depth --output --recursive --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -8782,7 +8818,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__quota__subcmd__get)
-            opts="-o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 4 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -8916,7 +8952,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__quota__subcmd__rm)
-            opts="-h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --dry-run --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 4 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -8936,6 +8972,10 @@ _kubectl__zk() {
                     ;;
                 --id)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --dry-run)
+                    COMPREPLY=($(compgen -W "none client server" -- "${cur}"))
                     return 0
                     ;;
                 --kubeconfig)
@@ -9042,7 +9082,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__quota__subcmd__set)
-            opts="-h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --count --bytes --hard --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --count --bytes --hard --dry-run --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 4 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -9070,6 +9110,10 @@ _kubectl__zk() {
                     ;;
                 --bytes)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --dry-run)
+                    COMPREPLY=($(compgen -W "none client server" -- "${cur}"))
                     return 0
                     ;;
                 --kubeconfig)
@@ -9314,7 +9358,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__set)
-            opts="-f -o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --filename --null --version --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-f -o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --filename --null --version --output --dry-run --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -9354,6 +9398,10 @@ _kubectl__zk() {
                     ;;
                 -o)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --dry-run)
+                    COMPREPLY=($(compgen -W "none client server" -- "${cur}"))
                     return 0
                     ;;
                 --kubeconfig)
@@ -9460,7 +9508,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__stat)
-            opts="-o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -9594,7 +9642,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__tree)
-            opts="-o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --depth --output --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --depth --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0

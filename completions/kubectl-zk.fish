@@ -43,7 +43,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l request-timeout -
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l disable-compression -d 'Do not request compressed responses'
@@ -108,7 +108,7 @@ none\t'No anti-affinity'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l topology-key -d 'Topology key for the anti-affinity (can be repeated) [default: host and zone]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l priority-class -d 'PriorityClass of the pods' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up [default: 5s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
@@ -138,7 +138,7 @@ none\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Backup to take the data and settings from; flags override its settings. Also accepts s3://BUCKET/KEY, a server\'s data directory, an archive of one, a snapshot, or - for standard input. Also requires the permissions of `restore`, and fails if the ensemble is already complete' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l decrypt-with -d 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l dry-run -d 'Only show what would be created: client (the default without a value) prints it, server validates it on the API server' -r -f -a "none\t'Apply the changes'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l dry-run -d 'Only show what would be created: client (the default without a value) prints it, server validates it on the API server. With --from, both check the backup and print the steps' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s o -l output -d 'Output format for the created objects: yaml, json, name, jsonpath=…, custom-columns=… [default: the ensemble\'s status]' -r
@@ -162,7 +162,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l request
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l ephemeral -d 'Use no persistent disks; the data is lost with the pods'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l allow-inexact -d 'Accept an inexact backup, which mixes older and newer znodes or may lack data'
@@ -171,6 +171,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l with-id
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l force-conflicts -d 'Take ownership of fields that other field managers own'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l wait -d 'Wait until the quorum is verified (the default)'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l no-wait -d 'Do not wait; run the command again, or `status`, to see the progress'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l disable-compression -d 'Do not request compressed responses'
@@ -203,7 +204,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l request-
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s R -l recursive -d 'Also read the subdirectories of a directory'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l delete-users -d 'Allow deleting the users that the file does not list'
@@ -212,6 +213,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l weaken-s
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l force -d 'Continue even if connected clients are cut off, or the data is too large or cannot be examined'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l force-conflicts -d 'Take ownership of fields that other field managers own'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l scheduled -d 'Run unattended: create no ensemble, leave the unfinished changes of other commands alone, and renew certificates even if the file is refused'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l disable-compression -d 'Do not request compressed responses'
@@ -246,10 +248,10 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l request
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s A -l all-namespaces -d 'List ensembles in all namespaces'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l no-headers -d 'Do not print the header line'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l no-logs -d 'Do not print the last log lines of servers that are not serving'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s w -l watch -d 'Refresh every two seconds until Ctrl-C'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l exit-code -d 'Exit with 3 if an ensemble is not healthy'
@@ -286,7 +288,7 @@ none\t'No anti-affinity'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l topology-key -d 'Topology key for the anti-affinity (can be repeated) [default: host and zone]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l priority-class -d 'PriorityClass of the pods' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up [default: 5s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
@@ -335,18 +337,22 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l request-
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pre -d 'Run the preflight checks of `create` without creating anything; accepts the flags of `create` that describe an ensemble'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l df -d 'Run df and du in each server\'s pod, even if its data takes less than half of its disk; needs pods/exec'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l ephemeral -d 'Use no persistent disks; the data is lost with the pods'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l exit-code -d 'Exit with 3 if an ensemble is not healthy'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l id -d 'Only the servers with these ids: 2, or 1,2' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l dry-run -d 'Only show which words would go to which servers, and send none' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s o -l output -d 'Output format: json, yaml; responses in a known format are parsed' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l context -d 'The kubeconfig context to use' -r
@@ -367,7 +373,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l request-t
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l all -d 'Send to all servers, even words that reset statistics'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s h -l help -d 'Print help'
@@ -394,7 +400,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __f
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -441,10 +447,11 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -l superuser -d 'Log in as the superuser, to whom no ACL applies'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -s R -l recursive -d 'List all descendants'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -l disable-compression -d 'Do not request compressed responses'
@@ -476,9 +483,10 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -l superuser -d 'Log in as the superuser, to whom no ACL applies'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -l disable-compression -d 'Do not request compressed responses'
@@ -509,9 +517,10 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -l superuser -d 'Log in as the superuser, to whom no ACL applies'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -l disable-compression -d 'Do not request compressed responses'
@@ -542,9 +551,10 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -l superuser -d 'Log in as the superuser, to whom no ACL applies'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -l disable-compression -d 'Do not request compressed responses'
@@ -559,6 +569,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l ttl -d 'Let ZooKeeper delete the znode once it is childless and unchanged for this long' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l acl -d 'ACL of the new znodes [default: world:anyone:cdrwa]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -s o -l output -d 'Output format: json, yaml, name, jsonpath=…, custom-columns=…' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l dry-run -d 'Only show what would change' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -578,12 +591,13 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l superuser -d 'Log in as the superuser, to whom no ACL applies'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -s p -l parents -d 'Create missing parents'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l sequential -d 'Append a sequence number to the name'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l container -d 'Create a container, which ZooKeeper deletes after its last child'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l disable-compression -d 'Do not request compressed responses'
@@ -597,6 +611,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -s f -l filename -d 'Read the data from this file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l version -d 'Write only if the data has this version' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -s o -l output -d 'Output format: json, yaml, name, jsonpath=…, custom-columns=…' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l dry-run -d 'Only show what would change' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -616,10 +633,11 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l superuser -d 'Log in as the superuser, to whom no ACL applies'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l null -d 'Store null data'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l disable-compression -d 'Do not request compressed responses'
@@ -630,6 +648,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l auth-scheme -d 'Log in with this scheme only [default: digest, and SASL if the servers are known to have it]' -r -f -a "digest\t''
 sasl\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l id -d 'Connect to this server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l dry-run -d 'Only show what would change' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -649,7 +670,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l superuser -d 'Log in as the superuser, to whom no ACL applies'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -s h -l help -d 'Print help'
@@ -686,7 +707,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -l superuser -d 'Log in as the superuser, to whom no ACL applies'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -s r -l recursive -d 'Delete all descendants too'
@@ -725,7 +746,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -l superuser -d 'Log in as the superuser, to whom no ACL applies'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -s r -l recursive -d 'Copy a whole subtree or directory'
@@ -772,10 +793,11 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -l superuser -d 'Log in as the superuser, to whom no ACL applies'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -l ephemeral -d 'The znode is ephemeral'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -l disable-compression -d 'Do not request compressed responses'
@@ -810,9 +832,10 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -l superuser -d 'Log in as the superuser, to whom no ACL applies'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -l disable-compression -d 'Do not request compressed responses'
@@ -843,7 +866,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -l superuser -d 'Log in as the superuser, to whom no ACL applies'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -s r -l recursive -d 'Watch all descendants too'
@@ -871,7 +894,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -900,7 +923,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -939,7 +962,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l request-t
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s f -l follow -d 'Keep printing new lines until Ctrl-C'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s p -l previous -d 'Print the logs of the previous containers'
@@ -973,7 +996,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l request-ti
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -s h -l help -d 'Print help'
@@ -1005,8 +1028,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l req
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l disable-compression -d 'Do not request compressed responses'
@@ -1032,7 +1056,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l request
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -1060,7 +1084,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l request
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -1082,7 +1106,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l image -d 'Image of the backup jobs, which must contain kubectl-zk; required in a build from source [default: the schedule\'s custom image, or else this release\'s image]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l s3-secret -d 'Secret that provides the backup jobs with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l ephemeral-storage -d 'Ephemeral storage of the backup jobs; a bucket needs twice the size of the data [default: the cluster\'s default]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l dry-run -d 'Only print the objects of the schedule: client (the default without a value), or server to have the API server check them first' -r -f -a "none\t'Apply the changes'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l dry-run -d 'Only show which backups would be written and deleted. With --schedule, print its objects, which server has the API server check first' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
@@ -1104,7 +1128,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l record -d 'Note the backup where `status` finds it, as the jobs of a schedule do'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s h -l help -d 'Print help'
@@ -1137,7 +1161,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -1166,10 +1190,11 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l children -d 'List the znode\'s children by size instead of printing its data'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l tree -d 'List the paths of the znode and all its descendants'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l disable-compression -d 'Do not request compressed responses'
@@ -1197,7 +1222,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -1228,8 +1253,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l disable-compression -d 'Do not request compressed responses'
@@ -1262,10 +1288,11 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l request-
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l delete-data -d 'Delete the disks of removed servers, including disks retained earlier; their data is lost permanently'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l force-conflicts -d 'Take ownership of fields that other field managers own'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l disable-compression -d 'Do not request compressed responses'
@@ -1296,8 +1323,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l reques
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l disable-compression -d 'Do not request compressed responses'
@@ -1327,7 +1355,7 @@ none\t'No anti-affinity'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l topology-key -d 'Topology key for the anti-affinity (can be repeated) [default: host and zone]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l priority-class -d 'PriorityClass of the pods' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up [default: 5s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
@@ -1406,12 +1434,13 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l request
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l replace-disks -d 'Delete disks that cannot be changed in place, one at a time; each server copies the data to a new disk'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l undo -d 'Roll back to the settings before the last update; the size is unchanged'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l force-conflicts -d 'Take ownership of fields that other field managers own'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l force -d 'Continue even if connected clients are cut off, or the data is too large or cannot be examined'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l disable-compression -d 'Do not request compressed responses'
@@ -1442,7 +1471,7 @@ none\t'No anti-affinity'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l topology-key -d 'Topology key for the anti-affinity (can be repeated) [default: host and zone]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l priority-class -d 'PriorityClass of the pods' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up [default: 5s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
@@ -1517,10 +1546,11 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l request-t
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s R -l recursive -d 'Also read the subdirectories of a directory'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l replace-disks -d 'Delete disks that cannot be changed in place, one at a time; each server copies the data to a new disk'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l disable-compression -d 'Do not request compressed responses'
@@ -1551,8 +1581,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l reques
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l disable-compression -d 'Do not request compressed responses'
@@ -1585,11 +1616,12 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l request
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l addresses -d 'Update member addresses that differ from those of their Services'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l quorum -d 'Recover a lost quorum from the remaining disks'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l data -d 'Save and compare the servers\' trees, to choose the one to keep'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l disable-compression -d 'Do not request compressed responses'
@@ -1630,7 +1662,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l reques
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l allow-inexact -d 'Accept an inexact backup, which mixes older and newer znodes or may lack data'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l no-backup -d 'Do not back up the current data before replacing it'
@@ -1638,13 +1670,14 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l undo -
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l discard -d 'Delete the data that server 1 retains from before the last restore; requires permission to create pods/exec'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l overwrite -l replace -d 'Also overwrite the data of existing znodes'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l default-settings -d 'Use the defaults of `create` instead of the backup\'s settings'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s y -l yes -d 'Answer yes to all prompts'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-namespace -d 'Namespace of the new ensemble; defaults to from -n, or from its context' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-context -d 'Kubeconfig context of the new ensemble; defaults to the source\'s context' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-namespace -d 'Namespace of the new ensemble [default: that of -n, or of its context]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-context -d 'Kubeconfig context of the new ensemble [default: the source\'s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l replicas -d 'Number of voting servers, 1 to 9, preferably odd [default: 3]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l observers -d 'Number of additional, non-voting servers [default: 0]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l storage-class -d 'StorageClass of the disks [default: the cluster\'s default]' -r
@@ -1673,7 +1706,7 @@ none\t'No anti-affinity'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l topology-key -d 'Topology key for the anti-affinity (can be repeated) [default: host and zone]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l priority-class -d 'PriorityClass of the pods' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up [default: 5s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
@@ -1724,11 +1757,12 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l request-
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l ephemeral -d 'Use no persistent disks; the data is lost with the pods'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l with-credentials -d 'Also copy the CAs, users and client certificates, so that clients need only the new address'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l allow-inexact -d 'Accept an inexact copy from a server that does not accept observers'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l disable-compression -d 'Do not request compressed responses'
@@ -1770,7 +1804,7 @@ none\t'No anti-affinity'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l topology-key -d 'Topology key for the anti-affinity (can be repeated) [default: host and zone]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l priority-class -d 'PriorityClass of the pods' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up [default: 5s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
@@ -1816,7 +1850,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l request-
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l observe -d 'Stop when the new servers are in sync without a vote, and the backup is taken'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l undo -d 'Delete the new servers, and leave the source as it was; possible until the votes move'
@@ -1824,6 +1858,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l controll
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l keep-release -d 'Confirm that nobody will uninstall or roll back a Helm release whose revisions are stored elsewhere'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l no-backup -d 'Take no backup'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l ephemeral -d 'Use no persistent disks; the data is lost with the pods'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l disable-compression -d 'Do not request compressed responses'
@@ -1848,7 +1883,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fis
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -1878,8 +1913,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_se
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l disable-compression -d 'Do not request compressed responses'
@@ -1909,17 +1945,23 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_se
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l ca -d 'Replace both CAs too. Clients can use the old client CA until --drop-old-ca'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l drop-old-ca -d 'Stop accepting the old client CA, once every client has new files from `tls client`'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s o -l output -d 'Directory to write the files to' -r -f -a "(__fish_complete_directories)"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l secret-name -d 'Name of the Secret, instead of NAME-tls-USER' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l secret-namespace -d 'Namespace of the Secret. Outside the ensemble\'s, no other command renews or deletes it' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l days -d 'Number of days for which the certificate is valid' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l dry-run -d 'Only check the destination, and neither write nor print a key' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -1939,9 +1981,10 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_se
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l secret -d 'Store the files in the Secret NAME-tls-USER'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l print-secret -d 'Print the Secret as YAML, with its private key, instead of storing it'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l disable-compression -d 'Do not request compressed responses'
@@ -1966,7 +2009,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fi
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -2001,7 +2044,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_s
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l force-conflicts -d 'With SASL, take over the fields of the ensemble\'s objects that another manager has set'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s h -l help -d 'Print help'
@@ -2029,8 +2072,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_s
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l disable-compression -d 'Do not request compressed responses'
@@ -2059,7 +2103,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_s
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l force-conflicts -d 'With SASL, take over the fields of the ensemble\'s objects that another manager has set'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l drop-old -d 'Remove the old password from all ACLs, once no client uses it'
@@ -2092,7 +2136,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_s
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l force-conflicts -d 'With SASL, take over the fields of the ensemble\'s objects that another manager has set'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s h -l help -d 'Print help'
@@ -2123,7 +2167,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l request
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l delete-data -d 'Also delete the disks and the identity: the data is lost permanently'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l wait -d 'Wait until the ensemble is deleted (the default)'
@@ -2134,6 +2178,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l disable
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l chroot -d 'The znode that clients use as their root' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l dry-run -d 'Only show whether --create-chroot would create a znode' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l cluster-domain -d 'The cluster\'s domain, to append to the Services\' names: cluster.local' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l for -d 'Print it in this client\'s configuration format' -r -f -a "kafka\t'Kafka 3 and older: server.properties'
 solr\t'Solr: solr.in.sh'
@@ -2175,7 +2222,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l servers -d 'List every server by its own address: the members of the committed configuration'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l external -d 'Use the external addresses of the load balancer or of the Kubernetes nodes'
@@ -2184,6 +2231,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l wait -d 'Wait until there is an external address, and with --verify until every address answers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l plaintext -d 'Use the plaintext port of an ensemble with --tls=both'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l show-password -d 'Print the user\'s password instead of a reference to it'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l disable-compression -d 'Do not request compressed responses'
@@ -2212,9 +2260,10 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l request-t
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s A -l all-namespaces -d 'Grant the permissions in all namespaces, as `status -A` requires'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l disable-compression -d 'Do not request compressed responses'
@@ -2241,7 +2290,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l reques
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l client -d 'Print only the plugin\'s version, without contacting a server'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s h -l help -d 'Print help'
@@ -2268,7 +2317,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and no
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -2282,6 +2331,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and no
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -f -a "fish" -d 'Print a script for fish, for typing kubectl-zk instead of kubectl zk'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -f -a "powershell" -d 'Print a script for PowerShell, for typing kubectl-zk instead of kubectl zk'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l dir -d 'Directory of the link [default: krew\'s or the plugin\'s own]' -r -f -a "(__fish_complete_directories)"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l dry-run -d 'Only show what would happen to the link' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -2301,7 +2353,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -2309,6 +2361,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l dir -d 'Directory of the link [default: krew\'s or the plugin\'s own]' -r -f -a "(__fish_complete_directories)"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l dry-run -d 'Only show what would happen to the link' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -2328,7 +2383,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -2354,7 +2409,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -2380,7 +2435,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -2406,7 +2461,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -2432,7 +2487,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -2458,7 +2513,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l reques
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'

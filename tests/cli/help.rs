@@ -85,7 +85,7 @@ fn no_arguments_print_the_help() {
 
 #[test]
 fn of_every_verb() {
-    insta::assert_snapshot!(run(&["options"]), @"
+    insta::assert_snapshot!(run(&["options"]), @r"
     exit 0
     --- stdout
     The following options can be passed to any command:
@@ -112,8 +112,8 @@ fn of_every_verb() {
           --admin-port <PORT>             Port of the servers' AdminServer [default: detected from their
                                           pods, or 8080]
           --disable-compression           Do not request compressed responses
-      -v, --v <LEVEL>                     Log the requests to the API server: 6 for a line per request,
-                                          8 and above for details
+      -v, --v <LEVEL>                     Log level: 1 for every change of progress, 6 for a line per
+                                          API request, 8 for details
           --color <WHEN>                  When to use colour: auto, always or never
       -q, --quiet                         Print only the requested output
       -y, --yes                           Answer yes to all prompts
@@ -166,6 +166,7 @@ fn of_rbac() {
                                of this ensemble, which must have been made by `create`
           --name <ROLE>        Name of the Role [default: kubectl-zk followed by the verbs]
       -A, --all-namespaces     Grant the permissions in all namespaces, as `status -A` requires
+          --no-headers         Do not print the table's headers
       -o, --output <FORMAT>    Output format: json, name, jsonpath=…, custom-columns=… [default: yaml]
       -h, --help               Print help
 

@@ -48,11 +48,13 @@ fn of_create() {
           --discard-data                    Discard the data of a deleted ensemble of the same name, and
                                             start over
           --dry-run[=<none|client|server>]  Only show what would be created: client (the default without
-                                            a value) prints it, server validates it on the API server
+                                            a value) prints it, server validates it on the API server.
+                                            With --from, both check the backup and print the steps
                                             [possible values: none, client, server]
           --with-identity                   With --dry-run=client, also print a fresh identity and any
                                             certificates and passwords (Secrets)
           --force-conflicts                 Take ownership of fields that other field managers own
+          --no-headers                      Do not print the table's headers
       -o, --output <FORMAT>                 Output format for the created objects: yaml, json, name,
                                             jsonpath=…, custom-columns=… [default: the ensemble's
                                             status]
@@ -107,7 +109,7 @@ fn of_create() {
           --topology-spread <LABEL>    Topology key for spreading the servers evenly
           --node-selector <KEY=VALUE>  Label that a node must have, KEY=VALUE (can be repeated)
           --toleration <TAINT>         Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT,
-                                       or * (can be repeated)
+                                       * or *:EFFECT (can be repeated)
           --priority-class <NAME>      PriorityClass of the pods
 
     Label and annotation options:
@@ -180,6 +182,7 @@ fn of_scale() {
                                             without a value) only reads, server validates new objects on
                                             the API server [possible values: none, client, server]
           --force-conflicts                 Take ownership of fields that other field managers own
+          --no-headers                      Do not print the table's headers
       -o, --output <FORMAT>                 Output format: json, yaml, jsonpath=…, custom-columns=… for
                                             the steps, or name. Prints the status by default
           --timeout <DURATION>              Maximum time for the operation [default: 10m]
@@ -236,6 +239,7 @@ fn of_repair() {
                                             replaced [default: .]
           --dry-run[=<none|client|server>]  Only show the steps that would be taken, and change nothing
                                             [possible values: none, client, server]
+          --no-headers                      Do not print the table's headers
       -o, --output <FORMAT>                 Output format: json, yaml, jsonpath=…, custom-columns=… for
                                             the steps, or name. Prints the status by default
           --timeout <DURATION>              Maximum time for the operation [default: 5m]

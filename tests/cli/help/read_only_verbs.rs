@@ -19,34 +19,37 @@ fn of_connection_string() {
       <NAME>  Name of the ensemble
 
     Options:
-          --servers                  List every server by its own address: the members of the committed
-                                     configuration
-          --external                 Use the external addresses of the load balancer or of the
-                                     Kubernetes nodes
-          --chroot <PATH>            The znode that clients use as their root
-          --create-chroot            Create the missing znodes of the chroot, with an ACL that lets
-                                     everyone change them
-          --cluster-domain <DOMAIN>  The cluster's domain, to append to the Services' names:
-                                     cluster.local
-          --for <FORM>               Print it in this client's configuration format [possible values:
-                                     kafka, solr, solr-operator, hbase, clickhouse, pinot, pulsar,
-                                     patroni, druid, spring, curator, java, jaas, env, configmap,
-                                     secret]
-          --verify                   Open a session through every address first, and check its
-                                     certificate; print nothing if one fails
-          --wait                     Wait until there is an external address, and with --verify until
-                                     every address answers
-          --timeout <DURATION>       Maximum time to wait [default: 5m]
-      -o, --output <FORMAT>          Output format: json, yaml, wide, name, jsonpath=…, custom-columns=…
-                                     [default: only the string]
-          --plaintext                Use the plaintext port of an ensemble with --tls=both
-          --tls-dir <DIR>            Directory in which the client finds the files of "tls client"
-                                     [default: /etc/zookeeper/tls]
-          --login <USER>             Add the settings that log the client in as this user
-          --jaas-file <PATH>         Path at which a Java client finds the output of --for jaas
-                                     [default: /etc/zookeeper/jaas.conf]
-          --show-password            Print the user's password instead of a reference to it
-      -h, --help                     Print help
+          --servers                         List every server by its own address: the members of the
+                                            committed configuration
+          --external                        Use the external addresses of the load balancer or of the
+                                            Kubernetes nodes
+          --chroot <PATH>                   The znode that clients use as their root
+          --create-chroot                   Create the missing znodes of the chroot, with an ACL that
+                                            lets everyone change them
+          --dry-run[=<none|client|server>]  Only show whether --create-chroot would create a znode
+                                            [possible values: none, client, server]
+          --cluster-domain <DOMAIN>         The cluster's domain, to append to the Services' names:
+                                            cluster.local
+          --for <FORM>                      Print it in this client's configuration format [possible
+                                            values: kafka, solr, solr-operator, hbase, clickhouse,
+                                            pinot, pulsar, patroni, druid, spring, curator, java, jaas,
+                                            env, configmap, secret]
+          --verify                          Open a session through every address first, and check its
+                                            certificate; print nothing if one fails
+          --wait                            Wait until there is an external address, and with --verify
+                                            until every address answers
+          --timeout <DURATION>              Maximum time to wait [default: 5m]
+          --no-headers                      Do not print the table's headers
+      -o, --output <FORMAT>                 Output format: json, yaml, wide, name, jsonpath=…,
+                                            custom-columns=… [default: only the string]
+          --plaintext                       Use the plaintext port of an ensemble with --tls=both
+          --tls-dir <DIR>                   Directory in which the client finds the files of "tls
+                                            client" [default: /etc/zookeeper/tls]
+          --login <USER>                    Add the settings that log the client in as this user
+          --jaas-file <PATH>                Path at which a Java client finds the output of --for jaas
+                                            [default: /etc/zookeeper/jaas.conf]
+          --show-password                   Print the user's password instead of a reference to it
+      -h, --help                            Print help
 
     Examples:
       # Print the address of the client Service
@@ -81,10 +84,13 @@ fn of_exec() {
       <WORD>...  Four-letter words to send
 
     Options:
-          --id <N>           Only the servers with these ids: 2, or 1,2
-          --all              Send to all servers, even words that reset statistics
-      -o, --output <FORMAT>  Output format: json, yaml; responses in a known format are parsed
-      -h, --help             Print help
+          --id <N>                          Only the servers with these ids: 2, or 1,2
+          --all                             Send to all servers, even words that reset statistics
+          --dry-run[=<none|client|server>]  Only show which words would go to which servers, and send
+                                            none [possible values: none, client, server]
+      -o, --output <FORMAT>                 Output format: json, yaml; responses in a known format are
+                                            parsed
+      -h, --help                            Print help
 
     Examples:
       # Ask every server for its state
@@ -121,7 +127,7 @@ fn of_status() {
                                 [default: 500]
       -o, --output <FORMAT>     Output format: table, wide, json, yaml, name, jsonpath=…,
                                 jsonpath-file=…, custom-columns=…, custom-columns-file=…
-          --no-headers          Do not print the header line
+          --no-headers          Do not print the table's headers
           --no-logs             Do not print the last log lines of servers that are not serving
       -w, --watch               Refresh every two seconds until Ctrl-C
           --exit-code           Exit with 3 if an ensemble is not healthy
