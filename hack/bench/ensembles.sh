@@ -51,7 +51,6 @@ plain_manifest() {
     sed "s/image: zookeeper:.*/image: $image/; s/cpu: 50m/cpu: 250m/; s/memory: [0-9]*Mi/memory: 1Gi/
         /ZK_SERVER_HEAP/s/128/614/; s|name: SERVER_JVMFLAGS, value: \"|&$jvm_flags |
         s/for i in 0 1 2;/for i in $(seq --separator ' ' 0 $(($1 - 1)));/; s/replicas: 3/replicas: $1/
-        s|^\( *\)env:|&\n\1- {name: ZOO_DATA_LOG_DIR, value: /data}|
         s/requiredDuringScheduling/preferredDuringScheduling/; s/topologyKey/  &/
         s/- labelSelector:/- weight: 100\n            podAffinityTerm:\n              labelSelector:/" testbed/examples/zookeeper.yaml
 }
