@@ -46,7 +46,6 @@ client() {
 }
 
 # plain_manifest SERVERS: prints the test bed's example, with the plugin's default image, resources and anti-affinity.
-# The transaction log moves onto the volume, because the image's default directory is lost with the pod.
 plain_manifest() {
     sed "s/image: zookeeper:.*/image: $image/; s/cpu: 50m/cpu: 250m/; s/memory: [0-9]*Mi/memory: 1Gi/
         /ZK_SERVER_HEAP/s/128/614/; s|name: SERVER_JVMFLAGS, value: \"|&$jvm_flags |
