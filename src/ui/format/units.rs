@@ -2,8 +2,6 @@
 
 use jiff::SignedDuration;
 
-use crate::ensemble::formatting::count;
-
 /// Formats a duration like kubectl's AGE: `5s`, `5m30s`, `3h12m`, `5d3h`; `-` if unknown.
 ///
 /// Matches `duration.HumanDuration` of k8s.io/apimachinery exactly.
@@ -52,7 +50,8 @@ fn two_units(large: (i64, &str), small: (i64, &str)) -> String {
 /// Formats a size for use in a sentence: `512 bytes`, `1.5Gi`.
 pub fn size(amount: u64) -> String {
     match amount {
-        0..1024 => count(amount, "byte"),
+        1 => "1 byte".to_owned(),
+        0 | 2..1024 => format!("{amount} bytes"),
         more => bytes(more),
     }
 }
