@@ -6,6 +6,7 @@ use std::path::Path;
 use std::path::PathBuf;
 
 use kubectl_zk::verbs::ALL;
+use regex::Regex;
 
 use crate::conventions::assert_none;
 use crate::fake::command_lines::command_of;
@@ -43,7 +44,8 @@ fn commands_in_the_source_parse() {
     check_files(&["src"], "rs", |source| {
         let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap();
         // A string ends a command, unless a final space shows that more is appended.
-        code.replace("\\\"", "`")
+        code.replace(" [flags]", "")
+            .replace("\\\"", "`")
             .replace("\\n", "\n")
             .replace(" \"", " …\n")
             .replace('"', "\n")
@@ -56,8 +58,9 @@ fn commands_in_the_manual_parse() {
         let written = page
             .split_once("by `make docs`; what follows")
             .map_or(page, |it| it.1);
-        let lines = written.lines().filter(|it| !it.starts_with('#'));
-        lines.collect::<Vec<_>>().join("\n")
+        // Headings, captions and transcripts of a refused value are not advice.
+        let skipped = Regex::new(r"(?m)^#.*|!\[[^\]]*|^\$ .*\nerror: invalid argument").unwrap();
+        skipped.replace_all(written, "").into_owned()
     });
 }
 
