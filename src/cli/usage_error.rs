@@ -10,6 +10,7 @@ use clap::error::ErrorKind;
 
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::value_parsers::ensemble_or_member;
 use crate::ui::FormatError;
 use crate::ui::nearest;
 
@@ -55,7 +56,18 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
         }
     }
     let verb = path[PROGRAM.len()..].trim_start();
-    let told = Error::new(Kind::Usage, message(error, &path));
+    let mut told = Error::new(Kind::Usage, message(error, &path));
+    if verb.is_empty() && ["get", "ls", "list", "describe"].contains(&unknown.as_str()) {
+        told = told.hint("for ensembles: kubectl zk status");
+    }
+    if is_member_for_name(error) {
+        told = told.hint(format!(
+            "{verb} takes the name of an ensemble, not of its pod or StatefulSet"
+        ));
+        if matches!(verb, "restart" | "replace") {
+            told = told.hint(format!("for one server: {path} NAME --id N"));
+        }
+    }
     if let Some(hint) = znode_hint(error, verb) {
         return told.hint(hint);
     }
@@ -87,6 +99,13 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
         }
         _ => told.hint(format!("see {path} --help")),
     }
+}
+
+/// Returns whether `pod/NAME` or `statefulset/NAME` was refused as the name of an ensemble.
+fn is_member_for_name(error: &clap::Error) -> bool {
+    let value = context_value(error, ContextKind::InvalidValue);
+    argument_name(&context_value(error, ContextKind::InvalidArg)) == "NAME"
+        && ensemble_or_member(&value).is_ok_and(|name| name.as_str().contains('/'))
 }
 
 fn message(error: &clap::Error, path: &str) -> String {

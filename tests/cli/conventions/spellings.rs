@@ -124,3 +124,21 @@ async fn commands_and_values_are_suggested_only_if_close() {
         assert_eq!(suggestion(line).await.as_deref(), meant, "{line}");
     }
 }
+
+#[tokio::test]
+async fn habits_from_kubectl_get_a_pointer() {
+    for (line, hint) in [
+        ("get", "for ensembles: kubectl zk status"),
+        ("ls", "for ensembles: kubectl zk status"),
+        ("list", "for ensembles: kubectl zk status"),
+        ("describe zk", "for ensembles: kubectl zk status"),
+        (
+            "restart pod/zk-server-2-0",
+            "kubectl zk restart NAME --id N",
+        ),
+        ("delete sts/zk-server-2", "takes the name of an ensemble"),
+    ] {
+        let outcome = World::default().zk(line).await;
+        assert!(outcome.stderr.contains(hint), "{line}: {outcome}");
+    }
+}
