@@ -19,7 +19,6 @@ use crate::security::certificate_faults;
 use crate::security::client::Client;
 use crate::security::client::LOGIN_REQUIRED;
 use crate::security::fixture;
-use crate::security::fixture::await_fix;
 use crate::security::fixture::plugin;
 use crate::security::leak_search::LeakSearch;
 
@@ -255,7 +254,7 @@ impl Scenario<'_> {
             members.contains(&format!("server.{id}={address}:")),
             "{members}"
         );
-        run_hint(&await_fix(zk, "certificate-names", &address));
+        // The repair also adds the new address to the certificate.
         fixture::await_verified(zk, self.files, &address, &format!("zk-peer-{id}"));
         zk.await_no_findings();
     }
