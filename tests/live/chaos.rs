@@ -58,7 +58,9 @@ struct Seed(u64);
 
 impl Seed {
     fn from_environment() -> Self {
-        Self(given("SEED").unwrap_or_else(|| u64::from(getrandom::u32().unwrap())))
+        Self(
+            number_from_environment("SEED").unwrap_or_else(|| u64::from(getrandom::u32().unwrap())),
+        )
     }
 }
 
@@ -71,36 +73,36 @@ impl Drop for Seed {
 }
 
 /// Parses an optional numeric environment variable.
-fn given(name: &str) -> Option<u64> {
+fn number_from_environment(name: &str) -> Option<u64> {
     let text = std::env::var(name).unwrap_or_default();
     (!text.is_empty()).then(|| text.parse().unwrap())
 }
 
 #[live_test(tier = soak, area = chaos, minutes = 40)]
 fn rounds() {
-    let (seed, minutes) = (Seed::from_environment(), given("MINUTES"));
+    let (seed, minutes) = (Seed::from_environment(), number_from_environment("MINUTES"));
     let minutes = minutes.unwrap_or(MINUTES);
     println!("chaos: seed {}, {minutes} minutes", seed.0);
-    let mut chance = Rng::seeded(seed.0);
+    let mut rng = Rng::seeded(seed.0);
     let (began, duration) = (Instant::now(), Duration::from_secs(60 * minutes));
     let verbs = std::env::var("VERBS").unwrap_or_default();
     let (adoptions, others): (Vec<&str>, Vec<&str>) =
         verbs.split(',').partition(|it| *it == "adopt");
     if verbs.is_empty() || !adoptions.is_empty() {
-        adoption::round(&mut chance.fork());
+        adoption::round(&mut rng.fork());
     }
     if others.is_empty() {
         while began.elapsed() < duration {
-            adoption::round(&mut chance.fork());
+            adoption::round(&mut rng.fork());
         }
         return;
     }
     let verbs = others.join(",");
     let namespace = Namespace::exclusive("chaos");
     let zk = namespace.create("zk", &[]);
-    let hands = CommandRunner::new(&zk, chance.fork());
+    let runner = CommandRunner::new(&zk, rng.fork());
     let end = Instant::now() + duration;
-    let mut tally = Statistics::default();
+    let mut statistics = Statistics::default();
     // Even on a slow machine, a run of 15 minutes has each recovery twice.
     let least = if minutes < 15 { 0 } else { 8 };
     let goes_on = |(round, _): &(u32, Kind)| *round <= least || Instant::now() < end;
@@ -112,40 +114,40 @@ fn rounds() {
     for (round, kind) in (1..).zip(kinds).take_while(goes_on) {
         if kind.0 == Verb::Rotate {
             // A concurrent command may have kept an earlier round from turning TLS on.
-            hands.retry_until_healthy(hands.run(ENABLE_TLS), ENABLE_TLS);
+            runner.retry_until_healthy(runner.run(ENABLE_TLS), ENABLE_TLS);
         }
         let play = match kind.0 {
             Verb::Restore => restore,
             Verb::Repair => repair,
-            _ => one,
+            _ => change_under_writers,
         };
-        play(round, kind, &hands, &mut chance.fork(), &mut tally);
+        play(round, kind, &runner, &mut rng.fork(), &mut statistics);
     }
-    tally.verify(&zk);
-    tally.last_backup().is_restored(&zk);
-    tally.print(seed.0);
+    statistics.verify(&zk);
+    statistics.last_backup().is_restored(&zk);
+    statistics.print(seed.0);
 }
 
 /// Runs one round, from the writers' first acknowledgement until their writes are read back.
 #[track_caller]
-fn one(
+fn change_under_writers(
     round: u32,
     kind: Kind,
-    hands: &CommandRunner<'_>,
-    chance: &mut Rng,
-    tally: &mut Statistics,
+    runner: &CommandRunner<'_>,
+    rng: &mut Rng,
+    statistics: &mut Statistics,
 ) {
-    let (began, zk) = (Instant::now(), hands.zk);
-    let plan = Plan::new(kind, zk.intent().0, chance);
+    let (began, zk) = (Instant::now(), runner.zk);
+    let plan = Plan::new(kind, zk.intent().0, rng);
     println!("chaos: {round}: {plan}");
     let both = writers(zk, round);
     let (written, moment) = (
         both.each_ref().map(|(_, it)| it.written.clone()),
-        chance.fork(),
+        rng.fork(),
     );
     let backed_up = thread::scope(|scope| {
-        let backup = scope.spawn(|| backups::at_some_moment(zk, &written, moment));
-        act(hands, &plan, chance);
+        let backup = scope.spawn(|| backups::take_at_random_time(zk, &written, moment));
+        run_plan(runner, &plan, rng);
         backup.join().unwrap()
     });
     let both = both.map(|(by, writing)| (by, writing.stop()));
@@ -153,24 +155,24 @@ fn one(
     for (by, written) in both {
         let said = written.verify_at(&[zk.address(1)].into());
         println!("chaos: {round}: {took} s, {by}: {}", said.trim());
-        tally.add(&plan, written);
+        statistics.add(&plan, written);
     }
-    tally.end(&plan, backed_up);
+    statistics.end(&plan, backed_up);
 }
 
 /// A round that takes a backup under writers and restores it. Exactly the writes in the backup are there afterwards.
 fn restore(
     round: u32,
     kind: Kind,
-    hands: &CommandRunner<'_>,
-    chance: &mut Rng,
-    tally: &mut Statistics,
+    runner: &CommandRunner<'_>,
+    rng: &mut Rng,
+    statistics: &mut Statistics,
 ) {
-    let (zk, folder) = (hands.zk, tempfile::tempdir().unwrap());
-    let mut plan = Plan::new(kind, zk.intent().0, chance);
+    let (zk, folder) = (runner.zk, tempfile::tempdir().unwrap());
+    let mut plan = Plan::new(kind, zk.intent().0, rng);
     println!("chaos: {round}: {plan}");
     let (both, file) = (writers(zk, round), folder.path().join("backup.tgz"));
-    chance.sleep_between(1, 4);
+    rng.sleep_between(1, 4);
     let written = both.each_ref().map(|(_, it)| it.written.clone());
     let backup = recovery::back_up(zk, &file, &written);
     // A writer takes a counter that goes back for lost data, so both stop before the restore.
@@ -181,39 +183,39 @@ fn restore(
     let (kept, later): (BTreeSet<_>, _) = written.partition(|it| backup.contains(it));
     plan.add_path("--from", &file);
     plan.add_path("--save-to", folder.path());
-    act(hands, &plan, chance);
+    run_plan(runner, &plan, rng);
     let present = recovery::znodes(zk);
     assert!(later.is_disjoint(&present), "the old data is still there");
-    tally.add_restored(kept);
-    tally.end_recovery(&plan, &present);
+    statistics.add_restored(kept);
+    statistics.end_recovery(&plan, &present);
 }
 
 /// A round that loses a majority of the voters and repairs the quorum. The writers run throughout.
 fn repair(
     round: u32,
     kind: Kind,
-    hands: &CommandRunner<'_>,
-    chance: &mut Rng,
-    tally: &mut Statistics,
+    runner: &CommandRunner<'_>,
+    rng: &mut Rng,
+    statistics: &mut Statistics,
 ) {
-    let (zk, folder) = (hands.zk, tempfile::tempdir().unwrap());
+    let (zk, folder) = (runner.zk, tempfile::tempdir().unwrap());
     if zk.intent().0 == 1 {
         let scale = "scale zk --replicas 3";
-        hands.retry_until_healthy(hands.run(scale), scale);
+        runner.retry_until_healthy(runner.run(scale), scale);
     }
-    let mut plan = Plan::new(kind, zk.intent().0, chance);
+    let mut plan = Plan::new(kind, zk.intent().0, rng);
     println!("chaos: {round}: {plan}");
     let [(_, to_first), (_, to_service)] = writers(zk, round);
-    recovery::lose_quorum(zk, &plan.lost, &to_service, chance);
+    recovery::lose_quorum(zk, &plan.lost, &to_service, rng);
     plan.add_path("--save-to", folder.path());
-    act(hands, &plan, chance);
+    run_plan(runner, &plan, rng);
     let both = [to_first, to_service].map(|writing| {
         writing.await_more(1);
         let written = writing.stop();
-        tally.add(&plan, written.clone());
+        statistics.add(&plan, written.clone());
         written
     });
-    tally.end_recovery(&plan, &recovery::znodes(zk));
+    statistics.end_recovery(&plan, &recovery::znodes(zk));
     // The other servers copied the data while clients wrote, so each of them is read, too.
     for address in zk.addresses() {
         for written in &both {
@@ -245,38 +247,38 @@ fn writers(zk: &Ensemble<'_>, round: u32) -> [(&'static str, Writing); 2] {
 
 /// Runs the planned command with its fault, and waits until the ensemble has converged.
 #[track_caller]
-fn act(hands: &CommandRunner<'_>, plan: &Plan, chance: &mut Rng) {
+fn run_plan(runner: &CommandRunner<'_>, plan: &Plan, rng: &mut Rng) {
     if let Some(id) = plan.drift {
-        drift(hands.zk, id);
+        drift(runner.zk, id);
     }
-    let old_uuid = hands.zk.identity();
-    let first = hands.start(&plan.line, chance);
+    let old_uuid = runner.zk.identity();
+    let first = runner.start(&plan.line, rng);
     let second = plan.beside.as_deref();
-    let second = second.map(|line| hands.start_later(line, chance));
-    let ended = meanwhile(hands, first, plan, chance).end();
+    let second = second.map(|line| runner.start_later(line, rng));
+    let ended = inject_fault(runner, first, plan, rng).end();
     match second.map(|it| it.join().unwrap()) {
         second if RECOVERIES.contains(&plan.verb) => {
             let runs = second.into_iter().chain([ended]).collect();
-            recovery::finish(hands, &plan.line, runs, &old_uuid);
+            recovery::finish(runner, &plan.line, runs, &old_uuid);
         }
-        Some(second) => hands.follow_hints(&[ended, second]),
-        None => hands.retry_until_healthy(ended, &plan.line),
+        Some(second) => runner.follow_hints(&[ended, second]),
+        None => runner.retry_until_healthy(ended, &plan.line),
     }
 }
 
 /// Injects the fault while the first command runs. Returns the command that is running afterwards.
 #[track_caller]
-fn meanwhile(hands: &CommandRunner<'_>, first: Running, plan: &Plan, chance: &mut Rng) -> Running {
+fn inject_fault(runner: &CommandRunner<'_>, first: Running, plan: &Plan, rng: &mut Rng) -> Running {
     match plan.fault {
         Fault::Nothing | Fault::Drift => {}
-        Fault::Killed => return killed(hands, first, plan, chance),
+        Fault::Killed => return killed(runner, first, plan, rng),
         Fault::Together => {
-            let other = format!("scale zk --replicas {}", voters(chance));
-            hands.start(&other, chance).end();
+            let other = format!("scale zk --replicas {}", voters(rng));
+            runner.start(&other, rng).end();
         }
         breaks => {
-            chance.sleep_between(0, 7);
-            breaks.inject(hands.zk, chance);
+            rng.sleep_between(0, 7);
+            breaks.inject(runner.zk, rng);
         }
     }
     first
@@ -284,18 +286,18 @@ fn meanwhile(hands: &CommandRunner<'_>, first: Running, plan: &Plan, chance: &mu
 
 /// Kills the command at random moments and reruns it.
 #[track_caller]
-fn killed(hands: &CommandRunner<'_>, first: Running, plan: &Plan, chance: &mut Rng) -> Running {
+fn killed(runner: &CommandRunner<'_>, first: Running, plan: &Plan, rng: &mut Rng) -> Running {
     let mut running = first;
     let (times, longest) = plan.kills();
     for _ in 0..times {
-        chance.sleep_between(0, longest);
+        rng.sleep_between(0, longest);
         if running.is_over() {
             break;
         }
         let said = running.kill().stderr;
         let last = said.lines().last().unwrap_or("its start");
         println!("chaos: killed after: {last}");
-        running = hands.start(&plan.line, chance);
+        running = runner.start(&plan.line, rng);
     }
     running
 }

@@ -19,7 +19,7 @@ impl Ensemble<'_> {
     }
 
     /// Runs two verbs concurrently.
-    fn at_once(&self, lines: [&str; 2]) -> [Run; 2] {
+    fn run_concurrently(&self, lines: [&str; 2]) -> [Run; 2] {
         let both = lines.map(|line| self.starts(line));
         let ended = both.map(Running::end);
         for (line, run) in lines.iter().zip(&ended) {
@@ -47,7 +47,7 @@ fn one_has_its_turn(both: &[Run; 2]) {
 
 #[track_caller]
 pub(crate) fn two_replacements(zk: &Ensemble<'_>) {
-    let both = zk.at_once(["replace --id 1", "replace --id 2"]);
+    let both = zk.run_concurrently(["replace --id 1", "replace --id 2"]);
     one_has_its_turn(&both);
     let refused = both.into_iter().find(|run| run.code == Some(1)).unwrap();
     let hints = refused.hinted();
@@ -99,7 +99,7 @@ fn three_pairs_under_writers() {
         ["update --config tickTime=2500", "update --memory 400Mi"],
         ["scale --replicas 5", "replace --id 1"],
     ] {
-        let both = zk.at_once(pair);
+        let both = zk.run_concurrently(pair);
         one_has_its_turn(&both);
         zk.await_healthy();
         writers.lap(&pair.join(" | "));

@@ -11,7 +11,7 @@ use crate::harness::subprocess::await_until;
 use crate::harness::testbed;
 
 /// The connection limit per client address.
-const MOST: &str = "maxClientCnxns=20";
+const MAX_CONNECTIONS: &str = "maxClientCnxns=20";
 
 /// Without it a server closes connections that open no session after 10 to 20 s, and answers again for a while.
 const KEPT: &str = "nio.sessionlessCnxnTimeout=600000";
@@ -22,7 +22,7 @@ const PAUSE: &str = "sleep 0.25";
 #[live_test(tier = full, area = status, minutes = 1)]
 fn unreachable_servers_do_not_imply_a_lost_quorum() {
     let namespace = Namespace::new("silence");
-    let zk = namespace.create("zk", &["--config", MOST, "--config", KEPT]);
+    let zk = namespace.create("zk", &["--config", MAX_CONNECTIONS, "--config", KEPT]);
     let hurried = ["status", "zk", "--exit-code", "--probe-timeout", "1ms"];
     let hurried = namespace.zk(&hurried).exits_with(3).stdout;
     let nobody = "unknown · the servers could not be asked";
@@ -30,7 +30,7 @@ fn unreachable_servers_do_not_imply_a_lost_quorum() {
     assert!(hurried.contains("no answer within 1ms"), "{hurried}");
     let leader = zk.leader();
     let used_up = (1..=3).filter(|id| *id != leader);
-    let held: Vec<(u8, Running)> = used_up.map(|id| (id, zk.uses_up(id))).collect();
+    let held: Vec<(u8, Running)> = used_up.map(|id| (id, zk.exhaust_connections(id))).collect();
     await_until("only the leader answers", || {
         let seen = namespace.zk(&["status", "zk"]).ok();
         let closed = |(id, _): &(u8, Running)| {
@@ -70,7 +70,7 @@ fn unreachable_servers_do_not_imply_a_lost_quorum() {
 impl Ensemble<'_> {
     /// Exhausts the connection limit from the server's own address, and keeps taking connections
     /// that probes free, until the `sleep` is killed.
-    fn uses_up(&self, id: u8) -> Running {
+    fn exhaust_connections(&self, id: u8) -> Running {
         let open = "exec {fd}<>/dev/tcp/127.0.0.1/2181";
         let open = format!("for i in $(seq 40); do {open}; done; while {PAUSE}; do {open}; done");
         let mut command = testbed::admin("kubectl");

@@ -14,7 +14,7 @@ use crate::harness::testbed;
 use crate::recreated_services::all_services_deleted_and_made_again;
 
 /// The kill times in seconds: most while it creates objects, the rest while it waits.
-const MOMENTS: [&str; 10] = [
+const KILL_TIMES: [&str; 10] = [
     "0.05", "0.06", "0.07", "0.08", "0.09", "0.10", "0.12", "0.15", "0.5", "3",
 ];
 
@@ -23,7 +23,7 @@ fn killed_at_ten_moments_then_run_again() {
     let namespace = Namespace::new("killed");
     let zk = namespace.ensemble("zk");
     let mut identities = BTreeSet::new();
-    for moment in MOMENTS {
+    for moment in KILL_TIMES {
         let create = namespace.zk_command(testbed::kubeconfig(), &create("zk", &[APART]));
         let killed = run(killed_after(moment, &create), None);
         let objects = namespace.objects();

@@ -248,7 +248,7 @@ fn a_replaced_configuration_goes(zk: &Ensemble<'_>, name: &str) {
     run_hint(&format!(
         "kubectl get configmap {name} -n {namespace} -o yaml | sed s/tickTime=2000/tickTime=2s/ | kubectl replace --force -f -"
     ));
-    assert_eq!(gravest(zk)["id"], "other-config");
+    assert_eq!(first_finding(zk)["id"], "other-config");
     assert_eq!(mend(zk), 1);
 }
 
@@ -259,7 +259,7 @@ fn a_wrong_secret_does_not_reach_the_disks(zk: &Ensemble<'_>) {
         .kubectl(&["patch", "secret", "zk-identity", "-p", ANOTHERS])
         .ok();
     zk.namespace.zk(&["update", "zk", "--label", "team=a"]);
-    assert_eq!(gravest(zk)["id"], "other-identity");
+    assert_eq!(first_finding(zk)["id"], "other-identity");
     assert_eq!((mend(zk), zk.identity()), (1, uuid));
 }
 
@@ -276,7 +276,7 @@ fn what_others_added_goes(zk: &Ensemble<'_>) {
     namespace
         .kubectl(&["patch", "statefulset", "zk-server-2", "-p", ADDED])
         .ok();
-    await_until("it is told", || gravest(zk)["id"] == "foreign-field");
+    await_until("it is told", || first_finding(zk)["id"] == "foreign-field");
     let diff = namespace.zk(&["diff", "zk"]).exits_with(1).stdout;
     for line in [
         "spec.template.spec.nodeSelector.disk: none -> <none>",
@@ -307,7 +307,7 @@ fn what_others_added_goes(zk: &Ensemble<'_>) {
 fn a_second_replica_goes(zk: &Ensemble<'_>) {
     let scale = ["scale", "statefulset", "zk-server-2", "--replicas=2"];
     zk.namespace.kubectl(&scale).ok();
-    let told = gravest(zk);
+    let told = first_finding(zk);
     assert_eq!(told["id"], "scaled");
     run_hint(told["fix"].as_str().unwrap());
     zk.await_healthy();
@@ -321,7 +321,7 @@ fn memory_that_was_cut_is_given_back(zk: &Ensemble<'_>) {
     ));
     zk.namespace.kubectl(&["delete", "pod", &zk.pod(1)]).ok();
     let told = await_some("the limit is named", || {
-        Some(gravest(zk)).filter(|it| it["message"].to_string().contains("its pod has 24Mi"))
+        Some(first_finding(zk)).filter(|it| it["message"].to_string().contains("its pod has 24Mi"))
     });
     run_hint(told["fix"].as_str().unwrap());
     zk.await_healthy();
@@ -338,11 +338,11 @@ fn a_finalizer_is_told(zk: &Ensemble<'_>) {
         .kubectl(&["delete", "pod", &pod, "--wait=false", "--grace-period=1"])
         .ok();
     await_until("it is told", || {
-        let what = gravest(zk)["message"].clone();
+        let what = first_finding(zk)["message"].clone();
         what.as_str()
             .is_some_and(|what| what.contains("example.com/holds holds it: if"))
     });
-    run_hint(gravest(zk)["fix"].as_str().unwrap());
+    run_hint(first_finding(zk)["fix"].as_str().unwrap());
     zk.await_healthy();
 }
 
@@ -354,7 +354,7 @@ fn everything_is_gone(zk: &Ensemble<'_>) {
         let servers = zk.status()["servers"].clone();
         servers.as_array().is_some_and(Vec::is_empty)
     });
-    assert_eq!(gravest(zk)["id"], "no-statefulset");
+    assert_eq!(first_finding(zk)["id"], "no-statefulset");
     let late = ["status", "zk", "--wait=quorum", "--timeout", "2s"];
     zk.namespace.zk(&late).exits_with(124);
     mend(zk);
@@ -421,6 +421,6 @@ fn mend(zk: &Ensemble<'_>) -> usize {
 }
 
 /// The first finding.
-fn gravest(zk: &Ensemble<'_>) -> Value {
+fn first_finding(zk: &Ensemble<'_>) -> Value {
     zk.status()["findings"][0].clone()
 }

@@ -15,12 +15,12 @@ use crate::harness::testbed;
 
 #[live_test(tier = full, area = install, minutes = 1)]
 fn packed_twice_it_is_the_same_and_krews_own_rules_are_kept() {
-    let shop = KrewIndex::open();
-    let one = shop.pack("v0.1.0", "one");
-    let other = shop.pack("v0.1.0", "served/v0.1.0");
+    let krew = KrewIndex::open();
+    let one = krew.pack("v0.1.0", "one");
+    let other = krew.pack("v0.1.0", "served/v0.1.0");
     assert!(fs::read(&one).unwrap() == fs::read(&other).unwrap());
-    let manifest = shop.path("zk.yaml").display().to_string();
-    shop.user("validate-krew-manifest", &["-manifest", &manifest])
+    let manifest = krew.path("zk.yaml").display().to_string();
+    krew.user("validate-krew-manifest", &["-manifest", &manifest])
         .ok();
     let text = fs::read_to_string(manifest).unwrap();
     assert!(
@@ -51,39 +51,39 @@ fn command_listing(archive: &Path) -> Command {
 
 #[live_test(tier = gate, area = install, minutes = 2)]
 fn installed_used_upgraded_and_gone() {
-    let shop = KrewIndex::open();
-    shop.publish("v0.1.0");
+    let krew = KrewIndex::open();
+    krew.publish("v0.1.0");
     let namespace = Namespace::new("krew");
-    shop.kubectl(&["krew", "update"]).ok();
-    shop.kubectl(&["krew", "install", "zk"]).exits_with(0);
+    krew.kubectl(&["krew", "update"]).ok();
+    krew.kubectl(&["krew", "install", "zk"]).exits_with(0);
     // A warning would make it exit with 1.
-    let plugins = shop.kubectl(&["plugin", "list"]).ok();
+    let plugins = krew.kubectl(&["plugin", "list"]).ok();
     assert!(plugins.contains("krew/bin/kubectl-zk"), "{plugins}");
-    let version = shop.kubectl(&["zk", "version", "--client"]).ok();
+    let version = krew.kubectl(&["zk", "version", "--client"]).ok();
     assert!(version.starts_with(concat!("Client Version: v", env!("CARGO_PKG_VERSION"))));
-    shop.kubectl(&["zk", "completion", "install"]).ok();
-    assert_eq!(fs::read_link(link(&shop)).unwrap(), Path::new("kubectl-zk"));
-    used(&shop, &namespace);
-    upgraded(&shop);
-    shop.kubectl(&["zk", "completion", "uninstall"]).ok();
-    shop.kubectl(&["krew", "uninstall", "zk"]).exits_with(0);
-    assert_eq!(shop.left(), Vec::<PathBuf>::new());
+    krew.kubectl(&["zk", "completion", "install"]).ok();
+    assert_eq!(fs::read_link(link(&krew)).unwrap(), Path::new("kubectl-zk"));
+    used(&krew, &namespace);
+    upgraded(&krew);
+    krew.kubectl(&["zk", "completion", "uninstall"]).ok();
+    krew.kubectl(&["krew", "uninstall", "zk"]).exits_with(0);
+    assert_eq!(krew.left(), Vec::<PathBuf>::new());
     assert_eq!(namespace.objects(), Vec::<String>::new());
 }
 
-fn link(shop: &KrewIndex) -> PathBuf {
-    shop.bin().join("kubectl_complete-zk")
+fn link(krew: &KrewIndex) -> PathBuf {
+    krew.bin().join("kubectl_complete-zk")
 }
 
 /// Takes an ensemble through its lifecycle, and completes its name in each shell.
-fn used(shop: &KrewIndex, namespace: &Namespace) {
+fn used(krew: &KrewIndex, namespace: &Namespace) {
     let zk = |words: &[&str]| {
         let words = [&["zk"], words, &["-n", &namespace.name]].concat();
-        shop.kubectl(&words).ok()
+        krew.kubectl(&words).ok()
     };
     zk(&["create", "zk-in-shells", "--replicas", "1"]);
     for shell in Shell::ALL {
-        pressed(shell, &shop.bin().display().to_string(), &namespace.name);
+        pressed(shell, &krew.bin().display().to_string(), &namespace.name);
     }
     let status = zk(&["status", "zk-in-shells"]);
     assert!(status.starts_with("healthy"), "{status}");
@@ -91,18 +91,18 @@ fn used(shop: &KrewIndex, namespace: &Namespace) {
 }
 
 /// The link outlives the version that made it.
-fn upgraded(shop: &KrewIndex) {
-    let before = fs::canonicalize(link(shop)).unwrap();
-    shop.publish("v0.2.0");
-    shop.kubectl(&["krew", "upgrade"]).exits_with(0);
-    let after = fs::canonicalize(link(shop)).unwrap();
+fn upgraded(krew: &KrewIndex) {
+    let before = fs::canonicalize(link(krew)).unwrap();
+    krew.publish("v0.2.0");
+    krew.kubectl(&["krew", "upgrade"]).exits_with(0);
+    let after = fs::canonicalize(link(krew)).unwrap();
     assert!(
         after != before && after.ends_with("v0.2.0/kubectl-zk"),
         "{}",
         after.display()
     );
-    let offered = shop.kubectl(&["__complete", "zk", "stat"]).ok();
+    let offered = krew.kubectl(&["__complete", "zk", "stat"]).ok();
     assert_eq!(offered, "status\tShow the health of ensembles\n:4\n");
-    let again = shop.kubectl(&["zk", "completion", "install"]).ok();
+    let again = krew.kubectl(&["zk", "completion", "install"]).ok();
     assert!(again.ends_with("unchanged\n"), "{again}");
 }

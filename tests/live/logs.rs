@@ -7,7 +7,7 @@ use crate::harness::subprocess::Running;
 use crate::harness::subprocess::await_until;
 
 /// What a server writes once, when it starts.
-const BEGINS: &str = "binding to port";
+const STARTUP_LINE: &str = "binding to port";
 
 #[live_test(tier = gate, area = status, minutes = 1)]
 fn followed_across_restarts() {
@@ -16,7 +16,7 @@ fn followed_across_restarts() {
     let file = tempfile::NamedTempFile::new().unwrap();
     let mut follow = namespace.zk_command(
         crate::harness::testbed::kubeconfig(),
-        &["logs", "zk", "-f", "--grep", BEGINS],
+        &["logs", "zk", "-f", "--grep", STARTUP_LINE],
     );
     follow.stdout(file.reopen().unwrap());
     let following = Running::start(follow);
@@ -24,7 +24,7 @@ fn followed_across_restarts() {
         let so = || {
             fs::read_to_string(file.path())
                 .unwrap()
-                .matches(BEGINS)
+                .matches(STARTUP_LINE)
                 .count()
                 == times
         };
@@ -34,7 +34,7 @@ fn followed_across_restarts() {
     let stop = ["exec", "zk-server-1-0", "--", "sh", "-c", "kill -TERM 1"];
     namespace.kubectl(&stop);
     begun(2);
-    let previous = namespace.zk(&["logs", "zk", "--previous", "--grep", BEGINS]);
+    let previous = namespace.zk(&["logs", "zk", "--previous", "--grep", STARTUP_LINE]);
     assert_eq!(previous.ok().lines().count(), 1);
     namespace.kubectl(&["delete", "pod", "zk-server-1-0"]).ok();
     begun(3);

@@ -48,7 +48,7 @@ impl<'a> Tried<'a> {
         let need = self.verb.needs.iter().find(|need| need.rule() == rule);
         let need = need.unwrap_or_else(|| panic!("{} does not need {rule}", self.verb.name));
         let user = format!("lacks-{}", self.verb.name);
-        self.give_all_but(need, &user);
+        self.grant_all_except(need, &user);
         let run = self.namespace.zk(&[line, &["--as", &user]].concat());
         if need.without == IfDenied::Less {
             let run = run.exits_with(0);
@@ -73,7 +73,7 @@ impl<'a> Tried<'a> {
     }
 
     /// Grants the printed Role without one permission.
-    fn give_all_but(&self, need: &Need, user: &str) {
+    fn grant_all_except(&self, need: &Need, user: &str) {
         let flags = ["--for", "user", user, "--name", user, "-o", "json"];
         let rbac = [&["rbac", self.verb.name], &flags[..]].concat();
         let mut printed: Value = serde_json::from_str(&self.namespace.zk(&rbac).ok()).unwrap();

@@ -14,10 +14,10 @@ fn a_followers_service_and_the_leaders_made_again() {
     let leader = zk.leader();
     let followers: Vec<u8> = (1..=3).filter(|id| *id != leader).collect();
     let writers = zk.start_writers([followers[0]]);
-    moved_and_mended(&zk, followers[1]);
+    move_and_repair(&zk, followers[1]);
     writers.lap("a follower's address, with its restart");
     assert_eq!(zk.leader(), leader);
-    moved_and_mended(&zk, leader);
+    move_and_repair(&zk, leader);
     writers.lap("the leader's address, with its restart");
     writers.stop("addresses repaired");
     // The hint restarts a follower, which then has the new address before the leader has.
@@ -62,7 +62,7 @@ fn the_leaders_service_made_again_and_nobody_restarted() {
     zk.move_service(leader);
     is_refused(&zk);
     zk.namespace.zk(&["repair", "zk", "--addresses"]).ok();
-    is_mended(&zk, leader);
+    assert_repaired(&zk, leader);
     writers.lap("the leader's address, without a restart");
     zk.scale_to("--replicas 4").ok();
     zk.assert_members(4, 0);
@@ -82,7 +82,7 @@ fn is_refused(zk: &Ensemble<'_>) {
 
 /// After a restart the server uses its new address, and disagrees with the others until the repair.
 #[track_caller]
-fn moved_and_mended(zk: &Ensemble<'_>, id: u8) {
+fn move_and_repair(zk: &Ensemble<'_>, id: u8) {
     zk.move_service(id);
     let pod = zk.pod(id);
     zk.namespace.kubectl(&["delete", "pod", &pod]).ok();
@@ -95,12 +95,12 @@ fn moved_and_mended(zk: &Ensemble<'_>, id: u8) {
     let before = version(zk);
     zk.namespace.zk(&["repair", "zk", "--addresses"]).ok();
     assert!(before < version(zk));
-    is_mended(zk, id);
+    assert_repaired(zk, id);
 }
 
 /// Asserts that all servers list the Service's address, at the same version.
 #[track_caller]
-fn is_mended(zk: &Ensemble<'_>, id: u8) {
+fn assert_repaired(zk: &Ensemble<'_>, id: u8) {
     let line = format!("server.{id}={}:2888:3888:participant", zk.address(id));
     let lists: Vec<String> = zk.ids().iter().map(|id| list(zk, *id)).collect();
     for list in &lists {

@@ -21,7 +21,7 @@ fn damaged_data_and_a_server_that_serves() {
     let writers = zk.start_writers(1..=3);
     let id = zk.follower();
     zk.in_pod(id, &["bash", "-c", DAMAGE]);
-    let hint = damage_told(&zk, id);
+    let hint = assert_damage_reported(&zk, id);
     let other = if id == 2 { 3 } else { 2 };
     let refused = zk.roll(&format!("replace --id {other}")).exits_with(1);
     refused.stderr_contains("there is no majority in sync: 1 of 3 voters are in sync");
@@ -60,7 +60,7 @@ fn damaged_data_and_a_server_that_serves() {
 
 /// The command that `status` gives once the server has refused its data.
 #[track_caller]
-fn damage_told(zk: &Ensemble<'_>, id: u8) -> String {
+fn assert_damage_reported(zk: &Ensemble<'_>, id: u8) -> String {
     let finding = || {
         let status = zk.status();
         let all = status["findings"].as_array().cloned().unwrap_or_default();

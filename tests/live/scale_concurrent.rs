@@ -13,7 +13,7 @@ fn two_goals_at_once() {
     let zk = namespace.create("zk", &[]);
     let writers = zk.start_writers(1..=1);
     for (first, second, then) in [(5, 1, 3), (1, 5, 1)] {
-        at_once(&zk, first, second);
+        run_concurrently(&zk, first, second);
         finished(&zk, then);
         writers.lap(&format!("to {first} and {second} at once, then {then}"));
         finished(&zk, 3);
@@ -40,7 +40,7 @@ fn one_goal_after_another() {
 }
 
 #[track_caller]
-fn at_once(zk: &Ensemble<'_>, first: u8, second: u8) {
+fn run_concurrently(zk: &Ensemble<'_>, first: u8, second: u8) {
     let goals = [first, second];
     let both = goals.map(|voters| zk.start_scale(&format!("--replicas {voters}")));
     let ended = both.map(Running::end);

@@ -23,12 +23,12 @@ const KILLS: [[u8; 2]; 4] = [[5, 5], [3, 5], [3, 3], [5, 3]];
 fn killed_on_the_way_up_and_down() {
     let namespace = Namespace::new("cut");
     let zk = namespace.create("zk", &[]);
-    let mut chance = Rng::new();
+    let mut rng = Rng::new();
     let writers = zk.start_writers(1..=3);
     let took = [5, 3].map(|voters| (voters, undisturbed(&zk, voters)));
     let took = BTreeMap::from(took);
     for [there, then] in KILLS {
-        killed(&zk, there, chance.moment(took[&there]));
+        killed(&zk, there, rng.moment(took[&there]));
         finished(&zk, &writers, then);
     }
     writers.stop("3 ⇄ 5 killed");

@@ -18,9 +18,9 @@ const DELETIONS: usize = 3;
 fn pods_deleted_at_random() {
     let namespace = Namespace::new("storm");
     let zk = namespace.create("zk", &[]);
-    let (mut chance, writers) = (Rng::new(), zk.start_writers(1..=3));
+    let (mut rng, writers) = (Rng::new(), zk.start_writers(1..=3));
     for voters in [5, 3] {
-        storm(&zk, &writers, &mut chance, voters);
+        scale_while_deleting_pods(&zk, &writers, &mut rng, voters);
         writers.lap(&format!("to {voters} in a storm"));
     }
     writers.stop("3→5→3 in storms");
@@ -38,12 +38,12 @@ fn the_pods_of_removed_servers_deleted() {
 }
 
 #[track_caller]
-fn storm(zk: &Ensemble<'_>, writers: &Writers<'_>, chance: &mut Rng, voters: u8) {
+fn scale_while_deleting_pods(zk: &Ensemble<'_>, writers: &Writers<'_>, rng: &mut Rng, voters: u8) {
     let goal = format!("--replicas {voters}");
     let scale = zk.start_scale(&format!("{goal} --timeout 90s"));
     await_until("it has begun", || zk.intent() == (u64::from(voters), 0));
     for _ in 0..DELETIONS {
-        let id = u8::try_from(1 + chance.below(5)).unwrap();
+        let id = u8::try_from(1 + rng.below(5)).unwrap();
         println!("delete the pod of server {id}");
         let pod = zk.pod(id);
         let delete = ["delete", "pod", &pod, "--wait=false", "--ignore-not-found"];

@@ -16,7 +16,7 @@ impl Namespace {
         self.apply(&json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "hold", "finalizers": ["example.com/hold"]}}));
     }
 
-    fn let_go(&self) {
+    fn remove_finalizer(&self) {
         let patch = r#"{"metadata":{"finalizers":null}}"#;
         self.kubectl(&["patch", "configmap", "hold", "--type=merge", "-p", patch]);
     }
@@ -71,7 +71,7 @@ fn nothing_is_made_in_it_and_delete_does_not_say_that_the_disks_stay() {
     let hint = refused.hinted().remove(0);
     thread::scope(|scope| {
         let waits = scope.spawn(|| run_hint(&hint));
-        namespace.let_go();
+        namespace.remove_finalizer();
         waits.join().unwrap();
     });
 }
@@ -93,5 +93,5 @@ fn deleted_in_the_middle_of_create() {
             || ended.error().contains("is gone");
         assert!(ended.code == Some(1) && told, "{ended:?}");
     });
-    namespace.let_go();
+    namespace.remove_finalizer();
 }

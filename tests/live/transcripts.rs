@@ -23,7 +23,7 @@ use crate::transcripts::page::join;
 use crate::transcripts::release::on_release;
 
 /// The verbs' pages, which run in this order on one ensemble.
-const LIFE: [&str; 15] = [
+const VERB_PAGES: [&str; 15] = [
     "docs/commands/create.md",
     "docs/commands/check.md",
     "docs/commands/status.md",
@@ -43,17 +43,17 @@ const LIFE: [&str; 15] = [
 
 #[live_test(tier = gate, area = docs, minutes = 3)]
 fn of_the_tour() {
-    type_again("tour", &["docs/tour.md"]);
+    replay_pages("tour", &["docs/tour.md"]);
 }
 
 #[live_test(tier = full, area = docs, minutes = 9)]
 fn of_the_verbs() {
-    type_again("verbs", &LIFE);
+    replay_pages("verbs", &VERB_PAGES);
 }
 
 #[test]
 fn none_is_left_out() {
-    let mut typed: Vec<&str> = LIFE.to_vec();
+    let mut typed: Vec<&str> = VERB_PAGES.to_vec();
     typed.push("docs/tour.md");
     let left: Vec<String> = all()
         .into_iter()
@@ -82,20 +82,20 @@ pub(crate) fn code_blocks(page: &str, language: &str) -> Vec<String> {
 }
 
 /// Runs all commands of these pages in one namespace, which the pages call `demo`.
-fn type_again(test: &str, paths: &[&str]) {
+fn replay_pages(test: &str, paths: &[&str]) {
     let namespace = Namespace::new(test);
     let mut wrong = String::new();
     for path in paths {
         let file = format!("{ROOT}/{path}");
         let mut pieces = cut(&fs::read_to_string(&file).unwrap());
         if let Some(release) = other_release() {
-            assert!(!is_updated(), "the pages show the default release");
+            assert!(!rewrites_pages(), "the pages show the default release");
             on_release(&mut pieces, &release);
         }
         for piece in &mut pieces {
-            wrong += &again(&namespace, path, piece);
+            wrong += &replay_piece(&namespace, path, piece);
         }
-        if is_updated() {
+        if rewrites_pages() {
             fs::write(file, join(&pieces)).unwrap();
         }
     }
@@ -103,10 +103,10 @@ fn type_again(test: &str, paths: &[&str]) {
 }
 
 /// Runs one piece of a page, and returns any mismatch.
-fn again(namespace: &Namespace, path: &str, piece: &mut Piece) -> String {
+fn replay_piece(namespace: &Namespace, path: &str, piece: &mut Piece) -> String {
     match piece {
         Piece::Text(_) => {}
-        Piece::Before(command) => drop(typed(namespace, command).exits_with(0)),
+        Piece::Before(command) => drop(run_in_terminal(namespace, command).exits_with(0)),
         Piece::Command(command, shown) => {
             if let Err(said) = says(namespace, command, shown) {
                 let wrong = format!("{path}: $ {command}\n{said}\n");
@@ -123,11 +123,11 @@ fn again(namespace: &Namespace, path: &str, piece: &mut Piece) -> String {
 fn says(namespace: &Namespace, command: &str, shown: &[String]) -> Result<(), String> {
     let failed = shown.iter().any(|line| is_error(line));
     let mut said = String::new();
-    let is_so = poll_until(patience(command), || {
-        let run = typed(namespace, command);
-        said = on_screen(namespace, &run.stdout);
+    let is_so = poll_until(retry_period(command), || {
+        let run = run_in_terminal(namespace, command);
+        said = normalize_output(namespace, &run.stdout);
         if command.starts_with("kubectl zk scale") || command.starts_with("kubectl zk repair") {
-            said = said.split_inclusive('\n').map(caught_up).collect();
+            said = said.split_inclusive('\n').map(mask_small_lag).collect();
         }
         is_same(shown, &said) && (run.code == Some(0)) != failed
     });
@@ -135,7 +135,7 @@ fn says(namespace: &Namespace, command: &str, shown: &[String]) -> Result<(), St
 }
 
 /// Masks a lag of up to three transactions, which the verb's own final session causes.
-fn caught_up(line: &str) -> String {
+fn mask_small_lag(line: &str) -> String {
     match line.split_whitespace().collect::<Vec<_>>()[..] {
         [_, _, "serving", _, node, lag @ ("1" | "2" | "3"), ..] => {
             line.replace(&format!("{node}     {lag}"), &format!("{node}     0"))
@@ -145,7 +145,7 @@ fn caught_up(line: &str) -> String {
 }
 
 /// How long to retry a command. Mutating commands are never retried.
-fn patience(command: &str) -> Duration {
+fn retry_period(command: &str) -> Duration {
     let verb = command.strip_prefix("kubectl zk ").unwrap_or_default();
     let verb = verb.split(' ').next().unwrap_or_default();
     let looks = [
@@ -157,7 +157,7 @@ fn patience(command: &str) -> Duration {
         "status",
     ];
     let is_piped = command.contains(" | ");
-    if looks.contains(&verb) && !is_piped && !is_updated() {
+    if looks.contains(&verb) && !is_piped && !rewrites_pages() {
         Duration::from_secs(60)
     } else {
         Duration::ZERO
@@ -165,7 +165,7 @@ fn patience(command: &str) -> Duration {
 }
 
 /// Whether to rewrite the pages.
-fn is_updated() -> bool {
+fn rewrites_pages() -> bool {
     std::env::var_os("UPDATE").is_some()
 }
 
@@ -182,7 +182,7 @@ fn is_error(line: &str) -> bool {
 }
 
 /// Runs a command in a dumb terminal, and confirms every prompt.
-fn typed(namespace: &Namespace, command: &str) -> Run {
+fn run_in_terminal(namespace: &Namespace, command: &str) -> Run {
     let plugin = std::path::Path::new(env!("CARGO_BIN_EXE_kubectl-zk"))
         .parent()
         .unwrap();
@@ -206,7 +206,7 @@ fn typed(namespace: &Namespace, command: &str) -> Run {
 }
 
 /// Normalizes terminal output to the form that pages use.
-fn on_screen(namespace: &Namespace, said: &str) -> String {
+fn normalize_output(namespace: &Namespace, said: &str) -> String {
     let said = said.replace("\r\n", "\n").replace(&namespace.name, "demo");
     // Put the answer after the prompt, wherever the terminal echoed it.
     let said = said.strip_prefix("y\n").unwrap_or(&said);

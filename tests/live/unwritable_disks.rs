@@ -63,7 +63,7 @@ impl Drop for Disk<'_> {
 
 /// `create` fails with the reason if the disk is unwritable, and a rerun succeeds once it is fixed.
 #[track_caller]
-fn refused_then_mended(namespace: &Namespace, options: &str, mended: &str, file: &str) {
+fn refused_then_repaired(namespace: &Namespace, options: &str, mended: &str, file: &str) {
     let disk = Disk::new(namespace, options);
     let flags = ["--storage-class", &disk.name];
     let why = format!("it refuses to start: cannot write {file}: is the disk full or read-only?");
@@ -85,13 +85,13 @@ fn refused_then_mended(namespace: &Namespace, options: &str, mended: &str, file:
 #[live_test(tier = full, area = disks, minutes = 1)]
 fn a_full_disk() {
     let namespace = Namespace::new("full");
-    refused_then_mended(&namespace, "size=4k", "size=64m", "/data/myid");
+    refused_then_repaired(&namespace, "size=4k", "size=64m", "/data/myid");
 }
 
 #[live_test(tier = full, area = disks, minutes = 1)]
 fn a_disk_that_is_read_only() {
     let namespace = Namespace::new("read-only");
-    refused_then_mended(&namespace, "size=64m,ro", "rw", "/data");
+    refused_then_repaired(&namespace, "size=64m,ro", "rw", "/data");
 }
 
 /// The disk fills up and the pod is deleted. `status` explains why it cannot start, and no data is

@@ -46,7 +46,11 @@ fn stops(zk: &Ensemble<'_>, whole: &BTreeMap<u8, String>, update: &str, why: &st
     stopped
         .stderr_contains(why)
         .stderr_contains("kubectl zk update zk --undo");
-    assert_eq!(others(whole, &zk.uids()), 1, "the first alone was touched");
+    assert_eq!(
+        count_replaced(whole, &zk.uids()),
+        1,
+        "the first alone was touched"
+    );
     let told = zk.status();
     let finding = told["findings"].as_array().unwrap().iter();
     let mut unfinished = finding.filter(|it| it["id"] == "unfinished-update");
@@ -59,11 +63,15 @@ fn stops(zk: &Ensemble<'_>, whole: &BTreeMap<u8, String>, update: &str, why: &st
 #[track_caller]
 fn heals(zk: &Ensemble<'_>, broken: &BTreeMap<u8, String>) {
     zk.roll_as_planned("update --undo");
-    assert_eq!(others(broken, &zk.uids()), 1, "back, that one alone");
+    assert_eq!(
+        count_replaced(broken, &zk.uids()),
+        1,
+        "back, that one alone"
+    );
 }
 
 /// Counts the servers whose pod was replaced.
-fn others(before: &BTreeMap<u8, String>, after: &BTreeMap<u8, String>) -> usize {
+fn count_replaced(before: &BTreeMap<u8, String>, after: &BTreeMap<u8, String>) -> usize {
     let other = before.iter().filter(|(id, uid)| after[id] != **uid);
     other.count()
 }

@@ -15,14 +15,14 @@ fn killed_and_run_again() {
     let namespace = Namespace::new("update-cut");
     let zk = namespace.create("zk", &[]);
     let writers = zk.start_writers(1..=3);
-    let mut chance = Rng::new();
+    let mut rng = Rng::new();
     let began = Instant::now();
     zk.roll("update --memory 400Mi").ok();
     let took = began.elapsed();
     for round in 0..2 {
         let wish = format!("update --memory {}Mi", 401 + round);
-        killed(&zk, &wish, chance.moment(took));
-        killed(&zk, &wish, chance.moment(took / 2));
+        killed(&zk, &wish, rng.moment(took));
+        killed(&zk, &wish, rng.moment(took / 2));
         zk.roll(&wish).ok();
         writers.lap(&wish);
         zk.await_no_findings();

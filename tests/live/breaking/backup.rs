@@ -14,7 +14,7 @@ use crate::harness::subprocess::await_until;
 use crate::harness::testbed;
 
 /// The size of each of the 400 znodes.
-const NODE: u64 = 500_000;
+const ZNODE_BYTES: u64 = 500_000;
 
 #[live_test(tier = full, area = backup, minutes = 3)]
 fn the_leader_and_the_api_server_killed_in_the_middle() {
@@ -24,7 +24,7 @@ fn the_leader_and_the_api_server_killed_in_the_middle() {
     namespace.zk(&[&["create", "zk"], &large[..]].concat()).ok();
     let zk = namespace.ensemble("zk");
     let written = zk.write(100);
-    zk.fill("/large", 400, NODE);
+    zk.fill("/large", 400, ZNODE_BYTES);
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("zk.tgz");
     let leader = zk.leader();
@@ -66,7 +66,7 @@ fn survives(namespace: &Namespace, file: &Path, written: &Written, fault: impl F
     ];
     let before = file.metadata().ok().map(|it| it.len());
     let backup = Running::start(namespace.zk_command(testbed::kubeconfig(), &backup));
-    await_until("data arrives", || NODE < backup.bytes_written());
+    await_until("data arrives", || ZNODE_BYTES < backup.bytes_written());
     backup.signal("-STOP");
     fault();
     assert_eq!(

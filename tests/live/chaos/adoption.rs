@@ -25,8 +25,8 @@ const SOURCES: [(&str, u8, &str); 3] = [
     ("copy", 1, "reconfig=false"),
 ];
 
-pub(super) fn round(chance: &mut Rng) {
-    let &(method, replicas, value) = chance.pick(&SOURCES).unwrap();
+pub(super) fn round(rng: &mut Rng) {
+    let &(method, replicas, value) = rng.pick(&SOURCES).unwrap();
     println!("chaos: adopt by {method}");
     let namespace = Namespace::exclusive("chaos-adopt");
     let source = helm::install(&namespace, replicas, &[value, "shareProcessNamespace=true"]);
@@ -39,8 +39,8 @@ pub(super) fn round(chance: &mut Rng) {
         let Some(mut command) = running.take() else {
             break;
         };
-        chance.sleep_between(2, 25);
-        let fault = *chance.pick(&ANY).unwrap();
+        rng.sleep_between(2, 25);
+        let fault = *rng.pick(&ANY).unwrap();
         running = if command.is_over() {
             (!succeeds(command)).then(start)
         } else if fault == Fault::Killed {
@@ -51,7 +51,7 @@ pub(super) fn round(chance: &mut Rng) {
             Some(start())
         } else {
             println!("chaos: adopt: {fault:?}");
-            fault.inject(&adoption.zk, chance);
+            fault.inject(&adoption.zk, rng);
             Some(command)
         };
     }

@@ -24,12 +24,12 @@ pub(crate) struct Backup {
 
 /// Takes a backup after a random delay. It must be exact, or fail and leave no file. The first
 /// writer sends multis.
-pub(crate) fn at_some_moment(
+pub(crate) fn take_at_random_time(
     zk: &Ensemble<'_>,
     written: &[Written],
-    mut chance: Rng,
+    mut rng: Rng,
 ) -> Option<Backup> {
-    chance.sleep_between(0, 12);
+    rng.sleep_between(0, 12);
     let backup = Backup {
         folder: tempfile::tempdir().unwrap(),
         before: written.iter().flat_map(acknowledged).collect(),

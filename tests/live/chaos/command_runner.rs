@@ -24,29 +24,32 @@ pub(crate) struct CommandRunner<'a> {
 }
 
 impl<'a> CommandRunner<'a> {
-    /// `chance` decides which requests are delayed.
-    pub(crate) fn new(zk: &'a Ensemble<'a>, chance: Rng) -> Self {
-        let slow = slow(chance);
+    /// `rng` decides which requests are delayed.
+    pub(crate) fn new(zk: &'a Ensemble<'a>, rng: Rng) -> Self {
+        let slow = slow(rng);
         Self { zk, slow }
     }
 
     /// Starts a command, one time in three through the delaying proxy.
-    pub(crate) fn start(&self, line: &str, chance: &mut Rng) -> Running {
-        Running::start(self.some_way(line, chance))
+    pub(crate) fn start(&self, line: &str, rng: &mut Rng) -> Running {
+        Running::start(self.maybe_delayed_command(line, rng))
     }
 
     /// Runs a command on another thread after a random delay.
-    pub(crate) fn start_later(&self, line: &str, chance: &mut Rng) -> JoinHandle<Run> {
-        let (command, mut chance) = (self.some_way(line, chance), chance.fork());
+    pub(crate) fn start_later(&self, line: &str, rng: &mut Rng) -> JoinHandle<Run> {
+        let (command, mut rng) = (self.maybe_delayed_command(line, rng), rng.fork());
         thread::spawn(move || {
-            chance.sleep_between(0, 9);
+            rng.sleep_between(0, 9);
             run(command, None)
         })
     }
 
     /// Runs a command without the proxy.
     pub(crate) fn run(&self, line: &str) -> Run {
-        run(self.typed(testbed::kubeconfig(), &in_full(line)), None)
+        run(
+            self.typed(testbed::kubeconfig(), &with_unattended_flags(line)),
+            None,
+        )
     }
 
     /// Runs a command without the proxy, and without adding flags.
@@ -54,12 +57,12 @@ impl<'a> CommandRunner<'a> {
         run(self.typed(testbed::kubeconfig(), line), None)
     }
 
-    fn some_way(&self, line: &str, chance: &mut Rng) -> Command {
-        let kubeconfig = match chance.below(3) {
+    fn maybe_delayed_command(&self, line: &str, rng: &mut Rng) -> Command {
+        let kubeconfig = match rng.below(3) {
             0 => self.slow.kubeconfig(),
             _ => testbed::kubeconfig(),
         };
-        self.typed(kubeconfig, &in_full(line))
+        self.typed(kubeconfig, &with_unattended_flags(line))
     }
 
     fn typed(&self, kubeconfig: &str, line: &str) -> Command {
@@ -69,7 +72,7 @@ impl<'a> CommandRunner<'a> {
 }
 
 /// Adds the flags that prevent prompts and unbounded waits.
-fn in_full(line: &str) -> String {
+fn with_unattended_flags(line: &str) -> String {
     match line.split(' ').next() {
         Some("create") => format!("{line} --timeout 3m"),
         Some("scale") => format!("{line} --yes --timeout 4m"),

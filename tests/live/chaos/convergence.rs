@@ -14,19 +14,19 @@ use crate::harness::subprocess::poll_until;
 const SETTLING: Duration = Duration::from_secs(180);
 
 /// How often a command that failed is run again.
-const AGAIN: u32 = 4;
+const MAX_RETRIES: u32 = 4;
 
 /// The maximum number of suggested commands to run.
-const TYPED: u32 = 8;
+const MAX_HINTS: u32 = 8;
 
 /// The findings for an unfinished change.
-const LEFT: [&str; 3] = ["change-left", "unfinished-scale", "unfinished-update"];
+const UNFINISHED_FINDINGS: [&str; 3] = ["change-left", "unfinished-scale", "unfinished-update"];
 
 impl CommandRunner<'_> {
     /// Asserts that the command or a rerun succeeds, and that the ensemble is then healthy.
     #[track_caller]
     pub(crate) fn retry_until_healthy(&self, mut ended: Run, line: &str) {
-        for _ in 0..AGAIN {
+        for _ in 0..MAX_RETRIES {
             if ended.code == Some(0) {
                 break;
             }
@@ -44,13 +44,13 @@ impl CommandRunner<'_> {
     /// commands ended.
     #[track_caller]
     pub(crate) fn follow_hints(&self, runs: &[Run]) {
-        let so = (0..TYPED).any(|_| self.comes_in_order());
+        let so = (0..MAX_HINTS).any(|_| self.converges());
         assert!(so, "not in order after these commands: {runs:#?}");
     }
 
-    fn comes_in_order(&self) -> bool {
+    fn converges(&self) -> bool {
         poll_until(SETTLING, || self.zk.is_settled());
-        if let Some(line) = told(&self.zk.status()) {
+        if let Some(line) = suggested_command(&self.zk.status()) {
             println!("chaos: typed: kubectl zk {line}");
             self.run_verbatim(&line);
         }
@@ -73,11 +73,11 @@ fn found(status: &Value) -> impl Iterator<Item = &Value> {
 }
 
 fn is_left(status: &Value) -> bool {
-    found(status).any(|finding| LEFT.iter().any(|id| finding["id"] == *id))
+    found(status).any(|finding| UNFINISHED_FINDINGS.iter().any(|id| finding["id"] == *id))
 }
 
 /// The first command that `status` suggests, made non-interactive: `scale zk --replicas 5 --yes`.
-fn told(status: &Value) -> Option<String> {
+fn suggested_command(status: &Value) -> Option<String> {
     let fixes = found(status).filter_map(|finding| finding["fix"].as_str());
     let mut lines = fixes.flat_map(|fix| fix.split("kubectl zk ").skip(1));
     lines.find_map(|line| {
@@ -99,21 +99,24 @@ fn typed(words: &[&str]) -> Option<String> {
 
 #[test]
 fn the_first_command_of_the_plugins_is_typed() {
-    let told = |fixes: &[&str]| {
+    let suggested_command = |fixes: &[&str]| {
         let findings: Vec<Value> = fixes
             .iter()
             .map(|fix| serde_json::json!({"id": "it", "fix": fix}))
             .collect();
-        told(&serde_json::json!({"findings": findings}))
+        suggested_command(&serde_json::json!({"findings": findings}))
     };
     let logs = "kubectl logs zk-server-1-0 -n it";
     let scale = "go on: kubectl zk scale zk --replicas 5 -n it, or not";
     let create = "kubectl zk create zk -n it";
-    assert_eq!(told(&[]), None);
-    assert_eq!(told(&[logs]), None);
-    assert_eq!(told(&[logs, scale]).unwrap(), "scale zk --replicas 5 --yes");
-    assert_eq!(told(&[create, scale]).unwrap(), "create zk");
+    assert_eq!(suggested_command(&[]), None);
+    assert_eq!(suggested_command(&[logs]), None);
+    assert_eq!(
+        suggested_command(&[logs, scale]).unwrap(),
+        "scale zk --replicas 5 --yes"
+    );
+    assert_eq!(suggested_command(&[create, scale]).unwrap(), "create zk");
     let rotate = "kubectl zk tls rotate zk -n it";
-    assert_eq!(told(&[rotate]).unwrap(), "tls rotate zk --yes");
-    assert_eq!(told(&["kubectl zk status -n it"]), None);
+    assert_eq!(suggested_command(&[rotate]).unwrap(), "tls rotate zk --yes");
+    assert_eq!(suggested_command(&["kubectl zk status -n it"]), None);
 }

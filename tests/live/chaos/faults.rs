@@ -12,24 +12,24 @@ const DELETIONS: usize = 3;
 impl Fault {
     /// Injects the fault on a random server or node, and reverts it after a while.
     #[track_caller]
-    pub(crate) fn inject(self, zk: &Ensemble<'_>, chance: &mut Rng) {
+    pub(crate) fn inject(self, zk: &Ensemble<'_>, rng: &mut Rng) {
         match self {
-            Self::Pods => pods(zk, chance),
+            Self::Pods => pods(zk, rng),
             Self::Leader => leader(zk),
-            Self::Frozen => frozen(zk, chance),
-            Self::Partition => node("partition", "heal", chance),
-            Self::Crash => node("crash", "boot", chance),
+            Self::Frozen => frozen(zk, rng),
+            Self::Partition => node("partition", "heal", rng),
+            Self::Crash => node("crash", "boot", rng),
             Self::Nothing | Self::Killed | Self::Together | Self::Drift => {}
         }
     }
 }
 
-fn pods(zk: &Ensemble<'_>, chance: &mut Rng) {
+fn pods(zk: &Ensemble<'_>, rng: &mut Rng) {
     for _ in 0..DELETIONS {
-        if let Some(pod) = some_pod(zk, chance) {
+        if let Some(pod) = random_pod(zk, rng) {
             delete(zk, &pod);
         }
-        chance.sleep_between(1, 4);
+        rng.sleep_between(1, 4);
     }
 }
 
@@ -46,10 +46,10 @@ fn delete(zk: &Ensemble<'_>, pod: &str) {
 }
 
 /// A random pod, such as `pod/zk-server-1-0`.
-fn some_pod(zk: &Ensemble<'_>, chance: &mut Rng) -> Option<String> {
+fn random_pod(zk: &Ensemble<'_>, rng: &mut Rng) -> Option<String> {
     let pods = zk.namespace.kubectl(&["get", "pods", "-o", "name"]);
     let pods: Vec<&str> = pods.stdout.lines().collect();
-    chance.pick(&pods).map(|pod| (*pod).to_owned())
+    rng.pick(&pods).map(|pod| (*pod).to_owned())
 }
 
 /// A pod whose JVM is stopped until this is dropped. The pod may be deleted first.
@@ -71,19 +71,19 @@ impl Drop for Frozen<'_> {
     }
 }
 
-fn frozen(zk: &Ensemble<'_>, chance: &mut Rng) {
-    if let Some(pod) = some_pod(zk, chance) {
+fn frozen(zk: &Ensemble<'_>, rng: &mut Rng) {
+    if let Some(pod) = random_pod(zk, rng) {
         let frozen = Frozen { zk, pod };
         frozen.signal("-STOP");
-        chance.sleep_between(5, 12);
+        rng.sleep_between(5, 12);
     }
 }
 
 #[track_caller]
-fn node(fault: &str, mend: &str, chance: &mut Rng) {
-    let node = format!("n{}", chance.between(1, 3));
-    let broken = testbed::fault(&node, fault, mend);
-    chance.sleep_between(5, 20);
+fn node(fault: &str, revert: &str, rng: &mut Rng) {
+    let node = format!("n{}", rng.between(1, 3));
+    let broken = testbed::fault(&node, fault, revert);
+    rng.sleep_between(5, 20);
     drop(broken);
 }
 

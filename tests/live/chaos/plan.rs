@@ -50,7 +50,7 @@ pub(crate) enum Fault {
 pub(crate) type Kind = (Verb, Option<Fault>);
 
 /// The faults of `scale` rounds, in rotation.
-const SCALED: [Fault; 9] = [
+const SCALE_FAULTS: [Fault; 9] = [
     Fault::Nothing,
     Fault::Killed,
     Fault::Pods,
@@ -63,7 +63,7 @@ const SCALED: [Fault; 9] = [
 ];
 
 /// The verbs between `scale` rounds, in rotation. The general ones run with TLS and without.
-const ROLLED: [Verb; 10] = [
+const OTHER_VERBS: [Verb; 10] = [
     Verb::Restart,
     Verb::TlsOn,
     Verb::Rotate,
@@ -96,8 +96,8 @@ pub(crate) const RECOVERIES: [Verb; 2] = [Verb::Restore, Verb::Repair];
 /// The rounds, without an end. Each recovery comes twice in the first eight rounds; after that, every third round is one.
 /// Every other time, its command is killed.
 pub(crate) fn kinds() -> impl Iterator<Item = Kind> {
-    let scaled = SCALED.into_iter().cycle();
-    let rolled = ROLLED.into_iter().cycle();
+    let scaled = SCALE_FAULTS.into_iter().cycle();
+    let rolled = OTHER_VERBS.into_iter().cycle();
     let others = scaled
         .zip(rolled)
         .flat_map(|(fault, verb)| [(Verb::Scale, Some(fault)), (verb, None)]);
@@ -113,7 +113,10 @@ pub(crate) fn kinds() -> impl Iterator<Item = Kind> {
 /// The rounds for a list of verbs such as `tlson,rotate,tlsoff`, in rotation and with random faults.
 pub(crate) fn kinds_of(names: &str) -> impl Iterator<Item = Kind> {
     names.split(',').cycle().map(|name| {
-        let mut all = ROLLED.into_iter().chain(RECOVERIES).chain([Verb::Scale]);
+        let mut all = OTHER_VERBS
+            .into_iter()
+            .chain(RECOVERIES)
+            .chain([Verb::Scale]);
         let verb = all.find(|verb| word(verb) == name);
         (verb.unwrap_or_else(|| panic!("unknown verb {name}")), None)
     })
@@ -137,31 +140,31 @@ pub(crate) struct Plan {
 
 impl Plan {
     /// Plans a round that starts with `now` voters.
-    pub(crate) fn new((verb, fault): Kind, now: u64, chance: &mut Rng) -> Self {
-        let fault = fault.unwrap_or_else(|| *chance.pick(&ANY).unwrap());
+    pub(crate) fn new((verb, fault): Kind, now: u64, rng: &mut Rng) -> Self {
+        let fault = fault.unwrap_or_else(|| *rng.pick(&ANY).unwrap());
         let drifts = fault == Fault::Drift && 1 < now;
-        let goal = if drifts { now } else { voters(chance) };
+        let goal = if drifts { now } else { voters(rng) };
         let lost = match verb {
-            Verb::Repair => majority(now, chance),
+            Verb::Repair => majority(now, rng),
             _ => Vec::new(),
         };
-        let line = first(verb, now, goal, chance);
+        let line = first(verb, now, goal, rng);
         let line = lost
             .iter()
             .fold(line, |line, id| format!("{line} --lost {id}"));
-        let beside = (chance.below(2) == 0).then(|| {
+        let beside = (rng.below(2) == 0).then(|| {
             // A recovery refuses the other verbs. The same command takes over from it.
             if RECOVERIES.contains(&verb) {
                 line.clone()
             } else {
-                another(now, chance)
+                concurrent_command(now, rng)
             }
         });
         Self {
             verb,
             fault,
             now,
-            drift: drifts.then(|| u8::try_from(chance.between(2, now)).unwrap()),
+            drift: drifts.then(|| u8::try_from(rng.between(2, now)).unwrap()),
             lost,
             line,
             beside,
@@ -210,65 +213,65 @@ fn word(of: &impl fmt::Debug) -> String {
 }
 
 /// 1, 3 or 5.
-pub(crate) fn voters(chance: &mut Rng) -> u64 {
-    2 * chance.between(1, 3) - 1
+pub(crate) fn voters(rng: &mut Rng) -> u64 {
+    2 * rng.between(1, 3) - 1
 }
 
 /// The smallest majority of the voters, chosen at random.
-fn majority(voters: u64, chance: &mut Rng) -> Vec<u8> {
+fn majority(voters: u64, rng: &mut Rng) -> Vec<u8> {
     let mut ids: Vec<u8> = (1..=u8::try_from(voters).unwrap()).collect();
-    ids.sort_by_cached_key(|_| chance.below(u64::MAX));
+    ids.sort_by_cached_key(|_| rng.below(u64::MAX));
     ids.truncate(ids.len() / 2 + 1);
     ids
 }
 
 /// The round's main command. `goal` is the target number of voters.
-fn first(verb: Verb, now: u64, goal: u64, chance: &mut Rng) -> String {
+fn first(verb: Verb, now: u64, goal: u64, rng: &mut Rng) -> String {
     match verb {
         Verb::Scale => {
-            let observers = chance.below(2);
+            let observers = rng.below(2);
             format!("scale zk --replicas {goal} --observers {observers}")
         }
         Verb::Update => {
-            let release = chance.between(4, 5);
-            format!("{} --image zookeeper:3.9.{release}", update(chance))
+            let release = rng.between(4, 5);
+            format!("{} --image zookeeper:3.9.{release}", update(rng))
         }
-        Verb::Replace if 1 < now => format!("replace zk --id {}", chance.between(2, now)),
+        Verb::Replace if 1 < now => format!("replace zk --id {}", rng.between(2, now)),
         Verb::TlsOn => ENABLE_TLS.to_owned(),
         Verb::TlsOff => "update zk --tls=off".to_owned(),
-        Verb::Rotate => rotate(chance),
+        Verb::Rotate => rotate(rng),
         Verb::Restore => "restore zk --confirm zk".to_owned(),
         Verb::Repair => "repair zk --quorum --confirm zk".to_owned(),
         Verb::Restart | Verb::Replace => "restart zk".to_owned(),
     }
 }
 
-fn update(chance: &mut Rng) -> String {
-    format!("update zk --memory {}Mi", chance.between(384, 400))
+fn update(rng: &mut Rng) -> String {
+    format!("update zk --memory {}Mi", rng.between(384, 400))
 }
 
-fn rotate(chance: &mut Rng) -> String {
+fn rotate(rng: &mut Rng) -> String {
     let flags = ["", " --ca", " --ca", " --drop-old-ca"];
-    format!("tls rotate zk{}", chance.pick(&flags).unwrap())
+    format!("tls rotate zk{}", rng.pick(&flags).unwrap())
 }
 
 /// A random concurrent command.
-fn another(now: u64, chance: &mut Rng) -> String {
-    let id = chance.between(1, now);
-    match chance.below(7) {
+fn concurrent_command(now: u64, rng: &mut Rng) -> String {
+    let id = rng.between(1, now);
+    match rng.below(7) {
         0 => "restart zk".to_owned(),
         1 => format!("restart zk --id {id}"),
-        2 => update(chance),
+        2 => update(rng),
         3 => format!("replace zk --id {id}"),
-        4 => format!("scale zk --replicas {}", voters(chance)),
-        5 => rotate(chance),
+        4 => format!("scale zk --replicas {}", voters(rng)),
+        5 => rotate(rng),
         _ => "create zk".to_owned(),
     }
 }
 
 fn plans(seed: u64, now: u64) -> Vec<Plan> {
-    let mut chance = Rng::seeded(seed);
-    let plan = |kind| Plan::new(kind, now, &mut chance.fork());
+    let mut rng = Rng::seeded(seed);
+    let plan = |kind| Plan::new(kind, now, &mut rng.fork());
     kinds().take(2000).map(plan).collect()
 }
 
@@ -287,10 +290,10 @@ fn a_seed_plans_the_same_rounds_again() {
 #[test]
 fn every_verb_is_paired_with_every_fault() {
     let all = plans(7, 3);
-    for fault in SCALED {
+    for fault in SCALE_FAULTS {
         assert!(is_planned(&all, Verb::Scale, fault), "{fault:?}");
     }
-    for verb in ROLLED.into_iter().chain(RECOVERIES) {
+    for verb in OTHER_VERBS.into_iter().chain(RECOVERIES) {
         for fault in ANY {
             assert!(is_planned(&all, verb, fault), "{fault:?} while {verb:?}");
         }

@@ -48,11 +48,11 @@ pub(crate) fn znodes(zk: &Ensemble<'_>) -> BTreeSet<String> {
 /// Before the last of them stops, the running voters are a bare majority, so each of them logs every write. The surviving disks
 /// therefore have every acknowledged write, and a repair may lose none.
 #[track_caller]
-pub(crate) fn lose_quorum(zk: &Ensemble<'_>, lost: &[u8], writing: &Writing, chance: &mut Rng) {
+pub(crate) fn lose_quorum(zk: &Ensemble<'_>, lost: &[u8], writing: &Writing, rng: &mut Rng) {
     for &id in lost {
         writing.await_more(20);
         zk.scale(id, 0);
-        if chance.below(2) == 0 {
+        if rng.below(2) == 0 {
             let claim = format!("data-{}", zk.pod(id));
             zk.namespace.kubectl(&["delete", "pvc", &claim]).ok();
         }
@@ -69,7 +69,7 @@ pub(crate) fn lose_quorum(zk: &Ensemble<'_>, lost: &[u8], writing: &Writing, cha
 
 /// Runs the command again until it has succeeded, and checks that the ensemble no longer accepts its old disks.
 #[track_caller]
-pub(crate) fn finish(hands: &CommandRunner<'_>, line: &str, mut runs: Vec<Run>, old_uuid: &str) {
+pub(crate) fn finish(runner: &CommandRunner<'_>, line: &str, mut runs: Vec<Run>, old_uuid: &str) {
     // A repair that was killed after its last step is refused when it runs again.
     let is_done = |run: &Run| run.code == Some(0) || run.stderr.contains("has a quorum");
     let finished = poll_until(RETRYING, || {
@@ -77,11 +77,11 @@ pub(crate) fn finish(hands: &CommandRunner<'_>, line: &str, mut runs: Vec<Run>, 
             let last = runs.last().unwrap().stderr.lines();
             let error = last.filter(|it| it.to_lowercase().starts_with("error"));
             println!("chaos: run again after: {}", error.collect::<String>());
-            runs.push(hands.run(line));
+            runs.push(runner.run(line));
         }
         runs.iter().any(is_done)
     });
     assert!(finished, "the same command does not finish it: {runs:#?}");
-    hands.follow_hints(&runs);
-    assert_ne!(hands.zk.identity(), old_uuid, "{runs:#?}");
+    runner.follow_hints(&runs);
+    assert_ne!(runner.zk.identity(), old_uuid, "{runs:#?}");
 }

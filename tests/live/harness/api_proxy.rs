@@ -24,7 +24,7 @@ use crate::harness::subprocess::terminate;
 use crate::harness::testbed;
 
 /// The proxy's maximum lifetime in seconds: a day.
-const OPEN: &str = "86400";
+const LIFETIME: &str = "86400";
 
 /// Inspects the proxied traffic.
 pub(crate) trait Interceptor: Send + Sync + 'static {
@@ -45,7 +45,7 @@ impl ApiProxy {
     pub(crate) fn open(keeper: Arc<impl Interceptor>) -> Self {
         let mut proxy = testbed::admin("kubectl");
         proxy.args(["proxy", "--port=0"]);
-        let mut proxy = killed_after(OPEN, &proxy);
+        let mut proxy = killed_after(LIFETIME, &proxy);
         let mut proxy = proxy.stderr(Stdio::null()).spawn().unwrap();
         let behind = address(proxy.stdout.take().unwrap());
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();

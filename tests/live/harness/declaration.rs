@@ -74,7 +74,7 @@ const fn contains(words: &[&str], word: &str) -> bool {
 }
 
 pub(crate) fn run(minutes: u32, test: fn()) {
-    failure_log::note_all();
+    failure_log::install_panic_hook();
     MINUTES.set(Some(minutes));
     test();
 }

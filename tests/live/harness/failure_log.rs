@@ -10,10 +10,10 @@ use std::thread;
 const FILE: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/live-failures");
 
 /// How many characters of a long message are kept at each end: the first say where, the last often why.
-const ENDS: usize = 700;
+const KEPT_AT_EACH_END: usize = 700;
 
 /// Installs a panic hook that logs every failure.
-pub(crate) fn note_all() {
+pub(crate) fn install_panic_hook() {
     static ONCE: Once = Once::new();
     ONCE.call_once(|| {
         let usual = panic::take_hook();
@@ -38,8 +38,8 @@ impl Drop for DataCheck {
 
 fn note(why: &str) {
     let mut why: Vec<char> = why.chars().collect();
-    if 2 * ENDS < why.len() {
-        why.splice(ENDS..why.len() - ENDS, ['…']);
+    if 2 * KEPT_AT_EACH_END < why.len() {
+        why.splice(KEPT_AT_EACH_END..why.len() - KEPT_AT_EACH_END, ['…']);
     }
     let (test, why) = (thread::current(), String::from_iter(why));
     let line = format!("{} {why}\n", test.name().unwrap_or("a thread"));

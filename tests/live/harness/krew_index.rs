@@ -15,7 +15,7 @@ use crate::harness::subprocess::run;
 use crate::harness::testbed;
 
 /// The packing timeout in seconds. Packing asks Cargo for the licences of all crates.
-const PACKING: &str = "600";
+const PACK_TIMEOUT: &str = "600";
 
 /// The servers and directories of a local krew setup.
 pub(crate) struct KrewIndex {
@@ -28,30 +28,30 @@ pub(crate) struct KrewIndex {
 impl KrewIndex {
     pub(crate) fn open() -> Self {
         let dir = tempfile::tempdir().unwrap();
-        let mut shop = Self {
+        let mut krew = Self {
             dir,
             archives: free_port(),
             index: free_port(),
             servers: Vec::new(),
         };
-        fs::create_dir_all(shop.path("served")).unwrap();
-        fs::create_dir_all(shop.path("index/plugins")).unwrap();
-        fs::create_dir_all(shop.path("krew")).unwrap();
-        shop.git(&["init", "--quiet", "--initial-branch=main"]);
-        let (archives, index) = (shop.archives, shop.index);
-        let (base, served) = (shop.dir.path().display(), shop.path("served"));
+        fs::create_dir_all(krew.path("served")).unwrap();
+        fs::create_dir_all(krew.path("index/plugins")).unwrap();
+        fs::create_dir_all(krew.path("krew")).unwrap();
+        krew.git(&["init", "--quiet", "--initial-branch=main"]);
+        let (archives, index) = (krew.archives, krew.index);
+        let (base, served) = (krew.dir.path().display(), krew.path("served"));
         let served = served.display();
         let http = format!("-m http.server --bind 127.0.0.1 --directory {served} {archives}");
         let git = format!(
             "--listen=127.0.0.1 --port={index} --base-path={base} --export-all --reuseaddr"
         );
-        shop.serve(Path::new("python3"), &http, archives);
+        krew.serve(Path::new("python3"), &http, archives);
         // Run it directly, as the child of `git daemon` would outlive its parent.
         let exec_path = Command::new("git").arg("--exec-path").output().unwrap();
         let exec_path = String::from_utf8(exec_path.stdout).unwrap();
         let daemon = Path::new(exec_path.trim()).join("git-daemon");
-        shop.serve(&daemon, &git, index);
-        shop
+        krew.serve(&daemon, &git, index);
+        krew
     }
 
     pub(crate) fn path(&self, name: &str) -> PathBuf {
@@ -88,7 +88,10 @@ impl KrewIndex {
 
     /// Packs the plugin as this version, with a local download URL. Returns the archive's path.
     pub(crate) fn pack(&self, version: &str, out: &str) -> PathBuf {
-        let mut pack = command_within(PACKING, concat!(env!("CARGO_MANIFEST_DIR"), "/hack/krew"));
+        let mut pack = command_within(
+            PACK_TIMEOUT,
+            concat!(env!("CARGO_MANIFEST_DIR"), "/hack/krew"),
+        );
         for name in ["PATH", "HOME", "CARGO_HOME", "RUSTUP_HOME"] {
             if let Some(value) = std::env::var_os(name) {
                 pack.env(name, value);

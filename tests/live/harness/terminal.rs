@@ -10,7 +10,7 @@ use crate::harness::subprocess::run;
 use crate::harness::testbed;
 
 /// The wait before TAB is pressed again: several times the plugin's completion timeout.
-const OFFERED: Duration = Duration::from_secs(6);
+const COMPLETION_WAIT: Duration = Duration::from_secs(6);
 
 /// A shell, started without the user's configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,7 +106,7 @@ impl Terminal {
     pub(crate) fn completes(&self, text: &str) {
         for _ in 0..10 {
             self.presses("Tab");
-            if poll_until(OFFERED, || self.screen().contains(text)) {
+            if poll_until(COMPLETION_WAIT, || self.screen().contains(text)) {
                 return;
             }
         }

@@ -17,13 +17,13 @@ use std::time::Instant;
 use crate::harness::declaration;
 
 /// The maximum number of concurrent ensembles, reached when all are mostly idle.
-const AT_ONCE: usize = 7;
+const MAX_CONCURRENT: usize = 7;
 
 /// The number that start regardless of load.
-const ALWAYS: usize = 3;
+const MIN_CONCURRENT: usize = 3;
 
 /// The same for the tests of one minute, which mostly have one server or none.
-const ALWAYS_SHORT: usize = 4;
+const MIN_CONCURRENT_SHORT: usize = 4;
 
 /// The idle CPU share required to start another test. Each ensemble uses CPU throughout for probes,
 /// writers and polling, so on a busy machine one more delays them all.
@@ -31,11 +31,11 @@ const IDLE: f64 = 0.03;
 
 /// The sampling interval, and the weight of the latest sample. Smoothing keeps a brief pause from
 /// admitting a test.
-const OFTEN: Duration = Duration::from_secs(2);
+const SAMPLE_INTERVAL: Duration = Duration::from_secs(2);
 const WEIGHT: f64 = 0.2;
 
 /// The log, with a line per test: seconds of running, seconds of waiting, server starts and name.
-const TIMES: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/live-times");
+const TIMING_LOG: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/live-times");
 
 static STATE: Mutex<State> = Mutex::new(State {
     running: 0,
@@ -71,7 +71,7 @@ pub(crate) fn acquire() -> TestSlot {
     // Give the other tests time to queue, so that the longest start first.
     WATCHED.call_once(|| {
         thread::spawn(watch);
-        thread::sleep(OFTEN / 2);
+        thread::sleep(SAMPLE_INTERVAL / 2);
     });
     let mut state = lock();
     while state.is_full(minutes) || state.waiting.iter().any(|other| minutes < *other) {
@@ -94,7 +94,7 @@ pub(crate) fn acquire_exclusive() -> TestSlot {
     while 0 < state.running + state.waiting.len() {
         state = CHANGED.wait(state).unwrap();
     }
-    state.begin(AT_ONCE, came)
+    state.begin(MAX_CONCURRENT, came)
 }
 
 /// Samples the idle CPU share forever.
@@ -107,7 +107,7 @@ fn watch() {
     };
     loop {
         let before = ticks();
-        thread::sleep(OFTEN);
+        thread::sleep(SAMPLE_INTERVAL);
         let (idle, all) = ticks();
         let mut state = lock();
         state.idle += WEIGHT * ((idle - before.0) / (all - before.1).max(1.0) - state.idle);
@@ -127,8 +127,12 @@ fn lock() -> MutexGuard<'static, State> {
 impl State {
     /// Whether a test of this duration has to wait.
     fn is_full(&self, minutes: u32) -> bool {
-        let always = if 1 < minutes { ALWAYS } else { ALWAYS_SHORT };
-        AT_ONCE <= self.running || always <= self.running && self.idle < IDLE
+        let always = if 1 < minutes {
+            MIN_CONCURRENT
+        } else {
+            MIN_CONCURRENT_SHORT
+        };
+        MAX_CONCURRENT <= self.running || always <= self.running && self.idle < IDLE
     }
 
     fn begin(&mut self, size: usize, came: Instant) -> TestSlot {
@@ -153,7 +157,10 @@ impl TestSlot {
         let starts = self.server_starts.load(Ordering::Relaxed);
         println!("started {starts} servers and ran {ran} s, after waiting {waited} s");
         let line = format!("{ran:7} {waited:7} {starts:7}  {}\n", self.test);
-        let times = OpenOptions::new().create(true).append(true).open(TIMES);
+        let times = OpenOptions::new()
+            .create(true)
+            .append(true)
+            .open(TIMING_LOG);
         times.and_then(|mut it| it.write_all(line.as_bytes())).ok();
     }
 }

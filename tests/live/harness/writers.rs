@@ -19,7 +19,7 @@ use crate::harness::subprocess::await_until;
 const PACE: [&str; 2] = ["--pause", "100"];
 
 /// The number of further acknowledgements that show progress.
-const GONE_ON: usize = 10;
+const PROGRESS_WRITES: usize = 10;
 
 /// Both writers.
 pub(crate) struct Writers<'a> {
@@ -151,7 +151,7 @@ impl Writers<'_> {
     #[track_caller]
     pub(crate) fn await_more(&self) {
         for (_, writing) in &self.both {
-            writing.await_more(GONE_ON);
+            writing.await_more(PROGRESS_WRITES);
         }
     }
 

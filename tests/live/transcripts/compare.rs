@@ -10,7 +10,7 @@ const SHARED_NODE: &str = ", but not the loss of node ";
 
 /// Normalizes lines for comparison. Drops progress lines and co-location findings without leaving
 /// gaps.
-fn steady<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
+fn stable_lines<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
     let lines = lines.map(|line| {
         line.split_once(SHARED_NODE)
             .map_or(line, |it| it.0)
@@ -22,7 +22,7 @@ fn steady<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
         follows_finding = is_together(line);
         !is_progress(line) && !is_together(line) && !is_its_fix
     });
-    let lines = in_any_turn(lines);
+    let lines = normalize_restart_order(lines);
     let mut lines: Vec<String> = lines.iter().map(|line| masked(line)).collect();
     lines.dedup_by(|line, before| line.is_empty() && before.is_empty());
     let end = lines.iter().rposition(|line| !line.is_empty());
@@ -46,46 +46,47 @@ fn is_progress(line: &str) -> bool {
 
 /// Sorts consecutive restarts by ID, as their order depends on the leader. That the leader is last
 /// is still checked. A page may have `…` between two of them.
-fn in_any_turn<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
-    let (mut steady, mut turns) = (Vec::new(), Vec::new());
+fn normalize_restart_order<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
+    let (mut stable_lines, mut restarts) = (Vec::new(), Vec::new());
     let mut lines = lines.peekable();
     while let Some(line) = lines.next() {
-        let goes_on = lines.peek().is_some_and(|next| is_turn(next));
+        let goes_on = lines.peek().is_some_and(|next| is_restart(next));
         match line {
-            _ if is_turn(line) => turns.push(line),
-            "…" if goes_on && !turns.is_empty() => {}
+            _ if is_restart(line) => restarts.push(line),
+            "…" if goes_on && !restarts.is_empty() => {}
             _ => {
-                steady.extend(by_id(&mut turns));
-                steady.push(line.to_owned());
+                stable_lines.extend(by_id(&mut restarts));
+                stable_lines.push(line.to_owned());
             }
         }
     }
-    steady.extend(by_id(&mut turns));
-    steady
+    stable_lines.extend(by_id(&mut restarts));
+    stable_lines
 }
 
 /// Splits off a prefix such as `(2 of 5) `.
-fn placed(line: &str) -> (&str, &str) {
+fn split_step_number(line: &str) -> (&str, &str) {
     let end = line.find(") ").filter(|_| line.starts_with('('));
     line.split_at(end.map_or(0, |end| end + 2))
 }
 
 /// Whether the line restarts a serving server: `restart server 3`.
-fn is_turn(line: &str) -> bool {
-    let server = placed(line).1.strip_prefix("restart server ");
+fn is_restart(line: &str) -> bool {
+    let server = split_step_number(line).1.strip_prefix("restart server ");
     let id = server.map(|rest| rest.strip_suffix(LEADER).unwrap_or(rest));
     id.is_some_and(|id| id.parse::<u8>().is_ok())
 }
 
-fn by_id(turns: &mut Vec<&str>) -> Vec<String> {
-    let (places, mut turns): (Vec<&str>, Vec<&str>) = turns.drain(..).map(placed).unzip();
-    let leader_last = turns.last().and_then(|last| last.strip_suffix(LEADER));
-    if let (Some(last), Some(bare)) = (turns.last_mut(), leader_last) {
+fn by_id(restarts: &mut Vec<&str>) -> Vec<String> {
+    let (places, mut restarts): (Vec<&str>, Vec<&str>) =
+        restarts.drain(..).map(split_step_number).unzip();
+    let leader_last = restarts.last().and_then(|last| last.strip_suffix(LEADER));
+    if let (Some(last), Some(bare)) = (restarts.last_mut(), leader_last) {
         *last = bare;
     }
-    turns.sort_unstable();
-    let several = 1 < turns.len();
-    let places = places.iter().zip(turns);
+    restarts.sort_unstable();
+    let several = 1 < restarts.len();
+    let places = places.iter().zip(restarts);
     let mut lines: Vec<String> = places
         .map(|(place, turn)| format!("{place}{turn}"))
         .collect();
@@ -130,15 +131,15 @@ fn masked_word(word: &str, before: &str, after: &str) -> String {
         _ if is_number && before.contains('/') => "N".to_owned(),
         _ if is_number && before == "zxid," => "ZXID".to_owned(),
         // A probe is a client for a moment.
-        _ if is_number && is_time(after) => "CLIENTS".to_owned(),
+        _ if is_number && is_duration(after) => "CLIENTS".to_owned(),
         _ if is_number && counted.contains(&before) => "N".to_owned(),
         // The data size includes the member list, whose addresses vary in length.
         _ if is_number && after.split('.').count() == 3 => "BYTES".to_owned(),
         _ if is_number && (before.starts_with("0x") || before == "epoch") => "EPOCH".to_owned(),
         _ if is_size(bare) => "SIZE".to_owned(),
         // The disk usage, which follows the uptime.
-        _ if is_number && is_time(before) && after.ends_with("Gi") => "SIZE".to_owned(),
-        _ if is_time(bare) || is_moment(word) => "TIME".to_owned(),
+        _ if is_number && is_duration(before) && after.ends_with("Gi") => "SIZE".to_owned(),
+        _ if is_duration(bare) || is_timestamp(word) => "TIME".to_owned(),
         _ if bare.starts_with("0x") || hash => "HEX".to_owned(),
         _ if is_node(bare) || is_node(bare.trim_end_matches("):")) => "NODE".to_owned(),
         _ if is_address(bare) => "ADDRESS".to_owned(),
@@ -152,7 +153,7 @@ fn is_leader(before: &str) -> bool {
 }
 
 /// `14s`, `0.0ms`, `3d1h`, `0/0.0/0`.
-fn is_time(word: &str) -> bool {
+fn is_duration(word: &str) -> bool {
     let units = word.trim_start_matches(|c: char| c.is_ascii_digit() || "./smhd".contains(c));
     units.is_empty()
         && word.starts_with(|c: char| c.is_ascii_digit())
@@ -161,7 +162,7 @@ fn is_time(word: &str) -> bool {
 }
 
 /// `2026-12-18`, `21:13:04`, or `21:13:04,123` as ZooKeeper logs it.
-fn is_moment(word: &str) -> bool {
+fn is_timestamp(word: &str) -> bool {
     let numbers = |by: [char; 2]| {
         word.split(by)
             .filter(|it| it.parse::<u16>().is_ok())
@@ -189,8 +190,8 @@ fn is_address(word: &str) -> bool {
 
 /// Whether the output matches the page. `…` matches any lines or, after a word, the rest of a line.
 pub(crate) fn is_same(shown: &[String], said: &str) -> bool {
-    let shown = steady(shown.iter().map(String::as_str));
-    fits(&shown, &steady(said.lines()))
+    let shown = stable_lines(shown.iter().map(String::as_str));
+    fits(&shown, &stable_lines(said.lines()))
 }
 
 fn fits(shown: &[String], said: &[String]) -> bool {
