@@ -158,6 +158,12 @@ fn require_unreserved(ensemble: &Ensemble, home: &str, record: &ClientRecord) ->
 
 /// Only an earlier certificate of the same user may be replaced.
 fn check_directory(directory: &Path, user: &str, files: [(&str, &str); 4]) -> Result<(), Error> {
+    if let Some(format @ ("json" | "yaml" | "wide")) = directory.to_str() {
+        let text = format!("-o names a directory here, and {format} is a format");
+        return Err(Error::new(Kind::Usage, text)
+            .hint("to print the Secret with its private key, use --print-secret instead")
+            .hint(format!("for a directory of that name: -o ./{format}")));
+    }
     output_path_checks::check_local(directory)?;
     let earlier =
         Certificate::all_from_pem(&std::fs::read(directory.join(CHAIN_KEY)).unwrap_or_default());
