@@ -137,9 +137,14 @@ pub(super) async fn update_users(
             RollingFlags::with_timeout(change.timeout),
         )
     };
-    Box::pin(update::run(context, &options, &account.seen, &desired))
-        .await
-        .map(drop)
+    Box::pin(update::run_without_output(
+        context,
+        &options,
+        &account.seen,
+        &desired,
+    ))
+    .await
+    .map(drop)
 }
 
 pub(super) async fn restart_refusing(

@@ -201,13 +201,14 @@ async fn a_znode_that_is_created_during_a_revocation_is_revoked_too() {
 
 #[tokio::test(start_paused = true)]
 async fn create_says_whether_it_created_the_user() {
-    let world = created("").await;
+    let world = created("--sasl").await;
     put_secret(
         &world,
         "zk-user-app",
         &[("username", "app"), ("password", "secret")],
     );
-    says(&world, "user create zk web", "user web created").await;
+    let outcome = says(&world, "user create zk web", "user web created").await;
+    assert_eq!(outcome.succeeded().stdout, "");
     says(&world, "user create zk app", "user app created").await;
     says(&world, "user create zk app", "user app exists already").await;
 }
