@@ -247,7 +247,7 @@ async fn an_update_that_broke_the_only_server_can_be_undone() {
             .store(|it| it.controllers.set_outcome("zk-server-1", fate));
     };
     decide(PodOutcome::Ended(1, "Unrecognized option"));
-    let line = format!("update zk {TTL_ON} --jvm-flags=-Xwrong --timeout 20s");
+    let line = format!("update zk {TTL_ON} --jvm-flags=-Xwrong --timeout 20s -v 1");
     let broken = world.zk(&line).await;
     assert!(broken.stderr.contains("server 1: crashed"), "{broken}");
     decide(PodOutcome::Runs);

@@ -32,6 +32,7 @@ async fn the_limit_is_raised_and_no_disk_is_given_up() {
     (2 of 5) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3
     (3 of 5) restart server 2
     server 2: crashed: its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 3000090
+    waiting: server 2: its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 3000090
     error: cannot update ensemble zk: server 2: its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 3000090
     hint: kubectl zk update zk --jvm-flags=-Djute.maxbuffer=8388608 -n default
     hint: kubectl zk status zk -n default

@@ -254,6 +254,7 @@ async fn it_does_not_come_back() {
       delete the disk and the pod of server 2
     delete the disk and the pod of server 2
     server 2: preparing: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
+    waiting: server 2: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
     error: cannot replace server 2 of ensemble zk: server 2: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
     hint: kubectl describe pod zk-server-2-0 -n default
     hint: kubectl zk status zk -n default

@@ -213,6 +213,7 @@ async fn the_first_does_not_come_back() {
     (1 of 4) mark servers 1, 2 and 3 for a restart
     (2 of 4) restart server 2
     server 2: crashed: it refuses to start: this disk belongs to another ensemble
+    waiting: server 2: it refuses to start: this disk belongs to another ensemble
     error: cannot restart ensemble zk: server 2: it refuses to start: this disk belongs to another ensemble
     hint: kubectl logs zk-server-2-0 -n default
     hint: kubectl zk status zk -n default

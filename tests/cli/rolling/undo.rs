@@ -32,6 +32,7 @@ async fn an_image_that_cannot_be_pulled() {
     (2 of 5) apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 3 statefulsets
     (3 of 5) restart server 2
     server 2: preparing: image zookeeper:3.9.55 cannot be pulled: it is not found
+    waiting: server 2: image zookeeper:3.9.55 cannot be pulled: it is not found
     error: cannot update ensemble zk: server 2: image zookeeper:3.9.55 cannot be pulled: it is not found
     hint: kubectl describe pod zk-server-2-0 -n default
     hint: kubectl zk status zk -n default
