@@ -117,6 +117,7 @@ async fn logins_and_checks_find_the_secret() {
         let line = format!("{line} --days 1");
         world.zk(&line).await.succeeded();
         world.zk("znode ls zk / --login app").await.succeeded();
+        put_secret(&world, "zk-user-app", &[("password", "secret")]);
         let verify = "connection-string zk --for java --login app --verify";
         says(
             &world,
