@@ -30,27 +30,26 @@ async fn ensemble_of(context: &Context<'_>, kind: &str, name: &str) -> Result<En
                     == Some(ObjectRef::new("statefulset", name))
         }
     };
-    let owner = |all: Vec<Observed>| {
+    let owner = |all: &[Observed]| {
         // A third-party ensemble has the name of its StatefulSet, also when that has no pods.
-        all.into_iter()
+        all.iter()
             .find(|it| {
                 it.members.values().any(is_named)
                     || kind != "pod" && it.is_third_party() && it.name.as_str() == name
             })
-            .map(|it| it.name)
+            .map(|it| it.name.clone())
     };
     let scope = Scope {
         namespace: Some(cluster.namespace.clone()),
         ..Scope::default()
     };
-    if let Some(ensemble) =
-        owner(Box::pin(cluster.observe_all(&scope, ProbeOptions::nobody())).await?)
-    {
+    let labelled = Box::pin(cluster.observe_all(&scope, ProbeOptions::nobody())).await?;
+    if let Some(ensemble) = owner(&labelled) {
         return Ok(ensemble);
     }
     let third_party =
         Box::pin(cluster.observe_all_third_party(&scope, ProbeOptions::nobody())).await?;
-    owner(third_party).ok_or_else(|| {
+    let ensemble = owner(&third_party).ok_or_else(|| {
         Error::new(
             Kind::NotFound,
             format!(
@@ -59,5 +58,20 @@ async fn ensemble_of(context: &Context<'_>, kind: &str, name: &str) -> Result<En
             ),
         )
         .hint(context.in_namespace("kubectl zk status"))
-    })
+    })?;
+    if labelled.iter().any(|it| hides(it, &ensemble)) {
+        let text = format!(
+            "{kind}/{name} belongs to the third-party ensemble {ensemble}, but another ensemble has the same name, and the command would act on that one"
+        );
+        let status = context.in_namespace(&format!("kubectl zk status {ensemble}"));
+        return Err(Error::new(Kind::Refused, text).hint(format!("to see the other: {status}")));
+    }
+    Ok(ensemble)
+}
+
+/// Whether a lookup of the third-party ensemble's name would find this one, which has other data.
+fn hides(labelled: &Observed, third_party: &EnsembleName) -> bool {
+    let change = labelled.change.as_ref();
+    let source = change.and_then(|it| it.aim.adopted_source());
+    labelled.name == *third_party && source != Some(third_party.as_str())
 }

@@ -1,4 +1,4 @@
-//! `pod/NAME` and `statefulset/NAME` stand for their ensemble in the verbs that only read.
+//! `pod/NAME` and `statefulset/NAME` stand for their ensemble in the verbs that do not change its servers.
 
 use kubectl_zk::error::Exit;
 use serde_json::json;
@@ -93,6 +93,20 @@ async fn other_objects_are_not_found() {
             "{outcome}"
         );
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_pod_never_stands_for_another_ensemble_of_the_same_name() {
+    let world = World::with_zk().await;
+    make(&world, "zk");
+    for line in ["znode create pod/zk-0 /new", "status sts/zk"] {
+        let outcome = world.zk(line).await;
+        assert!(
+            outcome.failed().stderr.contains("has the same name"),
+            "{outcome}"
+        );
+    }
+    world.zk("status pod/zk-server-1-0").await.succeeded();
 }
 
 /// `delete pod/NAME` must never delete the pod's whole ensemble.
