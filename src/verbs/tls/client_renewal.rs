@@ -7,6 +7,7 @@ use k8s_openapi::api::core::v1::Secret;
 use crate::engine::Context;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Ensemble;
+use crate::ensemble::certificate::client_record::ClientRecord;
 use crate::ensemble::certificate::client_secret::ClientSecret;
 use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::error::Error;
@@ -24,6 +25,8 @@ pub(super) struct ClientRenewal<'a> {
     due: Vec<ClientSecret>,
     /// Those in other namespaces, which only `tls client` writes.
     exported: Vec<ClientSecret>,
+    /// Those in other namespaces that could not be read.
+    unread: Vec<ClientRecord>,
     objects: BTreeMap<String, Secret>,
 }
 
@@ -48,6 +51,10 @@ impl<'a> ClientRenewal<'a> {
                 "not every client Secret is examined and renewed: {why}"
             ));
         }
+        let records = registered.into_iter().flat_map(|it| it.custom);
+        let unread = records
+            .filter(|it| it.namespace.is_some() && clients.unread.contains(&it.to_string()))
+            .collect();
         let mut due = clients.found;
         if rotation == Rotation::DropOldCa {
             due.retain(|it| after.client_problem(it, cluster.api_time()).is_some());
@@ -80,6 +87,7 @@ impl<'a> ClientRenewal<'a> {
             ensemble,
             due,
             exported,
+            unread,
             objects,
         })
     }
@@ -97,8 +105,20 @@ impl<'a> ClientRenewal<'a> {
         })
     }
 
-    /// Fails if a Secret in another namespace needs the old CA. Not even a restart would help its clients.
+    /// Fails if a Secret in another namespace may need the old CA. Not even a restart would help
+    /// its clients.
     pub(super) fn require_exported_renewed(&self) -> Result<(), Error> {
+        if let Some(secret) = self.unread.first() {
+            let text =
+                format!("Secret {secret} could not be read, and may still need the old client CA");
+            let identity = self.ensemble.name.identity();
+            return Err(Error::new(Kind::Refused, text)
+                .hint("run the same command as a user who may read that Secret")
+                .hint(self.context.in_namespace(&format!(
+                    "if it is no longer used, remove {} from the annotations: kubectl edit secret {identity}",
+                    secret.entry()
+                ))));
+        }
         if self.exported.is_empty() {
             return Ok(());
         }

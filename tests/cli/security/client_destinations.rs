@@ -245,3 +245,22 @@ async fn a_missing_right_in_the_other_namespace_is_named() {
             .succeeded();
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_unreadable_secret_in_another_namespace_keeps_the_old_ca() {
+    let (world, drop_ca) = (created("--tls").await, "tls rotate zk --drop-old-ca --yes");
+    world.zk(EXPORTED).await.succeeded();
+    let read = Trigger::Always("get secrets/zk-tls-app");
+    world.api.fault(read, ApiFault::Forbidden);
+    world.zk("tls rotate zk --ca").await.succeeded();
+    let before = value(&world, "zk-client-tls", "ca.crt");
+    says(&world, drop_ca, "as a user who may read")
+        .await
+        .failed();
+    assert_eq!(value(&world, "zk-client-tls", "ca.crt"), before);
+    world.api.reset();
+    for line in [EXPORTED, drop_ca] {
+        world.zk(line).await.succeeded();
+    }
+    assert_ne!(value(&world, "zk-client-tls", "ca.crt"), before);
+}
