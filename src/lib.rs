@@ -8,7 +8,7 @@
 //! |---|---|
 //! | [`cli`] | Parses the command line, and prints help and completions. |
 //! | [`verbs`] | The flags and output of each verb. No verb uses another. |
-//! | `workflow` | The procedures that verbs share: creating, updating, securing, restoring and adopting an ensemble. |
+//! | `workflow` | The procedures that verbs share: creating, updating, securing, restoring and adopting an ensemble, and changing its znodes. |
 //! | [`backup`] | Captures an ensemble's data, writes the archive, and reads data in any form. |
 //! | [`engine`] | Finds the ensemble, holds the change lease, drives a planner and waits for a quorum. |
 //! | [`flags`] | The flags that several verbs share. |
