@@ -58,7 +58,7 @@ pub(crate) fn offered(kubectl: &Path, dir: &Path, line: &str) -> String {
 const SITUATIONS: &[(&str, &str)] = &[
     (
         "",
-        "create status check exec znode logs top monitoring report backup scale restart update diff replace repair restore clone adopt tls user delete connection-string rbac version completion options :4",
+        "create apply status check exec znode logs top monitoring report export backup scale restart update diff replace repair restore clone adopt tls user delete connection-string rbac version completion options :4",
     ),
     ("s", "status scale :4"),
     ("sta", "status :4"),
