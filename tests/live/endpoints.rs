@@ -18,10 +18,6 @@ use crate::harness::testbed;
 
 const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/live/connect.py");
 
-/// A starting server listens before it accepts. On a busy machine, the client would meanwhile fill
-/// the default queue of 50 connections, and the kernel would drop the next ones.
-pub(crate) const LONG_BACKLOG: &str = "--config=clientPortListenBacklog=2048";
-
 /// A client that keeps opening connections. It ends when it is dropped, as that closes its standard input.
 pub(crate) struct Connections {
     network: &'static str,
@@ -78,7 +74,7 @@ impl Connections {
 #[live_test(tier = soak, area = rolling, minutes = 6)]
 fn ten_restarts_and_every_other_way_to_stop_a_server() {
     let namespace = Namespace::new("endpoints");
-    let zk = namespace.create("zk", &[LONG_BACKLOG]);
+    let zk = namespace.create("zk", &[]);
     let during = |what: &str, services: &[&str], change: &dyn Fn()| {
         let clients = ["lagging", "in"].map(|network| zk.start_connecting(network, services));
         change();

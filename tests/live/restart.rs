@@ -1,6 +1,5 @@
 //! `restart` under writers: all servers, one server, a server that is down, and refusals.
 
-use crate::endpoints::LONG_BACKLOG;
 use crate::harness::ensemble::Ensemble;
 use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::await_until;
@@ -8,7 +7,7 @@ use crate::harness::subprocess::await_until;
 #[live_test(tier = full, area = rolling, minutes = 5)]
 fn restarts_all_servers_one_server_and_a_frozen_server() {
     let namespace = Namespace::new("restart");
-    let zk = namespace.create("zk", &["--observers", "1", LONG_BACKLOG]);
+    let zk = namespace.create("zk", &["--observers", "1"]);
     let writers = zk.start_writers(1..=3);
     let connections = zk.start_connecting("lagging", &["client", "peer-1", "peer-2", "peer-3"]);
     the_budget_is_honoured(&zk);

@@ -10,10 +10,6 @@ use crate::harness::subprocess::killed_after;
 use crate::harness::subprocess::run;
 use crate::harness::user::User;
 
-/// Seconds until a run that must finish is killed. One run may restart three servers three times
-/// each, and then add two.
-const DEADLINE: u64 = 1800;
-
 const USERS: &str = "users: [{name: app, paths: [/app]}, {name: solr, paths: [/solr]}]";
 
 struct ManagedFile<'a> {
@@ -54,7 +50,7 @@ impl<'a> ManagedFile<'a> {
     }
 
     fn run(&self, line: &str) -> Run {
-        self.run_for(DEADLINE, line)
+        self.run_for(900, line)
     }
 
     /// Kills ever longer runs, lets the last one finish, and returns the number of kills.
@@ -64,7 +60,7 @@ impl<'a> ManagedFile<'a> {
             let seconds = if kills < 12 {
                 random.between(1, 3 + 4 * kills)
             } else {
-                DEADLINE
+                900
             };
             let ran = self.run_for(seconds, "apply --yes");
             if kills == 12 || !matches!(ran.code, None | Some(137)) {
