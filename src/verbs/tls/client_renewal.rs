@@ -113,7 +113,7 @@ impl<'a> ClientRenewal<'a> {
                 format!("Secret {secret} could not be read, and may still need the old client CA");
             let identity = self.ensemble.name.identity();
             return Err(Error::new(Kind::Refused, text)
-                .hint("run the same command as a user who may read that Secret")
+                .hint("run the same command again, if necessary as a user who may read that Secret")
                 .hint(self.context.in_namespace(&format!(
                     "if it is no longer used, remove {} from the annotations: kubectl edit secret {identity}",
                     secret.entry()
