@@ -40,7 +40,8 @@ part_scale_leader() {
     row s down 'Write stall when `scale` removes the leader'
 }
 
-# Scales as Helm charts do, with a new list of servers and a rolling restart.
+# Scales as Helm charts do, with a new list of servers and a rolling restart. The two new servers and the first restarted
+# one are a majority of the new list, while the other two are a majority of the old list. Writes can therefore be lost.
 scale_plain() { plain_manifest 5 | kube apply --filename - && kube rollout status statefulset/zk --timeout 3m; }
 
 part_scale_plain() {
