@@ -25,6 +25,7 @@ from rust_syntax import Json
 HERE = Path(__file__).resolve().parent
 # The arguments of `rbac` that the documentation recommends, besides the single verbs.
 COMBINED_ROLES = [
+    "apply.diff",
     "backup.diff",
     "tls.status",
     "znode.anonymous",
