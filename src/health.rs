@@ -6,8 +6,10 @@
 
 pub(crate) mod alerts;
 pub mod checks;
+pub(crate) mod declaration;
 pub(crate) mod failure_domains;
 pub mod finding;
+pub(crate) mod impact;
 mod max_buffer;
 pub(crate) mod mean_latency;
 mod resource_limits;

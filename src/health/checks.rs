@@ -14,7 +14,7 @@ mod identity;
 pub(crate) mod load;
 mod manual_ensemble;
 pub(super) mod membership;
-pub(crate) mod passed_rule_values;
+mod passed_rule_values;
 mod peer_discovery;
 mod pending_changes;
 pub(crate) mod quotas;
@@ -36,197 +36,219 @@ pub(super) mod volumes;
 pub(super) mod znodes;
 pub(super) mod zones_network_and_probes;
 
+use crate::ensemble::Observed;
+use crate::health::declaration::Cause::Outside;
+use crate::health::declaration::Cause::Planned;
+use crate::health::declaration::Check;
+use crate::health::declaration::Copies::Any;
+use crate::health::declaration::Copies::Keep;
+use crate::health::declaration::Restart::Checked;
+use crate::health::declaration::Restart::Harmless;
+use crate::health::declaration::check;
 use crate::health::rule::Group;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 
-/// Every rule. Findings of the same severity are listed in this order, and so are the sections of `docs/findings.md`.
-pub const GROUPS: &[Group] = &[
-    Group {
-        title: "Members",
-        is_of_status: true,
-        is_of_hand_made: false,
-        rules: &[
-            membership::TWO_LEADERS,
-            crate::health::checks::stalled_leader::LEADER_STALLED,
-            membership::CONFIG_DIFFERS,
-            membership::NOT_A_MEMBER,
-            membership::MEMBER_WITHOUT_POD,
-            third_party::member_list::MEMBER_ELSEWHERE,
-            membership::NO_ADDRESS,
-            membership::SIZE,
-            scaling_and_stale_addresses::UNFINISHED_SCALE,
-            scaling_and_stale_addresses::ADDRESS_DIFFERS,
-        ],
-    },
-    Group {
-        title: "Servers",
-        is_of_status: true,
-        is_of_hand_made: false,
-        rules: &[
-            servers::SERVER_DOWN,
-            servers::NOT_READY,
-            third_party::NO_SERVICE,
-            third_party::member_list::NEEDS_SASL,
-            third_party::member_list::GUESSED_MEMBERS,
-            servers::READ_ONLY,
-            servers::BEHIND,
-            servers::UNSYNCED,
-            diverged_data::DIVERGED_DATA,
-            servers::DIGEST_MISMATCH,
-            servers::STANDALONE,
-            servers::RESTARTED,
-            servers::EVICTED,
-            rejected_secrets::REJECTED_SECRET,
-            servers::MIXED_VERSIONS,
-            manual_ensemble::MEMBERS_UNKNOWN,
-            manual_ensemble::SYNC_UNKNOWN,
-        ],
-    },
-    Group {
-        title: "Disks and changes",
-        is_of_status: true,
-        is_of_hand_made: false,
-        rules: &[
-            pending_changes::DISK_GOING,
-            volumes::LOST_DISKS,
-            volumes::UNMARKED_DISK,
-            pending_changes::CHANGE_UNDER_WAY,
-            pending_changes::CHANGE_LEFT,
-            adoption::ADOPTION,
-            adoption::INHERITED_NAMES,
-            pending_changes::NO_INTENT,
-            required_objects::BAD_INTENT,
-            required_objects::CLIENT_SERVICE,
-            required_objects::SERVER_SERVICE,
-            required_objects::NO_STATEFUL_SET,
-            required_objects::NO_CONFIG,
-            drift::config::OTHER_CONFIG,
-            identity::NO_IDENTITY,
-            identity::OTHER_IDENTITY,
-            identity::NEW_IDENTITY,
-            peer_discovery::STALE_ADDRESSES,
-            drift::image::IMAGE_DIFFERS,
-            drift::FOREIGN_FIELD,
-            drift::removed_fields::REMOVED_FIELD,
-            drift::RELABELLED,
-        ],
-    },
-    Group {
-        title: "Kubernetes",
-        is_of_status: true,
-        is_of_hand_made: false,
-        rules: &[
-            rollout_and_placement::UNSEALED,
-            rollout_and_placement::UNMADE,
-            rollout_and_placement::SCALED,
-            rollout_and_placement::UNFINISHED_UPDATE,
-            rollout_and_placement::OLD_TEMPLATE,
-            peer_discovery::SERVICE_LINKS,
-            rollout_and_placement::CO_LOCATED,
-            retained_disks::KEPT_DISKS,
-            disruption_budget::NO_BUDGET,
-            disruption_budget::LOW_BUDGET,
-            disruption_budget::HIGH_BUDGET,
-            zones_network_and_probes::BLOCKED_CLIENTS,
-            backups::LATE_BACKUP,
-            backups::BACKUP_ACCESS,
-            drift::STRANGER,
-            rollout_and_placement::RIGHTS,
-        ],
-    },
-    security::GROUP,
-    Group {
-        title: "Made by hand",
-        is_of_status: true,
-        is_of_hand_made: true,
-        rules: &[
-            manual_ensemble::SHARED_SERVICE,
-            manual_ensemble::NO_ELECTION_PORT,
-            manual_ensemble::BY_HAND,
-        ],
-    },
-    Group {
-        title: "Capacity and settings",
-        is_of_status: false,
-        is_of_hand_made: false,
-        rules: &[
-            saturation::FILLING_DISK,
-            volumes::FILLING_VOLUME,
-            disk_forecast::DISK_PEAK,
-            saturation::OPEN_FILES,
-            saturation::WAITING_REQUESTS,
-            saturation::SLOW_WRITES,
-            saturation::RECENT_ELECTION,
-            admin_server::CROWDED_ADDRESS,
-            admin_server::DIFFERENT_DIGESTS,
-            admin_server::CLOCK_SKEW,
-            znodes::LARGE_ZNODE,
-            quotas::FILLING_QUOTA,
-            znodes::OPEN_ZNODES,
-            settings::KNOWN_DEFECTS,
-            settings::LOOSE_IMAGE,
-            settings::NO_PURGE,
-            settings::OPEN_ADMIN,
-            settings::UNWISE_SETTINGS,
-            defaults::NO_CPU_REQUEST,
-            defaults::OLD_DEFAULTS,
-            volumes::DATA_IN_PODS,
-        ],
-    },
-    Group {
-        title: "Load and surroundings",
-        is_of_status: false,
-        is_of_hand_made: false,
-        rules: &[
-            heap::HEAP_OVER_LIMIT,
-            load::FILLING_HEAP,
-            heap::GROWING_METRICS,
-            load::SLOW_DISK,
-            load::OLD_SNAPSHOT,
-            load::LARGE_SESSION,
-            load::SILENT_SESSION,
-            zones_network_and_probes::ONE_ZONE,
-            zones_network_and_probes::BLOCKED_PEERS,
-            zones_network_and_probes::OPEN_QUORUM_PORTS,
-            zones_network_and_probes::POLICY_MODE,
-            zones_network_and_probes::NO_PROBE,
-        ],
-    },
-    Group {
-        title: "Made by another tool",
-        is_of_status: false,
-        is_of_hand_made: false,
-        rules: &[
-            third_party::UNSAFE_DRAIN,
-            third_party::BLOCKED_DRAIN,
-            third_party::UNSAFE_ROLLOUT,
-            third_party::NEXT_ID_TAKEN,
-            third_party::ANONYMOUS_LOGIN,
-            third_party::SKIP_ACL,
-            third_party::EXPOSED_ADMIN,
-            third_party::member_list::WILDCARD_ADDRESS,
-        ],
-    },
-];
+/// Declares the checks, and derives the public groups of rules from them.
+macro_rules! registry {
+    ($({ $($field:ident: $value:expr),+ } [$($check:expr,)+])+) => {
+        pub(super) const CHECKS: &[Check] = &[$($($check,)+)+];
 
-const PRECONDITIONS: &[Preconditions] = &[
-    // The first match counts, and the group of `security` includes this rule.
-    users::PRECONDITIONS,
-    security::PRECONDITIONS,
-    adoption::PRECONDITIONS,
-    backups::PRECONDITIONS,
-    defaults::PRECONDITIONS,
-    quotas::PRECONDITIONS,
-    rejected_secrets::PRECONDITIONS,
-    disk_forecast::PRECONDITIONS,
-    diverged_data::PRECONDITIONS,
-    heap::PRECONDITIONS,
-];
+        /// Every rule. Findings of the same severity are listed in this order, and so are the
+        /// sections of `docs/findings.md`.
+        pub const GROUPS: &[Group] = &[$(Group { $($field: $value,)+ rules: &[$(*$check.rule),+] }),+];
+    };
+}
+
+// Each entry says whether a change can cause the finding, whether the finding makes a restart
+// harmful, and whether the copies of the data must be kept while it lasts.
+registry! {
+    { title: "Members", is_of_status: true, is_of_hand_made: false } [
+        check(&membership::TWO_LEADERS, Outside, Checked, Keep),
+        check(&stalled_leader::LEADER_STALLED, Planned, Harmless, Any),
+        check(&membership::CONFIG_DIFFERS, Planned, Checked, Any),
+        check(&membership::NOT_A_MEMBER, Planned, Harmless, Any),
+        check(&membership::MEMBER_WITHOUT_POD, Outside, Checked, Any),
+        check(&third_party::member_list::MEMBER_ELSEWHERE, Outside, Harmless, Any),
+        check(&membership::NO_ADDRESS, Outside, Harmless, Any),
+        check(&membership::SIZE, Planned, Harmless, Any),
+        check(&scaling_and_stale_addresses::UNFINISHED_SCALE, Planned, Checked, Any),
+        check(&scaling_and_stale_addresses::ADDRESS_DIFFERS, Planned, Checked, Any),
+    ]
+    { title: "Servers", is_of_status: true, is_of_hand_made: false } [
+        check(&servers::SERVER_DOWN, Planned, Checked, Any),
+        check(&servers::NOT_READY, Planned, Checked, Any),
+        check(&third_party::NO_SERVICE, Outside, Harmless, Any),
+        check(&third_party::member_list::NEEDS_SASL, Outside, Harmless, Any),
+        check(&third_party::member_list::GUESSED_MEMBERS, Outside, Harmless, Any),
+        check(&servers::READ_ONLY, Outside, Checked, Any),
+        check(&servers::BEHIND, Planned, Harmless, Any)
+            .measured(passed_rule_values::lag),
+        check(&servers::UNSYNCED, Planned, Checked, Any),
+        check(&diverged_data::DIVERGED_DATA, Planned, Harmless, Keep)
+            .when(&diverged_data::PRECONDITIONS),
+        check(&servers::DIGEST_MISMATCH, Planned, Harmless, Any),
+        check(&servers::STANDALONE, Outside, Harmless, Any),
+        check(&servers::RESTARTED, Planned, Harmless, Any),
+        check(&servers::EVICTED, Outside, Harmless, Any)
+            .measured(passed_rule_values::evictions),
+        check(&rejected_secrets::REJECTED_SECRET, Planned, Harmless, Any)
+            .when(&rejected_secrets::PRECONDITIONS),
+        check(&servers::MIXED_VERSIONS, Planned, Harmless, Any),
+        check(&manual_ensemble::MEMBERS_UNKNOWN, Outside, Checked, Any),
+        check(&manual_ensemble::SYNC_UNKNOWN, Outside, Checked, Any),
+    ]
+    { title: "Disks and changes", is_of_status: true, is_of_hand_made: false } [
+        check(&pending_changes::DISK_GOING, Planned, Checked, Any),
+        check(&volumes::LOST_DISKS, Outside, Harmless, Keep),
+        check(&volumes::UNMARKED_DISK, Planned, Harmless, Any),
+        check(&pending_changes::CHANGE_UNDER_WAY, Planned, Checked, Any),
+        check(&pending_changes::CHANGE_LEFT, Planned, Checked, Any),
+        check(&adoption::ADOPTION, Planned, Checked, Any)
+            .when(&adoption::PRECONDITIONS),
+        check(&adoption::INHERITED_NAMES, Planned, Harmless, Any)
+            .when(&adoption::PRECONDITIONS),
+        check(&pending_changes::NO_INTENT, Outside, Checked, Any),
+        check(&required_objects::BAD_INTENT, Outside, Checked, Any),
+        check(&required_objects::CLIENT_SERVICE, Outside, Harmless, Any),
+        check(&required_objects::SERVER_SERVICE, Outside, Checked, Any),
+        check(&required_objects::NO_STATEFUL_SET, Outside, Checked, Any),
+        check(&required_objects::NO_CONFIG, Outside, Harmless, Any),
+        check(&drift::config::OTHER_CONFIG, Outside, Harmless, Any),
+        check(&identity::NO_IDENTITY, Outside, Harmless, Any),
+        check(&identity::OTHER_IDENTITY, Outside, Harmless, Any),
+        check(&identity::NEW_IDENTITY, Planned, Harmless, Any),
+        check(&peer_discovery::STALE_ADDRESSES, Outside, Harmless, Any),
+        check(&drift::image::IMAGE_DIFFERS, Outside, Checked, Any),
+        check(&drift::FOREIGN_FIELD, Outside, Harmless, Any),
+        check(&drift::removed_fields::REMOVED_FIELD, Outside, Harmless, Any),
+        check(&drift::RELABELLED, Outside, Harmless, Any),
+    ]
+    { title: "Kubernetes", is_of_status: true, is_of_hand_made: false } [
+        check(&rollout_and_placement::UNSEALED, Planned, Checked, Any),
+        check(&rollout_and_placement::UNMADE, Planned, Checked, Any),
+        check(&rollout_and_placement::SCALED, Outside, Checked, Any),
+        check(&rollout_and_placement::UNFINISHED_UPDATE, Planned, Checked, Any),
+        check(&rollout_and_placement::OLD_TEMPLATE, Planned, Harmless, Any),
+        check(&peer_discovery::SERVICE_LINKS, Outside, Harmless, Any),
+        check(&rollout_and_placement::CO_LOCATED, Planned, Harmless, Any),
+        check(&retained_disks::KEPT_DISKS, Planned, Harmless, Any),
+        check(&disruption_budget::NO_BUDGET, Outside, Harmless, Any),
+        check(&disruption_budget::LOW_BUDGET, Outside, Harmless, Any),
+        check(&disruption_budget::HIGH_BUDGET, Planned, Checked, Any),
+        check(&zones_network_and_probes::BLOCKED_CLIENTS, Planned, Harmless, Any),
+        check(&backups::LATE_BACKUP, Outside, Harmless, Any),
+        check(&backups::BACKUP_ACCESS, Planned, Harmless, Any)
+            .when(&backups::PRECONDITIONS),
+        check(&drift::STRANGER, Outside, Harmless, Any),
+        check(&rollout_and_placement::RIGHTS, Outside, Harmless, Any),
+    ]
+    { title: security::TITLE, is_of_status: true, is_of_hand_made: false } [
+        check(&security::BAD_CERTIFICATE, Planned, Checked, Any)
+            .when(&security::PRECONDITIONS),
+        check(&security::SERVED_CERTIFICATE, Planned, Harmless, Any)
+            .when(&security::PRECONDITIONS),
+        check(&security::EXPIRING_CERTIFICATE, Outside, Harmless, Any)
+            .when(&security::PRECONDITIONS),
+        check(&security::CLIENT_SECRET, Planned, Harmless, Any)
+            .when(&security::PRECONDITIONS),
+        check(&security::CERTIFICATE_NAMES, Planned, Harmless, Any)
+            .when(&security::PRECONDITIONS),
+        check(&security::NO_CA, Outside, Harmless, Any)
+            .when(&security::PRECONDITIONS),
+        check(&security::OLD_CA, Planned, Harmless, Any)
+            .when(&security::PRECONDITIONS),
+        check(&security::CLIENT_ADDRESSES, Planned, Harmless, Any)
+            .when(&security::PRECONDITIONS),
+        check(&users::NO_LOGIN, Planned, Harmless, Any)
+            .when(&users::PRECONDITIONS),
+    ]
+    { title: "Made by hand", is_of_status: true, is_of_hand_made: true } [
+        check(&manual_ensemble::SHARED_SERVICE, Outside, Harmless, Any),
+        check(&manual_ensemble::NO_ELECTION_PORT, Outside, Harmless, Any),
+        check(&manual_ensemble::BY_HAND, Outside, Harmless, Any),
+    ]
+    { title: "Capacity and settings", is_of_status: false, is_of_hand_made: false } [
+        check(&saturation::FILLING_DISK, Planned, Harmless, Any)
+            .measured(passed_rule_values::claim),
+        check(&volumes::FILLING_VOLUME, Planned, Harmless, Any)
+            .measured(passed_rule_values::file_system),
+        check(&disk_forecast::DISK_PEAK, Planned, Harmless, Any)
+            .when(&disk_forecast::PRECONDITIONS)
+            .measured(disk_forecast::measurement),
+        check(&saturation::OPEN_FILES, Outside, Harmless, Any)
+            .measured(passed_rule_values::open_files),
+        check(&saturation::WAITING_REQUESTS, Outside, Harmless, Any)
+            .measured(passed_rule_values::waiting_requests),
+        check(&saturation::SLOW_WRITES, Outside, Harmless, Any)
+            .measured(passed_rule_values::writes),
+        check(&saturation::RECENT_ELECTION, Planned, Harmless, Any),
+        check(&admin_server::CROWDED_ADDRESS, Planned, Harmless, Any)
+            .measured(passed_rule_values::connections),
+        check(&admin_server::DIFFERENT_DIGESTS, Outside, Harmless, Any),
+        check(&admin_server::CLOCK_SKEW, Outside, Harmless, Any)
+            .measured(passed_rule_values::clocks),
+        check(&znodes::LARGE_ZNODE, Planned, Harmless, Any)
+            .measured(passed_rule_values::znode_sizes),
+        check(&quotas::FILLING_QUOTA, Planned, Harmless, Any)
+            .when(&quotas::PRECONDITIONS),
+        check(&znodes::OPEN_ZNODES, Outside, Harmless, Any),
+        check(&settings::KNOWN_DEFECTS, Planned, Harmless, Any),
+        check(&settings::LOOSE_IMAGE, Planned, Harmless, Any),
+        check(&settings::NO_PURGE, Planned, Harmless, Any),
+        check(&settings::OPEN_ADMIN, Planned, Harmless, Any),
+        check(&settings::UNWISE_SETTINGS, Planned, Harmless, Any),
+        check(&defaults::NO_CPU_REQUEST, Planned, Harmless, Any)
+            .when(&defaults::PRECONDITIONS),
+        check(&defaults::OLD_DEFAULTS, Outside, Harmless, Any)
+            .when(&defaults::PRECONDITIONS),
+        check(&volumes::DATA_IN_PODS, Planned, Checked, Any),
+    ]
+    { title: "Load and surroundings", is_of_status: false, is_of_hand_made: false } [
+        check(&heap::HEAP_OVER_LIMIT, Planned, Checked, Any)
+            .when(&heap::PRECONDITIONS),
+        check(&load::FILLING_HEAP, Planned, Harmless, Any)
+            .when(&heap::PRECONDITIONS)
+            .measured(passed_rule_values::heap),
+        check(&heap::GROWING_METRICS, Planned, Harmless, Any)
+            .when(&heap::PRECONDITIONS)
+            .measured(heap::metrics_measurement),
+        check(&load::SLOW_DISK, Outside, Harmless, Any)
+            .measured(passed_rule_values::syncs),
+        check(&load::OLD_SNAPSHOT, Planned, Harmless, Any)
+            .measured(passed_rule_values::snapshots),
+        check(&load::LARGE_SESSION, Planned, Harmless, Any)
+            .measured(passed_rule_values::sessions),
+        check(&load::SILENT_SESSION, Outside, Harmless, Any),
+        check(&zones_network_and_probes::ONE_ZONE, Planned, Harmless, Any),
+        check(&zones_network_and_probes::BLOCKED_PEERS, Planned, Harmless, Any),
+        check(&zones_network_and_probes::OPEN_QUORUM_PORTS, Planned, Harmless, Any),
+        check(&zones_network_and_probes::POLICY_MODE, Planned, Harmless, Any),
+        check(&zones_network_and_probes::NO_PROBE, Outside, Harmless, Any),
+    ]
+    { title: "Made by another tool", is_of_status: false, is_of_hand_made: false } [
+        check(&third_party::UNSAFE_DRAIN, Outside, Harmless, Any),
+        check(&third_party::BLOCKED_DRAIN, Outside, Harmless, Any),
+        check(&third_party::UNSAFE_ROLLOUT, Outside, Harmless, Any),
+        check(&third_party::NEXT_ID_TAKEN, Outside, Harmless, Any),
+        check(&third_party::ANONYMOUS_LOGIN, Outside, Harmless, Any),
+        check(&third_party::SKIP_ACL, Outside, Harmless, Any),
+        check(&third_party::EXPOSED_ADMIN, Outside, Harmless, Any),
+        check(&third_party::member_list::WILDCARD_ADDRESS, Outside, Harmless, Any),
+    ]
+}
+
+fn registered(rule: &Rule) -> Option<&'static Check> {
+    CHECKS.iter().find(|check| check.rule.id == rule.id)
+}
 
 pub(super) fn preconditions(rule: &Rule) -> Option<&'static Preconditions> {
-    let has_rule = |it: &&Preconditions| it.rules.iter().any(|it| it.id == rule.id);
-    PRECONDITIONS.iter().find(has_rule)
+    registered(rule)?.preconditions
+}
+
+/// Formats the measurement of a rule that passed: `p99 255 ms on server 2; limit 1000 ms`.
+pub(crate) fn measurement(rule: &Rule, seen: &Observed) -> Option<String> {
+    (registered(rule)?.measurement?)(seen)
 }
 
 /// The rules of all groups.

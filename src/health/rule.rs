@@ -186,7 +186,6 @@ impl Rule {
 
 /// The conditions of rules whose input has no `Source`. That enum is public, so it cannot grow.
 pub(crate) struct Preconditions {
-    pub(crate) rules: &'static [Rule],
     /// Whether the ensemble has the feature that a rule is about. If not, `check` omits the rule.
     pub(crate) applies: fn(&Rule, &Observed) -> bool,
     /// Explains why a rule's input is incomplete, if it is.

@@ -18,6 +18,7 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::value_parsers;
+use crate::health::checks::GROUPS;
 use crate::health::checks::security;
 use crate::health::finding::Finding;
 use crate::rights::groups::LIST_OBJECTS;
@@ -144,9 +145,10 @@ pub(crate) async fn run(context: &Context<'_>, mut args: TlsArgs) -> Result<Exit
                 context.cluster.secret_registry(name).await.ok();
             Box::pin(context.cluster.add_users(&mut seen, Logins::InDoubt)).await;
             seen.extension_mut().security = context.cluster.security_state(&seen, true, None).await;
-            let findings: Vec<Finding> = security::GROUP
-                .rules
+            let findings: Vec<Finding> = GROUPS
                 .iter()
+                .filter(|group| group.title == security::TITLE)
+                .flat_map(|group| group.rules)
                 .flat_map(|it| it.findings(&seen))
                 .collect();
             print_view(

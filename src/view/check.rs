@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::health::checks::passed_rule_values::measurement;
+use crate::health::checks::measurement;
 use crate::health::checks::servers::SERVER_DOWN;
 use crate::health::failure_domains::summary_line;
 use crate::health::finding::Finding;

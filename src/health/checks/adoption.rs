@@ -130,7 +130,6 @@ fn repair_command(seen: &Observed, found: &Inheritance) -> String {
 }
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
-    rules: &[ADOPTION, INHERITED_NAMES],
     applies: |_, _| true,
     unknown_reason: |_, seen| {
         (seen.ensemble()?.adoption.is_some() && inheritance(seen).is_none())

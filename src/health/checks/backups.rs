@@ -70,7 +70,6 @@ pub(crate) const BACKUP_ACCESS: Rule = Rule {
 };
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
-    rules: &[BACKUP_ACCESS],
     applies: |_, seen| schedule_access(seen).is_some(),
     unknown_reason: |_, seen| schedule_access(seen)?.unknown.clone(),
 };

@@ -14,7 +14,6 @@ use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
-    rules: &[NO_CPU_REQUEST, OLD_DEFAULTS],
     applies: |_, _| true,
     unknown_reason,
 };

@@ -18,7 +18,6 @@ use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
-    rules: &[DISK_PEAK],
     applies: |_, seen| seen.ensemble().is_none_or(|it| Retention::of(it).is_some()),
     unknown_reason: |_, seen| {
         measurement(seen)

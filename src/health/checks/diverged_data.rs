@@ -13,7 +13,6 @@ use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
-    rules: &[DIVERGED_DATA],
     applies: |_, seen| 1 < seen.members.len(),
     unknown_reason,
 };

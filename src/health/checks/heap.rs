@@ -7,7 +7,6 @@ use crate::ensemble::ServerId;
 use crate::ensemble::formatting::count;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::heap;
-use crate::health::checks::load::FILLING_HEAP;
 use crate::health::checks::load::HEAP_PER_DATA;
 use crate::health::checks::load::data_and_heap;
 use crate::health::finding::Severity;
@@ -20,7 +19,6 @@ use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
-    rules: &[HEAP_OVER_LIMIT, FILLING_HEAP, GROWING_METRICS],
     applies: |rule, seen| rule.id != GROWING_METRICS.id || seen.has_prometheus_provider(),
     unknown_reason,
 };
@@ -166,6 +164,7 @@ mod tests {
     use super::*;
     use crate::ensemble::observed::fixture;
     use crate::ensemble::observed::server_metrics::ServerMetrics;
+    use crate::health::checks::load::FILLING_HEAP;
     use crate::health::checks::tests::finding_lines;
     use crate::health::rule_outcomes::Outcome;
     use crate::health::rule_outcomes::review;

@@ -11,48 +11,14 @@ use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Volume;
 use crate::health::checks::admin_server;
 use crate::health::checks::admin_server::reports;
-use crate::health::checks::disk_forecast;
-use crate::health::checks::heap::GROWING_METRICS;
-use crate::health::checks::heap::metrics_measurement;
 use crate::health::checks::load;
 use crate::health::checks::saturation;
 use crate::health::checks::saturation::WARN_PERCENT;
 use crate::health::checks::saturation::monitored;
 use crate::health::checks::servers;
-use crate::health::checks::volumes;
 use crate::health::checks::znodes;
 use crate::health::max_buffer::MaxBuffer;
 use crate::health::mean_latency;
-use crate::health::rule::Rule;
-
-/// Formats the measured value and the limit. Returns `None` if the value is unknown.
-type Measurement = fn(&Observed) -> Option<String>;
-
-/// The measurements, by rule id.
-const MEASUREMENTS: &[(&str, Measurement)] = &[
-    (servers::BEHIND.id, lag),
-    (servers::EVICTED.id, evictions),
-    (saturation::FILLING_DISK.id, claim),
-    (volumes::FILLING_VOLUME.id, file_system),
-    (disk_forecast::DISK_PEAK.id, disk_forecast::measurement),
-    (saturation::OPEN_FILES.id, open_files),
-    (saturation::WAITING_REQUESTS.id, waiting_requests),
-    (saturation::SLOW_WRITES.id, writes),
-    (admin_server::CROWDED_ADDRESS.id, connections),
-    (admin_server::CLOCK_SKEW.id, clocks),
-    (znodes::LARGE_ZNODE.id, znode_sizes),
-    (load::FILLING_HEAP.id, heap),
-    (GROWING_METRICS.id, metrics_measurement),
-    (load::SLOW_DISK.id, syncs),
-    (load::OLD_SNAPSHOT.id, snapshots),
-    (load::LARGE_SESSION.id, sessions),
-];
-
-/// Formats the measurement of a rule that passed: `p99 255 ms on server 2; limit 1000 ms`.
-pub(crate) fn measurement(rule: &Rule, seen: &Observed) -> Option<String> {
-    let (_, figure) = MEASUREMENTS.iter().find(|(id, _)| *id == rule.id)?;
-    figure(seen)
-}
 
 /// Formats the `(used, total, text)` entry with the highest utilization.
 fn highest_usage(all: impl Iterator<Item = (u128, u128, String)>) -> Option<String> {
@@ -62,13 +28,13 @@ fn highest_usage(all: impl Iterator<Item = (u128, u128, String)>) -> Option<Stri
     Some(format!("{text}, {part} %; limit {WARN_PERCENT} %"))
 }
 
-fn lag(seen: &Observed) -> Option<String> {
+pub(super) fn lag(seen: &Observed) -> Option<String> {
     let lags = seen.serving().filter_map(|(it, _)| seen.lag(it.id));
     let lag = count(lags.max()?, "transaction");
     Some(format!("{lag}; limit {}", servers::MAX_LAG))
 }
 
-fn evictions(seen: &Observed) -> Option<String> {
+pub(super) fn evictions(seen: &Observed) -> Option<String> {
     let Fact::Known(all) = &seen.evictions else {
         return None;
     };
@@ -76,7 +42,7 @@ fn evictions(seen: &Observed) -> Option<String> {
     Some(format!("{most} in 10 minutes; limit 1"))
 }
 
-fn claim(seen: &Observed) -> Option<String> {
+pub(super) fn claim(seen: &Observed) -> Option<String> {
     highest_usage(monitored(seen).filter_map(|(member, monitor)| {
         let (id, size) = (member.id, &member.claim.as_ref()?.size);
         let total = u128::try_from(size.parse::<Quantity>().ok()?.units()).ok()?;
@@ -86,7 +52,7 @@ fn claim(seen: &Observed) -> Option<String> {
     }))
 }
 
-fn file_system(seen: &Observed) -> Option<String> {
+pub(super) fn file_system(seen: &Observed) -> Option<String> {
     let amount = |id: ServerId, it: &Volume| {
         let (used, total) = (
             u128::from(it.used),
@@ -106,7 +72,7 @@ fn file_system(seen: &Observed) -> Option<String> {
     )
 }
 
-fn open_files(seen: &Observed) -> Option<String> {
+pub(super) fn open_files(seen: &Observed) -> Option<String> {
     highest_usage(monitored(seen).filter_map(|(member, monitor)| {
         let (open, most) = (monitor.open_files?, monitor.most_files?);
         let text = format!("{open} of {most} on server {}", member.id);
@@ -114,19 +80,19 @@ fn open_files(seen: &Observed) -> Option<String> {
     }))
 }
 
-fn waiting_requests(seen: &Observed) -> Option<String> {
+pub(super) fn waiting_requests(seen: &Observed) -> Option<String> {
     let most = seen.serving().map(|(_, it)| it.outstanding).max()?;
     let requests = count(most, "request");
     Some(format!("{requests}; limit {}", saturation::MAX_OUTSTANDING))
 }
 
-fn writes(seen: &Observed) -> Option<String> {
+pub(super) fn writes(seen: &Observed) -> Option<String> {
     latency(seen, "p99", |it| it.slow_write, mean_latency::SLOW_WRITE_MS).or_else(|| {
         mean_latency::measurement(seen, |it| it.write_latency, mean_latency::SLOW_WRITE_MS)
     })
 }
 
-fn syncs(seen: &Observed) -> Option<String> {
+pub(super) fn syncs(seen: &Observed) -> Option<String> {
     latency(
         seen,
         "median",
@@ -150,7 +116,7 @@ fn latency(
     })
 }
 
-fn connections(seen: &Observed) -> Option<String> {
+pub(super) fn connections(seen: &Observed) -> Option<String> {
     let limited = highest_usage(reports(seen).map(|(id, it)| {
         let (open, most) = (it.crowd.connections, it.crowd.limit);
         (
@@ -166,7 +132,7 @@ fn connections(seen: &Observed) -> Option<String> {
 }
 
 /// Returns `None` unless at least two clocks were read.
-fn clocks(seen: &Observed) -> Option<String> {
+pub(super) fn clocks(seen: &Observed) -> Option<String> {
     let clocks = || reports(seen).filter_map(|(_, it)| it.ahead);
     let apart = clocks().max()? - clocks().min()?;
     (1 < clocks().count()).then(|| {
@@ -177,7 +143,7 @@ fn clocks(seen: &Observed) -> Option<String> {
     })
 }
 
-fn znode_sizes(seen: &Observed) -> Option<String> {
+pub(super) fn znode_sizes(seen: &Observed) -> Option<String> {
     let all = znodes::znodes(seen).iter();
     let sizes = all.map(|it| (it.size.max(it.list_size.unwrap_or(0)), &it.path));
     let (bytes, path) = sizes.max()?;
@@ -193,14 +159,14 @@ fn znode_sizes(seen: &Observed) -> Option<String> {
     ))
 }
 
-fn heap(seen: &Observed) -> Option<String> {
+pub(super) fn heap(seen: &Observed) -> Option<String> {
     let (data, heap) = load::data_and_heap(seen)?;
     Some(format!("about {data}Mi of {heap}Mi; limit {}Mi", heap / 3))
 }
 
 /// A server with few transactions in this epoch is not queried for its last snapshot. Its
 /// transaction count serves as an upper bound.
-fn snapshots(seen: &Observed) -> Option<String> {
+pub(super) fn snapshots(seen: &Observed) -> Option<String> {
     let ages = seen.serving().map(|(member, answer)| {
         let report = reports(seen).find(|(id, _)| *id == member.id);
         let age = report.and_then(|(id, it)| load::snapshot_age(seen, id, it));
@@ -213,7 +179,7 @@ fn snapshots(seen: &Observed) -> Option<String> {
     Some(format!("at most {age} in this epoch; limit {limit}"))
 }
 
-fn sessions(seen: &Observed) -> Option<String> {
+pub(super) fn sessions(seen: &Observed) -> Option<String> {
     let watched = reports(seen).map(|(_, it)| it.watch_bytes).max()?;
     let ephemeral = reports(seen).map(|(_, it)| it.ephemeral_bytes).max()?;
     let limit = MaxBuffer::of(seen);

@@ -12,7 +12,6 @@ use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
-    rules: &[FILLING_QUOTA],
     applies: |_, seen| match hard_quotas(seen) {
         Some(quotas) => !quotas.is_complete || !quotas.limits.is_empty(),
         None => seen

@@ -23,7 +23,6 @@ pub(super) const REJECTED_SECRET: Rule = Rule {
 };
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
-    rules: &[REJECTED_SECRET],
     applies: |_, seen| testing_servers(seen).next().is_some(),
     unknown_reason,
 };

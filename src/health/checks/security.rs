@@ -22,34 +22,17 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::security_state::DomainSecrets;
 use crate::ensemble::observed::security_state::Handshake;
 use crate::ensemble::observed::security_state::StoredCertificates;
-use crate::health::checks::users::NO_LOGIN;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
-use crate::health::rule::Group;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
-pub(crate) const GROUP: Group = Group {
-    title: "TLS and logins",
-    is_of_status: true,
-    is_of_hand_made: false,
-    rules: &[
-        BAD_CERTIFICATE,
-        SERVED_CERTIFICATE,
-        EXPIRING_CERTIFICATE,
-        CLIENT_SECRET,
-        CERTIFICATE_NAMES,
-        NO_CA,
-        OLD_CA,
-        CLIENT_ADDRESSES,
-        NO_LOGIN,
-    ],
-};
+/// The title of the group of these rules, which `tls status` runs.
+pub(crate) const TITLE: &str = "TLS and logins";
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
-    rules: GROUP.rules,
     applies,
     unknown_reason,
 };
@@ -150,7 +133,7 @@ fn consequence(domain: TrustDomain) -> &'static str {
     }
 }
 
-const BAD_CERTIFICATE: Rule = Rule {
+pub(super) const BAD_CERTIFICATE: Rule = Rule {
     id: "bad-certificate",
     severity: Severity::Critical,
     fine: "the servers' Secrets hold valid certificates",
@@ -260,7 +243,7 @@ fn latent(seen: &Observed) -> Severity {
     }
 }
 
-const SERVED_CERTIFICATE: Rule = Rule {
+pub(super) const SERVED_CERTIFICATE: Rule = Rule {
     id: "served-certificate",
     severity: Severity::Critical,
     fine: "every server presents a valid certificate",
@@ -412,7 +395,7 @@ fn expiring_certificate(seen: &Observed) -> Vec<Case> {
     own.chain(external).chain(of_clients).collect()
 }
 
-const CLIENT_SECRET: Rule = Rule {
+pub(super) const CLIENT_SECRET: Rule = Rule {
     id: "client-secret",
     severity: Severity::Warning,
     fine: "the Secrets of `tls client` match the servers' certificates",
@@ -445,7 +428,7 @@ fn client_case(seen: &Observed, client: &ClientSecret, what: &str) -> Case {
     ))
 }
 
-const CERTIFICATE_NAMES: Rule = Rule {
+pub(super) const CERTIFICATE_NAMES: Rule = Rule {
     id: "certificate-names",
     severity: Severity::Warning,
     fine: "the certificate of the client ports names every Service",
@@ -484,7 +467,7 @@ fn named_certificate(seen: &Observed) -> Option<&Certificate> {
         .filter(|_| is_usable && !seen.is_scaling())
 }
 
-const NO_CA: Rule = Rule {
+pub(super) const NO_CA: Rule = Rule {
     id: "no-ca",
     severity: Severity::Warning,
     fine: "both CAs can issue certificates",
@@ -507,7 +490,7 @@ fn no_ca(seen: &Observed) -> Vec<Case> {
     domains(seen).filter_map(case).collect()
 }
 
-const OLD_CA: Rule = Rule {
+pub(super) const OLD_CA: Rule = Rule {
     id: "old-ca",
     severity: Severity::Warning,
     fine: "the servers trust only the current CAs",
@@ -540,7 +523,7 @@ fn old_ca(seen: &Observed) -> Vec<Case> {
     domains(seen).filter_map(case).collect()
 }
 
-const CLIENT_ADDRESSES: Rule = Rule {
+pub(super) const CLIENT_ADDRESSES: Rule = Rule {
     id: "client-addresses",
     severity: Severity::Warning,
     fine: "the member list has the client addresses of the TLS mode",

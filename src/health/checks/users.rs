@@ -37,7 +37,6 @@ pub(super) const NO_LOGIN: Rule = Rule {
 };
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
-    rules: &[NO_LOGIN],
     applies: |_, seen| !users(seen).is_empty(),
     unknown_reason: |_, seen| {
         users(seen)

@@ -8,8 +8,11 @@ use crate::ensemble::observed::fixture;
 use crate::ensemble::observed::inspection::BusiestClient;
 use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::inspection::Znodes;
+use crate::health::checks::CHECKS;
 use crate::health::checks::all;
+use crate::health::checks::measurement;
 use crate::health::checks::tests::finding_lines;
+use crate::health::rule::Rule;
 
 /// Returns an ensemble that passes every threshold rule, with the highest load on server 2.
 fn loaded() -> Observed {
@@ -84,7 +87,8 @@ fn each_figure_is_that_of_the_server_nearest_to_the_limit() {
         Some(format!("{} = {figure}", rule.id))
     };
     let lines: Vec<String> = all().filter_map(line).collect();
-    assert_eq!(lines.len(), MEASUREMENTS.len());
+    let measured = CHECKS.iter().filter(|it| it.measurement.is_some());
+    assert_eq!(lines.len(), measured.count());
     insta::assert_snapshot!(lines.join("\n"), @"
     behind = 4 transactions; limit 1000
     evicted = 1 in 10 minutes; limit 1

@@ -11,6 +11,7 @@ use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::fixture;
 use crate::ensemble::observed::security_state::SecurityState;
+use crate::health::checks::GROUPS;
 use crate::health::checks::tests::finding_lines;
 use crate::health::rule_outcomes::Outcome;
 use crate::health::rule_outcomes::review;
@@ -64,7 +65,8 @@ fn serve(seen: &mut Observed, domain: TrustDomain, ids: &[u8], secrets: &TlsSecr
 /// Returns the group's findings, without the random part of a CA's name.
 fn lines(seen: &Observed) -> Vec<String> {
     let random = regex::Regex::new(r"(CN=zk \w+ CA) \w{8}").unwrap();
-    let lines = GROUP.rules.iter().flat_map(|it| finding_lines(it, seen));
+    let group = GROUPS.iter().find(|it| it.title == TITLE).unwrap();
+    let lines = group.rules.iter().flat_map(|it| finding_lines(it, seen));
     lines
         .map(|it| random.replace_all(&it, "$1").into_owned())
         .collect()
@@ -117,9 +119,7 @@ fn with_foreign(name: &str, days: i64) -> TlsSecrets {
 }
 
 fn outcomes(seen: &Observed) -> BTreeMap<&'static str, Outcome> {
-    let own = review(seen)
-        .into_iter()
-        .filter(|it| it.group == GROUP.title);
+    let own = review(seen).into_iter().filter(|it| it.group == TITLE);
     own.map(|it| (it.rule.id, it.outcome)).collect()
 }
 
