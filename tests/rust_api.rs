@@ -32,6 +32,15 @@ mod f68acf43 {
     include!("releases/f68acf43/rust_api.rs");
 }
 
+#[allow(warnings, clippy::all, clippy::pedantic, reason = "it is generated")]
+mod release_34f17e07 {
+    use crate::Auto;
+    use crate::any;
+    use crate::is;
+
+    include!("releases/34f17e07/rust_api.rs");
+}
+
 /// Some types of f68acf43 have no public path, but a program can reach their members through a
 /// public item. The generated program has `_` for these types, so their members are listed here.
 #[expect(dead_code, reason = "type-checking is the test")]

@@ -5,10 +5,11 @@ mod command_line;
 mod exit_codes;
 mod json_output;
 mod roles;
+mod stored_files;
 
 use std::fs;
 
-const RELEASES: [&str; 2] = ["2efd1db", "f68acf43"];
+const RELEASES: [&str; 3] = ["2efd1db", "f68acf43", "34f17e07"];
 
 /// The `KEY: VALUE` lines of a release's fixture.
 fn entries(release: &str, file: &str) -> impl Iterator<Item = (&'static str, &'static str)> {

@@ -1,4 +1,4 @@
-//! The exit codes in the READMEs of 2efd1db and f68acf43, which are the same.
+//! The exit codes in the READMEs of all releases, which are the same.
 //! `rolling/signals.rs` covers 130 and 143.
 
 use crate::fake::World;

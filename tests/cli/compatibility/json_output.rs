@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
+use std::fs;
 use std::slice;
 
 use kubectl_zk::health::checks;
-use kubectl_zk::view::schema::schemas;
 use serde_json::Value;
 use serde_json::json;
 
@@ -24,15 +24,13 @@ fn every_finding_id_exists() {
 
 #[test]
 fn every_field_keeps_its_type_and_values() {
-    let current = BTreeMap::from_iter(schemas());
     for release in RELEASES {
         let found = entries(release, "schemas.txt").flat_map(|(name, old)| {
             let old = serde_json::from_str(old).unwrap();
-            breaks(
-                name,
-                &Schema::new(&old),
-                &Schema::new(current[name].as_value()),
-            )
+            // Other tests hold these files equal to the code.
+            let current = fs::read(format!("docs/schemas/{name}.schema.json")).unwrap();
+            let current = serde_json::from_slice(&current).unwrap();
+            breaks(name, &Schema::new(&old), &Schema::new(&current))
         });
         assert_eq!(found.collect::<Vec<_>>(), [""; 0], "{release}");
     }

@@ -25,6 +25,7 @@ use tower::BoxError;
 
 use crate::adopt::committed;
 use crate::adopt::copying;
+use crate::apply::document;
 use crate::backup::disk_archives::files;
 use crate::backup::disk_archives::packed;
 use crate::clone::ready;
@@ -40,13 +41,13 @@ use crate::fake::load::Load;
 use crate::fake::members::Members;
 
 /// The only warnings about permissions that a verb may print, under the Roles of which releases.
-/// Both releases printed the first too. The others are about protections that a release did not have.
+/// Every release printed the first too. The others are about protections that a release did not have.
 const WARNINGS: [(&[&str], &str); 4] = [
     (
         &RELEASES,
         "Warning: whether Kubernetes would accept the servers'",
     ),
-    (&RELEASES, "Warning: no CPU request is added"),
+    (&["2efd1db", "f68acf43"], "Warning: no CPU request is added"),
     (&["2efd1db"], "Warning: no NetworkPolicy is added"),
     (
         &["2efd1db"],
@@ -176,6 +177,26 @@ const CASES_SINCE_F68ACF43: &[(&str, Start, &str)] = &[
     ("znode tls.status", SECURED, "znode ls zk / --superuser"),
 ];
 
+/// Commands that 34f17e07 added. `FOLDER/zk.yaml` describes a default ensemble.
+const CASES_SINCE_34F17E07: &[(&str, Start, &str)] = &[
+    (
+        "apply",
+        Start::Empty,
+        "apply -f FOLDER/zk.yaml; apply -f FOLDER/zk.yaml --scheduled",
+    ),
+    (
+        "apply",
+        Start::With("--config maxClientCnxns=50"),
+        "apply -f FOLDER/zk.yaml",
+    ),
+    (
+        "apply.diff",
+        Start::After("apply -f FOLDER/zk.yaml"),
+        "diff -f FOLDER/zk.yaml",
+    ),
+    ("export", Start::Healthy, "export zk"),
+];
+
 const ZNODE_COMMANDS: &str = "znode create zk /new one; znode set zk /new two; znode get zk /new; \
     znode stat zk /new; znode cp zk -r zk:/new zk:/copy; znode tree zk /; znode du zk /; \
     znode rm zk /new -r";
@@ -186,20 +207,23 @@ const USER_COMMANDS: &str = "user create zk app --path /app; user list zk; user 
 #[tokio::test(start_paused = true)]
 async fn each_role_serves_its_verb() {
     let mut found = Vec::new();
-    for release in RELEASES {
-        for &(start, line) in CASES {
-            found.extend(failures(release, line.split(' ').next().unwrap(), start, line).await);
+    for &(start, line) in CASES {
+        let verb = line.split(' ').next().unwrap();
+        for release in with_distinct_roles(&RELEASES, verb) {
+            found.extend(failures(release, verb, start, line).await);
         }
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_roles_of_f68acf43_serve_the_commands_that_it_added() {
+async fn the_roles_of_each_release_serve_the_commands_that_it_added() {
     let mut found = Vec::new();
-    for release in &RELEASES[1..] {
-        for &(verbs, start, lines) in CASES_SINCE_F68ACF43 {
-            found.extend(failures(release, verbs, start, lines).await);
+    for (first, cases) in [(1, CASES_SINCE_F68ACF43), (2, CASES_SINCE_34F17E07)] {
+        for &(verbs, start, lines) in cases {
+            for release in with_distinct_roles(&RELEASES[first..], verbs) {
+                found.extend(failures(release, verbs, start, lines).await);
+            }
         }
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
@@ -236,6 +260,17 @@ async fn the_role_of_another_verb_or_ensemble_is_refused() {
     }
 }
 
+/// Leaves out each release that printed the same Roles for these verbs as its predecessor.
+fn with_distinct_roles(releases: &[&'static str], verbs: &str) -> Vec<&'static str> {
+    let mut releases = releases.to_vec();
+    releases.dedup_by_key(|release| {
+        entries(release, "roles.txt")
+            .filter(|it| it.0.trim_end_matches(" --ensemble zk") == verbs)
+            .collect::<Vec<_>>()
+    });
+    releases
+}
+
 /// Runs commands, separated by semicolons, under a release's `rbac VERBS`, without and with
 /// `--ensemble zk`. The Role of `adopt` cannot be restricted to an ensemble.
 async fn failures(release: &'static str, verbs: &str, start: Start, lines: &str) -> Vec<String> {
@@ -244,6 +279,7 @@ async fn failures(release: &'static str, verbs: &str, start: Start, lines: &str)
     for key in [verbs.to_owned()].into_iter().chain(restricted) {
         let role = Role::printed(release, &key);
         let folder = tempfile::tempdir().unwrap();
+        std::fs::write(folder.path().join("zk.yaml"), document("")).unwrap();
         let folder = folder.path().to_str().unwrap();
         let world = start.world(folder).await;
         for line in lines.replace("FOLDER", folder).split("; ") {

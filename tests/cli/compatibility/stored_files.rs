@@ -1,0 +1,116 @@
+//! The ensemble file, the chart's values and the encrypted backup of 34f17e07 keep their meaning.
+//! `tests/live/releases/applied.rs` runs them against all recorded objects and disks.
+
+use std::fs;
+
+use jiff::Timestamp;
+use serde_json::Value;
+
+use crate::apply::with_file;
+use crate::backup::samples::BACKUP;
+use crate::backup::samples::Scratch;
+use crate::backup::samples::tree;
+use crate::fake::World;
+use crate::fake::members::Members;
+
+const RELEASE: &str = "tests/releases/34f17e07";
+
+fn read(file: &str) -> String {
+    fs::read_to_string(format!("{RELEASE}/{file}")).unwrap()
+}
+
+fn recorded(kind: &str, name: &str) -> Value {
+    let lines = read("ensemble/objects.jsonl");
+    let mut objects = lines
+        .lines()
+        .map(|it| serde_json::from_str::<Value>(it).unwrap());
+    objects
+        .find(|it| it["kind"] == kind && it["metadata"]["name"] == name)
+        .unwrap()
+}
+
+fn cluster() -> World {
+    let world = World::default();
+    world.servers.set_members(Members::new(3, 0, 1));
+    world
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_file_keeps_the_recorded_intent_and_defaults() {
+    let (world, file) = (cluster(), read("ensemble.yaml"));
+    let claim = recorded("PersistentVolumeClaim", "backups");
+    world
+        .api
+        .store(|it| it.put("persistentvolumeclaims", "default", claim));
+    with_file(&world, "apply --yes", &file).await.succeeded();
+    let intent = recorded("ConfigMap", "zk");
+    let restore = |map: &mut Value| {
+        map["data"] = intent["data"].clone();
+        map["metadata"]["annotations"] = intent["metadata"]["annotations"].clone();
+    };
+    world.api.store(|it| it.change("configmaps", "zk", restore));
+
+    // The other objects were created with today's defaults, which this run may replace.
+    with_file(&world, "apply --yes", &file).await.succeeded();
+    assert_eq!(
+        world.api.object("configmaps", "zk").unwrap()["data"],
+        intent["data"]
+    );
+    assert_eq!(
+        with_file(&world, "diff", &file).await.succeeded().stdout,
+        ""
+    );
+}
+
+#[test]
+fn the_chart_accepts_the_values() {
+    let schema: Value =
+        serde_json::from_slice(&fs::read("chart/values.schema.json").unwrap()).unwrap();
+    let values: Value = serde_saphyr::from_str(&read("values.yaml")).unwrap();
+    jsonschema::validate(&schema, &values).unwrap();
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_encrypted_backup_restores_its_secrets() {
+    let world = cluster();
+    // The cluster's clock shows the day of the recording, when the certificates were valid.
+    let created = recorded("ConfigMap", "zk")["metadata"]["creationTimestamp"].take();
+    let created: Timestamp = created.as_str().unwrap().parse().unwrap();
+    world
+        .api
+        .set_clock_ahead(created.duration_since(Timestamp::now()).as_hours());
+    let line = format!(
+        "restore zk --yes --from {RELEASE}/backup.tgz.age --decrypt-with {RELEASE}/backup-key.txt"
+    );
+    let restored = world.zk(&line).await;
+    assert!(
+        restored.succeeded().stderr.contains("has 6 znodes"),
+        "{restored}"
+    );
+    for name in [
+        "zk-client-ca",
+        "zk-quorum-ca",
+        "zk-tls-solr",
+        "zk-user-kafka",
+        "zk-user-solr",
+    ] {
+        let secret = world.api.object("secrets", name).unwrap();
+        assert_eq!(secret["data"], recorded("Secret", name)["data"], "{name}");
+    }
+}
+
+#[test]
+fn the_encrypted_backup_keeps_its_data_and_acls() {
+    let release = format!("'{}/{RELEASE}'", env!("CARGO_MANIFEST_DIR"));
+    let scratch = Scratch::new(
+        BACKUP,
+        &format!("age -d -i {release}/backup-key.txt {release}/backup.tgz.age >out"),
+    );
+    let znodes = tree(scratch.path("out")).unwrap();
+    for user in ["kafka", "solr"] {
+        let (znode, acl) = &znodes[&format!("/{user}")];
+        assert_eq!(znode.data, Some(format!("private to {user}").into_bytes()));
+        let schemes: Vec<&str> = acl.iter().map(|it| it.scheme.as_str()).collect();
+        assert_eq!(schemes, ["digest", "sasl", "x509"]);
+    }
+}
