@@ -51,7 +51,7 @@ impl Ensemble<'_> {
 
     /// The upper half of the newest zxid, which every election increments.
     #[track_caller]
-    fn epoch(&self) -> u64 {
+    pub(crate) fn epoch(&self) -> u64 {
         await_some("a server reports its zxid", || {
             let srvr = self.namespace.zk(&["exec", self.name, "srvr"]).stdout;
             let epoch = |line: &str| {
