@@ -6,7 +6,9 @@
 
 pub(crate) mod alerts;
 pub mod checks;
+pub(crate) mod danger;
 pub(crate) mod declaration;
+mod election_causes;
 pub(crate) mod failure_domains;
 pub mod finding;
 pub(crate) mod impact;
@@ -15,6 +17,8 @@ pub(crate) mod mean_latency;
 mod resource_limits;
 pub mod rule;
 pub mod rule_outcomes;
+pub(crate) mod running;
+pub(crate) mod sizing;
 pub(crate) mod spreading;
 pub mod verdict;
 

@@ -18,7 +18,8 @@
 //! | [`poll`] | Waits for a condition, a deadline or a signal. |
 //! | [`cluster`] | The only module that uses the network. Its own layers, from the bottom, are `fault`, `api_client`, `bucket`, `server`, `observe` and `change`. |
 //! | `observation` | Builds observations from the objects and responses that `cluster` fetches. It is pure. |
-//! | [`manifest`], [`plan`], [`health`], [`rights`], [`zookeeper`] | Kubernetes objects, planners, findings, Roles, and ZooKeeper's protocols over any byte stream. They do not use each other, and all but the last are pure. |
+//! | [`plan`] | The planners, and the guard that judges a change by the findings. It is pure. |
+//! | [`manifest`], [`health`], [`rights`], [`zookeeper`] | Kubernetes objects, findings, Roles, and ZooKeeper's protocols over any byte stream. They do not use each other, and all but the last are pure. |
 //! | [`ensemble`] | The domain types. |
 //!
 //! [`Ensemble`](ensemble::Ensemble), the desired state, is the input of `manifest`.

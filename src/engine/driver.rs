@@ -44,7 +44,6 @@ use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::health::checks::diverged_data::DIVERGED_DATA;
 use crate::plan::members::scale::PERSIST_DELAY;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::client_checks::ClientChecks;
@@ -127,24 +126,8 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
         // Not `until`: the user cannot be prompted once signal handlers are installed.
         let result = poll::within(self.timeout, step).await;
         drop(progress);
-        let (mut seen, plan) =
-            result.map_err(|error| self.explain_error(error, state.into_inner()))?;
-        let is_destructive = plan.steps.iter().any(|it| it.is_destructive(&seen));
-        self.compare_data(&mut seen, is_destructive).await;
-        if let Some(finding) = DIVERGED_DATA.findings(&seen).pop()
-            && !plan.steps.is_empty()
-        {
-            let (what, fix) = (finding.what, finding.fix.unwrap_or_default());
-            self.context.ui.warning(&format!(
-                "{what}; a server that stops may lose the only intact tree, so save them first if you have not: {fix}"
-            ));
-        }
+        let (seen, plan) = result.map_err(|error| self.explain_error(error, state.into_inner()))?;
         Ok((seen, plan))
-    }
-
-    async fn compare_data(&self, seen: &mut Observed, with_digests: bool) {
-        let data = Box::pin(self.context.cluster.compare_data(seen, with_digests)).await;
-        seen.extension_mut().data = data;
     }
 
     /// Acquires the change lease.
@@ -192,13 +175,10 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
         .await;
         let state = state.into_inner();
         match result {
-            Ok(mut seen) => {
-                self.compare_data(&mut seen, false).await;
-                Ok(DriveResult {
-                    seen,
-                    steps: state.steps,
-                })
-            }
+            Ok(seen) => Ok(DriveResult {
+                seen,
+                steps: state.steps,
+            }),
             Err(error) => Err(self.report_failure(error, state)),
         }
     }

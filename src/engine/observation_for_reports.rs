@@ -217,6 +217,16 @@ pub(crate) async fn observe_all(
 
 /// Adds the details of `depth` to a basic observation, such as a poller's. Keeps its probe results.
 pub(crate) async fn add_details(context: &Context<'_>, seen: &mut Observed, depth: Depth) {
+    if depth >= Depth::Status
+        && let Ok(policies) = context.cluster.list_all().await
+    {
+        Box::pin(
+            context
+                .cluster
+                .add_policies(slice::from_mut(seen), policies),
+        )
+        .await;
+    }
     let heirs = context.cluster.heirs().await;
     Box::pin(
         context
@@ -231,6 +241,16 @@ pub(crate) async fn add_details(context: &Context<'_>, seen: &mut Observed, dept
         Prefetched::Listed(None),
     )
     .await;
+}
+
+/// Observes the load of the servers as `check` does, without the objects around them.
+pub(crate) async fn observe_load(context: &Context<'_>, name: &EnsembleName) -> Option<Observed> {
+    let found = context
+        .cluster
+        .observe(name, Depth::Diagnostics.probe_options());
+    let mut seen = Box::pin(found).await.ok()??;
+    Box::pin(add_diagnostics(context, &mut seen)).await;
+    Some(seen)
 }
 
 async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetched: Prefetched) {
@@ -292,6 +312,7 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
         if depth >= Depth::Diagnostics {
             Box::pin(add_diagnostics(context, seen)).await;
             Box::pin(cluster.add_schedule_access(seen)).await;
+            Box::pin(cluster.add_incidents(seen)).await;
         }
         if let Depth::Volumes { always } = depth {
             add_volume_usage(context, seen, always).await;

@@ -2,6 +2,8 @@
 
 use crate::engine::Context;
 use crate::engine::driver::DriveResult;
+use crate::engine::observation_for_reports::Depth;
+use crate::engine::observation_for_reports::add_details;
 use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Kind;
@@ -46,7 +48,7 @@ pub(crate) fn print_dry_run(
 
 /// Prints the final status, or the completed steps in machine-readable formats. `what` completes
 /// "ensemble/zk WHAT".
-pub(crate) fn print_result(
+pub(crate) async fn print_result(
     context: &Context<'_>,
     output: &Format,
     result: &DriveResult,
@@ -55,11 +57,17 @@ pub(crate) fn print_result(
     let DriveResult { seen, steps } = result;
     print_summary(context, seen, result_word(steps, what));
     if output.is_human_readable() {
-        let status = EnsembleStatus::new(seen, &health::assess(seen));
-        print_view(context, output, &status)
+        print_view(context, output, &final_status(context, seen).await)
     } else {
         print_view(context, output, &StepsView::new(seen, steps.clone(), false))
     }
+}
+
+/// Returns the status at the end of a change, whose own observation lacks what only `status` asks for.
+pub(crate) async fn final_status(context: &Context<'_>, seen: &Observed) -> EnsembleStatus {
+    let mut seen = Box::new(seen.clone());
+    Box::pin(add_details(context, &mut seen, Depth::Status)).await;
+    EnsembleStatus::new(&seen, &health::assess(&seen))
 }
 
 fn result_word<'a>(steps: &[Step], what: &'a str) -> &'a str {

@@ -58,7 +58,7 @@ pub(crate) async fn with_updated_policy_mode(
             ),
         );
         return Err(error.hint(
-            "name the clients with --allow-from, or go ahead with --network-policy=isolated",
+            "name the clients with --allow-from, or go ahead with --network-policy=isolated --force",
         ));
     }
     warn(context, &desired, &ingress).await;

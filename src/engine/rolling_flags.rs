@@ -12,10 +12,8 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers::duration;
-use crate::health::checks::drift::FOREIGN_FIELD;
-use crate::health::checks::drift::config::OTHER_CONFIG;
-use crate::health::checks::drift::removed_fields::REMOVED_FIELD;
 use crate::health::finding::Finding;
+use crate::health::impact::risky_edits;
 use crate::plan::simulate::Plan;
 use crate::plan::step::Step;
 use crate::ui::Format;
@@ -94,9 +92,7 @@ pub(crate) fn warn_of_drift(
     seen: &Observed,
     wanted: impl Fn(&Finding) -> bool,
 ) {
-    let rules = [FOREIGN_FIELD, REMOVED_FIELD, OTHER_CONFIG];
-    let findings = rules.iter().flat_map(|rule| rule.findings(seen));
-    for finding in findings.filter(wanted) {
+    for finding in risky_edits(seen).filter(wanted) {
         let (what, update) = (finding.what, finding.fix.unwrap_or_default());
         let stays = "it stays, and what is in a StatefulSet counts when its server restarts";
         let text = format!("{what}: {stays}; to take it back: {update}");

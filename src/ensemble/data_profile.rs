@@ -26,6 +26,19 @@ pub(crate) struct DataProfile {
     /// schemes that grant access.
     pub(crate) restricted: BTreeMap<BTreeSet<String>, RestrictedZnodes>,
     pub(crate) applications: Vec<Application>,
+    /// The most bytes of ephemeral paths that one session has, and that session. This field and the
+    /// following ones are known only for a running ensemble.
+    pub(crate) largest_session: (u64, i64),
+    /// The most bytes of paths that one session watches.
+    pub(crate) watch_bytes: u64,
+    /// The heap that the Prometheus metrics take.
+    pub(crate) metrics_bytes: u64,
+    /// If no server reports the size of the data, the largest heap that one ran out of, in MiB.
+    pub(crate) exhausted_heap: i128,
+    /// The most connections of one address to one port of a server, and that address.
+    pub(crate) busiest_client: (u64, String),
+    /// The most connections to one port of a server.
+    pub(crate) connections: u64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -10,6 +10,7 @@ pub(crate) mod extension;
 pub(crate) mod external_and_standalone;
 pub(crate) mod hard_quotas;
 pub mod identity;
+pub(crate) mod incident;
 pub(crate) mod inheritance;
 pub mod inspection;
 pub(crate) mod known_or_hidden;

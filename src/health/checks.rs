@@ -27,6 +27,7 @@ mod scaling_and_stale_addresses;
 pub(crate) mod security;
 pub(crate) mod servers;
 mod settings;
+mod slow_readers;
 pub(crate) mod stalled_leader;
 #[cfg(test)]
 mod tests;
@@ -37,13 +38,18 @@ pub(super) mod znodes;
 pub(super) mod zones_network_and_probes;
 
 use crate::ensemble::Observed;
+use crate::health::danger;
+use crate::health::declaration::Cause::Latent;
+use crate::health::declaration::Cause::Limit;
 use crate::health::declaration::Cause::Outside;
 use crate::health::declaration::Cause::Planned;
 use crate::health::declaration::Check;
 use crate::health::declaration::Copies::Any;
 use crate::health::declaration::Copies::Keep;
 use crate::health::declaration::Restart::Checked;
+use crate::health::declaration::Restart::Harmful;
 use crate::health::declaration::Restart::Harmless;
+use crate::health::declaration::Restart::Risky;
 use crate::health::declaration::check;
 use crate::health::rule::Group;
 use crate::health::rule::Preconditions;
@@ -85,14 +91,15 @@ registry! {
         check(&servers::BEHIND, Planned, Harmless, Any)
             .measured(passed_rule_values::lag),
         check(&servers::UNSYNCED, Planned, Checked, Any),
-        check(&diverged_data::DIVERGED_DATA, Planned, Harmless, Keep)
+        check(&diverged_data::DIVERGED_DATA,
+            Limit(&[danger::ttl_znodes, danger::old_ttl_znodes]), Checked, Keep)
             .when(&diverged_data::PRECONDITIONS),
         check(&servers::DIGEST_MISMATCH, Planned, Harmless, Any),
         check(&servers::STANDALONE, Outside, Harmless, Any),
-        check(&servers::RESTARTED, Planned, Harmless, Any),
+        check(&servers::RESTARTED, Limit(&[danger::exhausted_heap]), Harmless, Any),
         check(&servers::EVICTED, Outside, Harmless, Any)
             .measured(passed_rule_values::evictions),
-        check(&rejected_secrets::REJECTED_SECRET, Planned, Harmless, Any)
+        check(&rejected_secrets::REJECTED_SECRET, Planned, Harmful(rejected_secrets::harm), Any)
             .when(&rejected_secrets::PRECONDITIONS),
         check(&servers::MIXED_VERSIONS, Planned, Harmless, Any),
         check(&manual_ensemble::MEMBERS_UNKNOWN, Outside, Checked, Any),
@@ -113,15 +120,17 @@ registry! {
         check(&required_objects::CLIENT_SERVICE, Outside, Harmless, Any),
         check(&required_objects::SERVER_SERVICE, Outside, Checked, Any),
         check(&required_objects::NO_STATEFUL_SET, Outside, Checked, Any),
-        check(&required_objects::NO_CONFIG, Outside, Harmless, Any),
-        check(&drift::config::OTHER_CONFIG, Outside, Harmless, Any),
-        check(&identity::NO_IDENTITY, Outside, Harmless, Any),
-        check(&identity::OTHER_IDENTITY, Outside, Harmless, Any),
+        check(&required_objects::NO_CONFIG, Outside,
+            Harmful(required_objects::harm_without_config), Any),
+        check(&drift::config::OTHER_CONFIG, Outside, Risky, Any),
+        check(&identity::NO_IDENTITY, Outside, Harmful(identity::harm_if_missing), Any),
+        check(&identity::OTHER_IDENTITY, Outside, Harmful(identity::harm_if_other), Any),
         check(&identity::NEW_IDENTITY, Planned, Harmless, Any),
         check(&peer_discovery::STALE_ADDRESSES, Outside, Harmless, Any),
         check(&drift::image::IMAGE_DIFFERS, Outside, Checked, Any),
-        check(&drift::FOREIGN_FIELD, Outside, Harmless, Any),
-        check(&drift::removed_fields::REMOVED_FIELD, Outside, Harmless, Any),
+        check(&drift::FOREIGN_FIELD, Outside, Risky, Any),
+        check(&drift::removed_fields::REMOVED_FIELD, Outside,
+            Harmful(drift::removed_fields::harm), Any),
         check(&drift::RELABELLED, Outside, Harmless, Any),
     ]
     { title: "Kubernetes", is_of_status: true, is_of_hand_made: false } [
@@ -160,7 +169,7 @@ registry! {
             .when(&security::PRECONDITIONS),
         check(&security::CLIENT_ADDRESSES, Planned, Harmless, Any)
             .when(&security::PRECONDITIONS),
-        check(&users::NO_LOGIN, Planned, Harmless, Any)
+        check(&users::NO_LOGIN, Planned, Harmful(users::harm), Any)
             .when(&users::PRECONDITIONS),
     ]
     { title: "Made by hand", is_of_status: true, is_of_hand_made: true } [
@@ -169,7 +178,7 @@ registry! {
         check(&manual_ensemble::BY_HAND, Outside, Harmless, Any),
     ]
     { title: "Capacity and settings", is_of_status: false, is_of_hand_made: false } [
-        check(&saturation::FILLING_DISK, Planned, Harmless, Any)
+        check(&saturation::FILLING_DISK, Limit(&[danger::filling_disk]), Harmless, Any)
             .measured(passed_rule_values::claim),
         check(&volumes::FILLING_VOLUME, Planned, Harmless, Any)
             .measured(passed_rule_values::file_system),
@@ -183,20 +192,23 @@ registry! {
         check(&saturation::SLOW_WRITES, Outside, Harmless, Any)
             .measured(passed_rule_values::writes),
         check(&saturation::RECENT_ELECTION, Planned, Harmless, Any),
-        check(&admin_server::CROWDED_ADDRESS, Planned, Harmless, Any)
+        check(&admin_server::CROWDED_ADDRESS,
+            Limit(&[danger::crowded_address, danger::crowded_server]), Harmless, Any)
             .measured(passed_rule_values::connections),
+        // Digests differ for a while after a snapshot. A lasting difference is `diverged-data`.
         check(&admin_server::DIFFERENT_DIGESTS, Outside, Harmless, Any),
         check(&admin_server::CLOCK_SKEW, Outside, Harmless, Any)
             .measured(passed_rule_values::clocks),
-        check(&znodes::LARGE_ZNODE, Planned, Harmless, Any)
+        check(&znodes::LARGE_ZNODE,
+            Limit(&[danger::large_znode, danger::large_transaction]), Harmless, Any)
             .measured(passed_rule_values::znode_sizes),
         check(&quotas::FILLING_QUOTA, Planned, Harmless, Any)
             .when(&quotas::PRECONDITIONS),
         check(&znodes::OPEN_ZNODES, Outside, Harmless, Any),
         check(&settings::KNOWN_DEFECTS, Planned, Harmless, Any),
         check(&settings::LOOSE_IMAGE, Planned, Harmless, Any),
-        check(&settings::NO_PURGE, Planned, Harmless, Any),
-        check(&settings::OPEN_ADMIN, Planned, Harmless, Any),
+        check(&settings::NO_PURGE, Latent, Harmless, Any),
+        check(&settings::OPEN_ADMIN, Latent, Harmless, Any),
         check(&settings::UNWISE_SETTINGS, Planned, Harmless, Any),
         check(&defaults::NO_CPU_REQUEST, Planned, Harmless, Any)
             .when(&defaults::PRECONDITIONS),
@@ -207,21 +219,26 @@ registry! {
     { title: "Load and surroundings", is_of_status: false, is_of_hand_made: false } [
         check(&heap::HEAP_OVER_LIMIT, Planned, Checked, Any)
             .when(&heap::PRECONDITIONS),
-        check(&load::FILLING_HEAP, Planned, Harmless, Any)
+        check(&load::FILLING_HEAP, Limit(&[danger::filling_heap]), Harmless, Any)
             .when(&heap::PRECONDITIONS)
             .measured(passed_rule_values::heap),
-        check(&heap::GROWING_METRICS, Planned, Harmless, Any)
+        check(&heap::GROWING_METRICS, Limit(&[danger::growing_metrics]), Harmless, Any)
             .when(&heap::PRECONDITIONS)
             .measured(heap::metrics_measurement),
+        check(&slow_readers::SLOW_READERS, Latent, Harmless, Any)
+            .when(&slow_readers::PRECONDITIONS),
         check(&load::SLOW_DISK, Outside, Harmless, Any)
             .measured(passed_rule_values::syncs),
         check(&load::OLD_SNAPSHOT, Planned, Harmless, Any)
             .measured(passed_rule_values::snapshots),
-        check(&load::LARGE_SESSION, Planned, Harmless, Any)
+        check(&load::LARGE_SESSION,
+            Limit(&[danger::many_ephemerals, danger::many_watches]), Harmless, Any)
             .measured(passed_rule_values::sessions),
         check(&load::SILENT_SESSION, Outside, Harmless, Any),
         check(&zones_network_and_probes::ONE_ZONE, Planned, Harmless, Any),
-        check(&zones_network_and_probes::BLOCKED_PEERS, Planned, Harmless, Any),
+        // This only warns, because the network plugin may not enforce policies.
+        check(&zones_network_and_probes::BLOCKED_PEERS, Planned,
+            Harmful(|seen, _| zones_network_and_probes::blocked_peers(seen)), Any),
         check(&zones_network_and_probes::OPEN_QUORUM_PORTS, Planned, Harmless, Any),
         check(&zones_network_and_probes::POLICY_MODE, Planned, Harmless, Any),
         check(&zones_network_and_probes::NO_PROBE, Outside, Harmless, Any),

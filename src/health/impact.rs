@@ -1,9 +1,130 @@
 //! Judges a change by what the registered findings declare about it.
 
+use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::observed::Intent;
+use crate::ensemble::observed::data_comparison::Comparison;
 use crate::health::checks::CHECKS;
+use crate::health::checks::diverged_data::comparison;
+use crate::health::declaration::Cause;
+use crate::health::declaration::Change;
+use crate::health::declaration::Check;
 use crate::health::declaration::Copies;
+use crate::health::declaration::Restart;
 use crate::health::finding::Finding;
+use crate::health::finding::Severity;
+use crate::health::rule::Case;
+
+/// What the present findings say against a change.
+#[derive(Default)]
+pub(crate) struct Objections {
+    /// The change may delete the last good copy of the data.
+    pub(crate) losses: Vec<Case>,
+    /// A new pod would not serve, or would lock clients out.
+    pub(crate) outages: Vec<Case>,
+    pub(crate) warnings: Vec<Case>,
+}
+
+pub(crate) fn objections(mut seen: Observed, change: &Change<'_>) -> Objections {
+    let mut found = Objections::default();
+    // A restore replaces all trees on request, which is the other cure.
+    let is_restore = change.goal.verb.reseeds_data();
+    for Finding { what, fix, .. } in against_destroying_a_copy(&seen)
+        .into_iter()
+        .filter(|_| !is_restore)
+    {
+        if !erases_only_spare_copies(&seen, change) {
+            let erased = servers(change.erased.iter().copied());
+            let what =
+                format!("{what}; deleting the data of {erased} may lose the only intact tree");
+            found.losses.push(Case::new(what).with_fix(fix));
+        } else if change.stops_or_erases() {
+            let what = format!(
+                "{what}; a server that stops may lose the only intact tree, so save them first"
+            );
+            found.warnings.push(Case::new(what).with_fix(fix));
+        }
+    }
+    if !change.erased.is_empty() {
+        let checks = CHECKS.iter().filter(|check| check.copies == Copies::Keep);
+        found
+            .warnings
+            .extend(checks.filter_map(|check| skipped(check, &seen)));
+    }
+    // Many rules keep silent during a change, which may be the one that this command continues.
+    (seen.change, seen.updating) = (None, false);
+    seen.members.retain(|_, member| member.answer().is_some());
+    for check in CHECKS.iter().filter(|_| change.starts_pods()) {
+        let Restart::Harmful(harm) = check.restart else {
+            continue;
+        };
+        for case in harm(&seen, change) {
+            match case.severity.unwrap_or(check.rule.severity) {
+                Severity::Critical => found.outages.push(case),
+                Severity::Warning | Severity::Info => found.warnings.push(case),
+            }
+        }
+        found.warnings.extend(skipped(check, &seen));
+    }
+    found
+}
+
+fn skipped(check: &Check, seen: &Observed) -> Option<Case> {
+    let conditions = check
+        .preconditions
+        .filter(|it| (it.applies)(check.rule, seen))?;
+    let why = (conditions.unknown_reason)(check.rule, seen)?;
+    Some(Case::new(format!(
+        "the check {} is skipped: {why}",
+        check.rule.id
+    )))
+}
+
+/// `replace` is the cure for a follower, and for a leader with which no other server agrees. A move
+/// to new disks can wait, and any other change may delete only copies of the leader's tree.
+fn erases_only_spare_copies(seen: &Observed, change: &Change<'_>) -> bool {
+    let is_alone = |leader: ServerId| {
+        seen.serving()
+            .all(|(it, _)| it.id == leader || comparison(seen, it.id).evidence().is_some())
+    };
+    let moves_disks = change.wanted.is_some_and(|it| !it.is_ephemeral());
+    change.erased.iter().all(|id| match change.goal.verb {
+        Operation::Replace => seen
+            .leader()
+            .is_some_and(|(leader, _)| leader.id != *id || is_alone(*id)),
+        _ => !moves_disks && comparison(seen, *id) == Comparison::Same,
+    })
+}
+
+/// Returns the external edits that the next pods inherit.
+pub(crate) fn risky_edits(seen: &Observed) -> impl Iterator<Item = Finding> {
+    let checks = CHECKS
+        .iter()
+        .filter(|check| matches!(check.restart, Restart::Risky));
+    checks.flat_map(|check| check.rule.findings(seen))
+}
+
+/// Returns the latent warnings that the wanted settings would add.
+pub(crate) fn new_latent_findings(seen: &Observed, wanted: &Ensemble) -> Vec<Finding> {
+    let after = Observed {
+        intent: Intent::Known(Box::new(wanted.clone())),
+        ..seen.clone()
+    };
+    let checks = CHECKS
+        .iter()
+        .filter(|check| matches!(check.cause, Cause::Latent));
+    let added = |check: &Check| {
+        let (before, mut found) = (check.rule.findings(seen), check.rule.findings(&after));
+        found.retain(|it| {
+            it.severity <= Severity::Warning && before.iter().all(|old| old.what != it.what)
+        });
+        found
+    };
+    checks.flat_map(added).collect()
+}
 
 /// Returns the findings under which a disk or a backup may be the last good copy of the data.
 pub(crate) fn against_destroying_a_copy(seen: &Observed) -> Vec<Finding> {

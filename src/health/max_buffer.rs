@@ -6,7 +6,9 @@ use crate::ensemble::Observed;
 use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::inspection::Znode;
+use crate::health::danger::record_limits;
 use crate::health::resource_limits::update_command;
+use crate::health::running;
 
 /// The assumed bytes per child in a list that could not be measured. Corresponds to a long name.
 const ASSUMED_NAME: u64 = 50;
@@ -21,13 +23,13 @@ pub(super) struct MaxBuffer {
 }
 
 impl MaxBuffer {
-    /// Returns the value from the desired state, or else the smallest that a server reports.
+    /// Returns the smallest value that a server runs with.
     pub(super) fn of(seen: &Observed) -> Self {
         let known = match (seen.ensemble(), &seen.admins) {
-            (Some(it), _) => Some(
-                max_buffer_errors::from_jvm_flags(&it.jvm_flags)
-                    .unwrap_or(max_buffer_errors::DEFAULT),
-            ),
+            (Some(_), _) => running::servers(seen)
+                .values()
+                .map(|settings| record_limits(settings).0)
+                .min(),
             (None, Fact::Known(reports)) => reports.values().filter_map(|it| it.max_buffer).min(),
             (None, Fact::Unknown) => None,
         };

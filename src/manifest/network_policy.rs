@@ -29,7 +29,7 @@ use crate::ensemble::security::PEER;
 use crate::ensemble::security::QUORUM_PORTS;
 
 /// The label that the API server sets on every namespace.
-const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
+pub(crate) const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
 
 /// The source address of the kubelet's probes in Istio's ambient mode. Unlike the node's address,
 /// it is not exempt from policies (Istio: "Ambient and Kubernetes NetworkPolicy").

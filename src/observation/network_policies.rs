@@ -1,14 +1,16 @@
 //! Evaluates the effect of NetworkPolicies on an ensemble's servers. Policies are
-//! additive, and pods that none selects are unrestricted (Kubernetes: "Network Policies"). IP
-//! blocks and namespace selectors are assumed to match.
+//! additive, and pods that none selects are unrestricted (Kubernetes: "Network Policies"). Unless
+//! a `Peer` is given, IP blocks and namespace selectors are assumed to match.
 
 use std::collections::BTreeSet;
+use std::net::IpAddr;
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::api::networking::v1::NetworkPolicyPeer;
 use k8s_openapi::api::networking::v1::NetworkPolicyPort;
 use k8s_openapi::api::networking::v1::NetworkPolicySpec;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
 use crate::ensemble::Ensemble;
@@ -16,7 +18,9 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::network_policy::Ingress;
+use crate::ensemble::intent::network_policy::parse_cidr;
 use crate::ensemble::object_fields::object_name;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::security::CLIENT;
 use crate::ensemble::security::ELECTION;
 use crate::ensemble::security::MESH_TUNNEL_PORT;
@@ -27,6 +31,7 @@ use crate::ensemble::selectors::selects;
 use crate::manifest;
 use crate::manifest::Objects;
 use crate::manifest::network_policy::MESH_PROBE_SOURCE;
+use crate::manifest::network_policy::NAMESPACE_NAME;
 use crate::manifest::network_policy::configured_port;
 use crate::observation::object_facts;
 
@@ -216,6 +221,97 @@ pub(crate) fn allows_port(
         is_tcp && is_it
     };
     ports.is_none_or(|ports| ports.is_empty() || ports.iter().any(is_it))
+}
+
+/// A client, as NetworkPolicies see it.
+pub(crate) struct Peer {
+    pub(crate) address: IpAddr,
+    /// Its pod, if it has one. Only a pod of another namespace can be unknown.
+    pub(crate) pod: Fact<Option<ObjectMeta>>,
+    pub(crate) port: NamedPort,
+}
+
+/// Whether policies admit a client. The order makes `max` an "or", and `min` an "and".
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Admission {
+    Denied,
+    Unknown,
+    Allowed,
+}
+
+impl Peer {
+    /// Evaluates the policies of `namespace` for a connection to a server with these labels.
+    pub(crate) fn admission(
+        &self,
+        policies: &[NetworkPolicy],
+        namespace: &str,
+        server: &Labels,
+    ) -> Admission {
+        let of_rule = |(peers, _): Rule<'_>| {
+            let each = peers
+                .into_iter()
+                .flatten()
+                .map(|peer| self.matches(peer, namespace));
+            each.max().unwrap_or(Admission::Allowed)
+        };
+        let of_policy = |spec: &NetworkPolicySpec| {
+            let rules = rules(spec, "Ingress")
+                .into_iter()
+                .filter(|(_, ports)| allows_port(*ports, self.port));
+            rules.map(of_rule).max().unwrap_or(Admission::Denied)
+        };
+        let specs = policies.iter().filter_map(|policy| policy.spec.as_ref());
+        let governing = specs
+            .filter(|spec| selects(spec.pod_selector.as_ref(), server) && governs(spec, "Ingress"));
+        governing.map(of_policy).max().unwrap_or(Admission::Allowed)
+    }
+
+    fn matches(&self, peer: &NetworkPolicyPeer, namespace: &str) -> Admission {
+        let known = |is_match: bool| {
+            if is_match {
+                Admission::Allowed
+            } else {
+                Admission::Denied
+            }
+        };
+        // The proxy of a service mesh hides the client's address.
+        if self.address.is_loopback() {
+            return Admission::Unknown;
+        }
+        if let Some(block) = &peer.ip_block {
+            let covers =
+                |cidr: &String| parse_cidr(cidr).is_some_and(|it| it.contains(&self.address));
+            return known(covers(&block.cidr) && !block.except.iter().flatten().any(covers));
+        }
+        let pod = match &self.pod {
+            Fact::Known(Some(pod)) => pod,
+            Fact::Unknown if peer.namespace_selector.is_some() => return Admission::Unknown,
+            Fact::Known(None) | Fact::Unknown => return Admission::Denied,
+        };
+        let name = pod.namespace.clone().unwrap_or_default();
+        let by_namespace = match &peer.namespace_selector {
+            None => known(name == namespace),
+            Some(selector) => {
+                // The other labels of a namespace are not read.
+                let labels = selector.match_labels.iter().flat_map(Labels::keys);
+                let expressions = selector
+                    .match_expressions
+                    .iter()
+                    .flatten()
+                    .map(|it| &it.key);
+                if labels.chain(expressions).all(|key| key == NAMESPACE_NAME) {
+                    known(selects(
+                        Some(selector),
+                        &[(NAMESPACE_NAME.to_owned(), name)].into(),
+                    ))
+                } else {
+                    Admission::Unknown
+                }
+            }
+        };
+        let labels = pod.labels.clone().unwrap_or_default();
+        by_namespace.min(known(selects(peer.pod_selector.as_ref(), &labels)))
+    }
 }
 
 /// Finds a policy that lets other pods connect to the client port of the `old` pods, but not of the `new` ones.

@@ -1,5 +1,7 @@
 //! Decides which connected clients a change of the security settings would cut off.
 
+use std::collections::BTreeSet;
+
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::SecuritySettings;
 use crate::ensemble::intent::security_settings::TlsStage;
@@ -10,6 +12,8 @@ pub(crate) struct ClientFacts {
     pub(crate) uses_tls_port: bool,
     /// Whether it logged in with SASL, or `None` if the server's log could not be read.
     pub(crate) has_sasl_login: Option<bool>,
+    /// Whether its server's log was read, and has no certificate that can be this client's.
+    pub(crate) lacks_certificate: bool,
 }
 
 /// The reason why a client is, or may be, cut off.
@@ -17,6 +21,8 @@ pub(crate) struct ClientFacts {
 pub(crate) enum Impact {
     CutOff(&'static str),
     Unknown(&'static str),
+    /// The command names the client, and needs no consent.
+    Possible(&'static str),
 }
 
 /// A change after which some clients can no longer connect.
@@ -54,6 +60,9 @@ impl Restriction {
                 Impact::CutOff("uses the plaintext port")
             }
             (Self::NoTls, true, _) => Impact::CutOff("uses the TLS port"),
+            (Self::Require(AuthScheme::X509), true, _) if client.lacks_certificate => {
+                Impact::CutOff("has no certificate in its server's log")
+            }
             (Self::Require(AuthScheme::X509), true, _) => Impact::Unknown(
                 "uses TLS, but ZooKeeper does not report whether it has a certificate",
             ),
@@ -71,6 +80,30 @@ impl Restriction {
             _ => return None,
         })
     }
+}
+
+/// The longest TLS handshake that is matched to its connection, in milliseconds.
+const HANDSHAKE_MILLIS: i64 = 10_000;
+
+/// Returns the sessions that presented no certificate. A server logs each certificate without the
+/// connection, so each of those `logins` is matched to one of the `sessions` that connected shortly
+/// before it. Both are ordered by their Unix time in milliseconds.
+pub(crate) fn without_certificate(
+    sessions: &BTreeSet<(i64, u64)>,
+    logins: &[i64],
+) -> BTreeSet<u64> {
+    let mut logins = logins.iter().copied().peekable();
+    let mut unmatched = BTreeSet::new();
+    for &(connected, session) in sessions {
+        while logins.next_if(|time| *time < connected).is_some() {}
+        if logins
+            .next_if(|time| *time <= connected.saturating_add(HANDSHAKE_MILLIS))
+            .is_none()
+        {
+            unmatched.insert(session);
+        }
+    }
+    unmatched
 }
 
 #[cfg(test)]

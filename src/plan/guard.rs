@@ -4,7 +4,6 @@
 //! The stored intent is no input: after an interrupted command, it already equals the goal.
 
 pub(crate) mod data;
-pub(crate) mod running;
 pub(crate) mod security;
 
 use std::collections::BTreeMap;
@@ -15,15 +14,19 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Version;
+use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::data_profile::DataProfile;
+use crate::health::danger::Mismatch;
+use crate::health::danger::Setting;
+use crate::health::danger::Severity;
+use crate::health::declaration::Change;
+use crate::health::running;
+use crate::health::sizing;
 use crate::plan::client_impact::ClientFacts;
 use crate::plan::client_impact::Impact;
 use crate::plan::client_impact::Restriction;
 use crate::plan::guard::security::Exposure;
 use crate::plan::guard::security::Obstacle;
-use crate::plan::restore::sizing;
-use crate::plan::restore::sizing::Mismatch;
-use crate::plan::restore::sizing::Setting;
 use crate::plan::step::Step;
 
 /// A change of the settings that servers run with.
@@ -67,8 +70,6 @@ pub(crate) struct Client {
 pub(crate) struct Review {
     pub(crate) obstacle: Option<Obstacle>,
     pub(crate) mismatches: Vec<Mismatch>,
-    /// The settings that are lowered although it is unknown whether the data needs them.
-    pub(crate) unverified: BTreeSet<Setting>,
     pub(crate) clients: BTreeSet<(Impact, IpAddr)>,
     pub(crate) exposure: Option<Exposure>,
     pub(crate) warnings: Vec<String>,
@@ -87,18 +88,42 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
         ..Review::default()
     };
     match &evidence.data {
-        Data::Unknown => review.unverified = transition.needing_znodes(),
+        Data::Unknown => {}
         Data::Served(data) => {
-            let mut lowered = transition.lowered();
-            lowered.retain(|it| *it != Setting::Memory || data::SMALL_DATA <= data.heap_bytes);
+            let lowered = transition.lowered();
+            let may_be_lowered = |it: &Mismatch| {
+                it.setting.needs_znodes()
+                    && Severity::Near < it.severity
+                    && transition.drops_hidden_source()
+            };
             review.mismatches = sizing::mismatches(data, wanted);
-            review.mismatches.retain(|it| lowered.contains(&it.setting));
-            if lowered.contains(&Setting::MaxBuffer) && review.mismatches.is_empty() {
+            review
+                .mismatches
+                .retain(|it| lowered.contains(&it.setting) || may_be_lowered(it));
+            // A limit that is lowered in the flags may have moved into a new file.
+            let has_new_source = running
+                .values()
+                .any(|it| data::drops_hidden_source(wanted, it));
+            for found in review
+                .mismatches
+                .iter_mut()
+                .filter(|it| it.may_be_set_elsewhere)
+            {
+                found.is_doubtful |= has_new_source || !lowered.contains(&found.setting);
+            }
+            if lowered.contains(&Setting::MaxBuffer)
+                && 0 < data.znodes
+                && review.mismatches.is_empty()
+            {
                 review.warnings.push("the znodes fit the lower jute.maxbuffer, but a server whose disk still has a larger record will not start until the limit is raised again".to_owned());
             }
         }
         Data::Restored(data) => {
             review.mismatches = sizing::mismatches(data, wanted);
+            let near = review
+                .mismatches
+                .extract_if(.., |it| it.severity == Severity::Near);
+            review.warnings.extend(near.map(|it| it.problem));
             review.warnings.extend(sizing::locked_out(data, wanted));
         }
     }
@@ -123,6 +148,72 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
         ));
     }
     review
+}
+
+/// Adds the largest numbers of connections to a profile. Each port of a server counts its own.
+pub(crate) fn count_connections(data: &mut DataProfile, clients: &[Client]) {
+    let mut ports: BTreeMap<(ServerId, bool), BTreeMap<IpAddr, u64>> = BTreeMap::new();
+    for client in clients {
+        let port = ports
+            .entry((client.server, client.facts.uses_tls_port))
+            .or_default();
+        *port.entry(client.address).or_default() += 1;
+    }
+    let by_address = ports
+        .values()
+        .flatten()
+        .map(|(address, open)| (*open, address.to_string()));
+    data.busiest_client = by_address.max().unwrap_or_default();
+    data.connections = ports
+        .values()
+        .map(|port| port.values().sum())
+        .max()
+        .unwrap_or(0);
+}
+
+/// Returns steps that stand for the restarts of these servers, in any order.
+pub(crate) fn restarts<'a>(servers: impl IntoIterator<Item = &'a ServerId>) -> Vec<Step> {
+    let restart = |&server: &ServerId| Step::Restart {
+        server,
+        serves: true,
+        leads: false,
+    };
+    servers.into_iter().map(restart).collect()
+}
+
+/// Returns what these steps do to the servers.
+pub(crate) fn change_of<'a>(
+    seen: &Observed,
+    steps: &[Step],
+    goal: &'a ChangeGoal,
+    wanted: Option<&'a Ensemble>,
+) -> Change<'a> {
+    let [mut restarted, mut removed, mut erased] = [const { BTreeSet::new() }; 3];
+    for step in steps {
+        match step {
+            Step::Restart { server, .. } => restarted.extend([*server]),
+            Step::Empty { server, .. } => {
+                restarted.insert(*server);
+                erased.insert(*server);
+            }
+            Step::Stop { servers } => removed.extend(servers),
+            Step::Remove { disks, .. } => erased.extend(disks),
+            _ => {}
+        }
+    }
+    // A server that is down has nothing to lose, and its restart may be the cure.
+    restarted.retain(|id| seen.response_of(*id).is_some());
+    if seen.ensemble().is_some_and(Ensemble::is_ephemeral) {
+        erased.extend(&restarted | &removed);
+    }
+    Change {
+        goal,
+        wanted,
+        restarted,
+        erased,
+        adds_servers: steps.iter().any(|it| matches!(it, Step::Start { .. })),
+        removes_servers: !removed.is_empty(),
+    }
 }
 
 impl Transition {
@@ -168,7 +259,25 @@ impl Transition {
 
     /// Returns the lowered settings that only the znodes themselves can show to be unneeded.
     pub(crate) fn needing_znodes(&self) -> BTreeSet<Setting> {
-        &self.lowered() - &BTreeSet::from([Setting::Memory])
+        self.lowered()
+            .into_iter()
+            .filter(|it| it.needs_znodes())
+            .collect()
+    }
+
+    /// Whether the znodes are worth a copy.
+    pub(crate) fn examines_znodes(&self) -> bool {
+        !self.needing_znodes().is_empty() || self.drops_hidden_source()
+    }
+
+    pub(crate) fn lowers_any(&self, settings: &[Setting]) -> bool {
+        self.lowered().iter().any(|it| settings.contains(it))
+    }
+
+    fn drops_hidden_source(&self) -> bool {
+        self.running
+            .values()
+            .any(|it| data::drops_hidden_source(it, &self.wanted))
     }
 
     /// Returns what a server will demand of its clients, and does not demand now.

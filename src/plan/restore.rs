@@ -6,7 +6,6 @@
 
 pub(crate) mod disk_comparison_doubts;
 pub(crate) mod simulate;
-pub(crate) mod sizing;
 pub(crate) mod step;
 
 use std::collections::BTreeMap;

@@ -193,7 +193,8 @@ async fn repair_addresses(context: &Context<'_>, args: RepairArgs) -> Result<Exi
             &args.steps.output,
             &DriveResult::unchanged(seen),
             "repaired",
-        )?;
+        )
+        .await?;
         return Ok(Exit::Success);
     }
     let lease = drive.acquire_lease(&goal, FenceScope::Disks).await?;
@@ -203,7 +204,7 @@ async fn repair_addresses(context: &Context<'_>, args: RepairArgs) -> Result<Exi
         }
         let mut result = Box::pin(drive.run(&lease)).await?;
         lease.release_and_update(&mut result.seen).await?;
-        print_result(context, &args.steps.output, &result, "repaired")?;
+        print_result(context, &args.steps.output, &result, "repaired").await?;
         Ok(Exit::Success)
     };
     lease.abandon_on_error(Box::pin(work)).await

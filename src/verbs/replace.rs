@@ -124,7 +124,7 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
         output: &args.how.output,
     };
     let (seen, plan) = drive.preview(&aim, &first).await?;
-    guard::check_steps(context, &seen, &plan.steps, &what).await?;
+    guard::check_steps(context, &seen, &plan.steps, &aim, &what).await?;
     pod_admission::check_unchanged(context, &seen, &plan.steps, &args.how).await?;
     if args.how.is_dry_run() {
         return args
@@ -227,6 +227,7 @@ async fn finish(
         &args.how.output,
         &result,
         &format!("server {} replaced", args.id),
-    )?;
+    )
+    .await?;
     Ok(Exit::Success)
 }

@@ -24,10 +24,10 @@ use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::value_parsers;
+use crate::plan::guard::restarts;
 use crate::plan::rolling::restart;
 use crate::plan::rolling::restart::Targets;
 use crate::plan::run_state::Run;
-use crate::plan::step::Step;
 use crate::rights::groups::AWAIT_RESTART;
 use crate::rights::groups::HOLD_LEASE;
 use crate::rights::groups::LIST_OBJECTS;
@@ -135,13 +135,9 @@ pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error
     });
     let guard = Guard::new(context, "restart", Route::Pending);
     // The plan may end at a wait, before it has named all servers.
-    let restart = |&server: &ServerId| Step::Restart {
-        server,
-        serves: true,
-        leads: false,
-    };
-    let restarts: Vec<Step> = restarted.iter().map(restart).collect();
-    guard.check_steps(&seen, &restarts).await?;
+    guard
+        .check_steps(&seen, &restarts(&restarted), &goal)
+        .await?;
     pod_admission::check_unchanged(context, &seen, &plan.steps, &args.how).await?;
     if args.how.is_dry_run() {
         return args.how.print_dry_run(context, &seen, plan, "restarted");
@@ -151,7 +147,7 @@ pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error
     let work = async {
         let mut result = Box::pin(guard.run(&drive, &lease)).await?;
         lease.release_and_update(&mut result.seen).await?;
-        print_result(context, &args.how.output, &result, "restarted")?;
+        print_result(context, &args.how.output, &result, "restarted").await?;
         Ok(Exit::Success)
     };
     lease.abandon_on_error(Box::pin(work)).await

@@ -175,6 +175,7 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
         warn_if_declared(context, &first);
     }
     let options = ScaleOptions {
+        force: false,
         name: args.name,
         goal,
         current_replicas: args.current_replicas,

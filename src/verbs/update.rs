@@ -13,7 +13,6 @@ use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::value_parsers::check_release;
-use crate::health::checks::drift::removed_fields::REMOVED_FIELD;
 use crate::rights::groups::AWAIT_RESTART;
 use crate::rights::groups::LIST_OBJECTS;
 use crate::rights::groups::PROBE_SERVERS;
@@ -179,8 +178,7 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         warn_if_declared(context, &first);
     }
     if !args.force_conflicts {
-        // The update restores removed fields, so they need no warning.
-        warn_of_drift(context, &first, |it| it.id != REMOVED_FIELD.id);
+        warn_of_drift(context, &first, |_| true);
     }
     let UpdateArgs {
         name,

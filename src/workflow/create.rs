@@ -7,6 +7,7 @@ use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::lease::ChangeLease;
+use crate::engine::plan_output::final_status;
 use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::service_address::client_address;
@@ -17,14 +18,12 @@ use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::dry_run::DryRun;
-use crate::health;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::ui::Format;
 use crate::ui::render;
-use crate::view::status::EnsembleStatus;
 use crate::workflow::create::apply::apply_objects;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::reserve_name::reserve;
@@ -139,7 +138,7 @@ async fn finish(
         .as_ref()
         .is_some_and(Format::is_human_readable)
     {
-        let view = EnsembleStatus::new(&seen, &health::assess(&seen));
+        let view = final_status(context, &seen).await;
         let text = render(
             &view,
             &Format::Table,

@@ -1,7 +1,9 @@
-//! Gathers the evidence for `plan::guard`, and acts on its review. A change that takes nothing away
-//! from the servers costs no request.
+//! Gathers the evidence for `plan::guard`, and acts on its review. It examines the data and the
+//! clients only if a change takes something away, and the findings only if it touches a server.
 
 mod connected_clients;
+mod findings;
+mod network;
 mod served_data;
 pub(crate) mod verdict;
 
@@ -19,18 +21,24 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Version;
+use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::data_profile::DataProfile;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::health::danger::Setting;
+use crate::health::impact;
 use crate::plan::guard::Data;
 use crate::plan::guard::Evidence;
 use crate::plan::guard::Review;
 use crate::plan::guard::Transition;
-use crate::plan::guard::data;
+use crate::plan::guard::change_of;
+use crate::plan::guard::count_connections;
+use crate::plan::guard::restarts;
 use crate::plan::guard::review;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
+use crate::workflow::guard::served_data::Examined;
 use crate::workflow::guard::verdict::Route;
 use crate::workflow::guard::verdict::Verdict;
 
@@ -42,20 +50,35 @@ pub(crate) struct Guard<'a> {
     context: &'a Context<'a>,
     action: &'a str,
     route: Route,
+    /// The desired state to which the command updates the objects, if it does.
+    wanted: Option<&'a Ensemble>,
     /// The warnings that were printed, which a later check does not repeat.
     warned: RefCell<BTreeSet<String>>,
 }
 
-/// Checks the settings with which these steps would start servers, for a verb that changes no
-/// setting itself. `action` completes "cannot ACTION ensemble zk".
+/// Checks the steps of a verb that changes no setting itself.
+/// `action` completes "cannot ACTION ensemble zk".
 pub(crate) async fn check_steps(
     context: &Context<'_>,
     seen: &Observed,
     steps: &[Step],
+    goal: &ChangeGoal,
     action: &str,
 ) -> Result<(), Error> {
     Guard::new(context, action, Route::Pending)
-        .check_steps(seen, steps)
+        .check_steps(seen, steps, goal)
+        .await
+}
+
+/// Checks the findings for a restore, which recreates all servers from the intent.
+pub(crate) async fn check_restore(
+    context: &Context<'_>,
+    seen: &Observed,
+    goal: &ChangeGoal,
+) -> Result<(), Error> {
+    let guard = Guard::new(context, "restore", Route::Pending).updating_to(seen.ensemble());
+    guard
+        .check_findings(seen, &restarts(seen.members.keys()), goal)
         .await
 }
 
@@ -69,7 +92,8 @@ pub(crate) fn check_retained(
         version: Version::of_image(&retained.image),
         ..Evidence::default()
     };
-    let data = Err(Error::new(Kind::Refused, "no server is running"));
+    let why = Error::new(Kind::Refused, "no server is running");
+    let data = (DataProfile::default(), Some(why));
     let guard = Guard::new(context, "create", Route::RetainedDisks);
     let review = guard.judge(
         &Transition::between(retained, wanted),
@@ -92,7 +116,10 @@ pub(crate) async fn check_adoption(
     if transition.needing_znodes().is_empty() {
         return Ok(());
     }
-    let data = Box::pin(served_data::copy(context, source)).await;
+    let data = match Box::pin(served_data::copy(context, source)).await {
+        Ok(data) => (data, None),
+        Err(why) => (DataProfile::default(), Some(why)),
+    };
     let guard = Guard::new(context, "move the data to", Route::Adoption);
     let review = guard.judge(&transition, Evidence::default(), &data, false)?;
     guard.warn(review.warnings);
@@ -105,8 +132,13 @@ impl<'a> Guard<'a> {
             context,
             action,
             route,
+            wanted: None,
             warned: RefCell::default(),
         }
+    }
+
+    pub(crate) fn updating_to(self, wanted: Option<&'a Ensemble>) -> Self {
+        Self { wanted, ..self }
     }
 
     /// Refuses a harmful transition of a running ensemble, and warns of its side effects. Returns
@@ -118,14 +150,34 @@ impl<'a> Guard<'a> {
     ) -> Result<Review, Error> {
         let verdict = self.verdict(transition);
         verdict.require_possible(&review(transition, &Evidence::default()))?;
-        let data = Box::pin(self.examine(seen, transition)).await;
-        let clients = connected_clients::list(self.context, seen, transition, verdict.is_forced());
+        let mut data = Box::pin(served_data::examine(self.context, seen, transition)).await;
+        if transition.lowers_any(&[Setting::Memory]) && data.0.heap_bytes == 0 {
+            let text =
+                "it is unknown whether the data fits the lower heap: no server reports its size";
+            self.warn([text.to_owned()]);
+        }
+        let update = seen.ensemble().zip(self.wanted);
+        let access = update.filter(|(current, wanted)| network::is_changed(current, wanted));
+        let of_all = access.is_some()
+            || transition.lowers_any(&[Setting::MaxClientCnxns, Setting::MaxCnxns]);
+        let clients = connected_clients::list(self.context, seen, transition, self.route, of_all);
         let clients = Box::pin(clients).await.map_err(|error| {
             error.hint(format!(
                 "run the same command again when it answers, or {}",
                 verdict.way_to_insist()
             ))
         })?;
+        count_connections(&mut data.0, &clients);
+        let mut unreachable = Vec::new();
+        if let Some(update) = access.filter(|_| !clients.is_empty()) {
+            unreachable = Box::pin(network::impacts(
+                self.context,
+                update,
+                &clients,
+                self.route.is_undo(),
+            ))
+            .await;
+        }
         let evidence = Evidence {
             clients,
             inherited_services: Box::pin(self.inherited_services(seen, transition)).await,
@@ -139,20 +191,45 @@ impl<'a> Guard<'a> {
         };
         let is_pending = self.route == Route::Pending
             || !transition.needing_znodes().is_empty() && seen.ensemble().is_some_and(is_stored);
-        let review = self.judge(transition, evidence, &data, is_pending)?;
+        let mut review = self.judge(transition, evidence, &data, is_pending)?;
+        review.clients.extend(unreachable);
+        if let Some(wanted) = self.wanted {
+            let latent = impact::new_latent_findings(seen, wanted);
+            review.warnings.extend(latent.into_iter().map(|it| it.what));
+        }
         Box::pin(verdict.require_clients_served(&review)).await?;
         self.warn(review.warnings.clone());
         Ok(review)
     }
 
-    pub(crate) async fn check_steps(&self, seen: &Observed, steps: &[Step]) -> Result<(), Error> {
+    /// Checks the settings with which these steps would start servers, and the present findings.
+    pub(crate) async fn check_steps(
+        &self,
+        seen: &Observed,
+        steps: &[Step],
+        goal: &ChangeGoal,
+    ) -> Result<(), Error> {
         for transition in Transition::of_steps(seen, steps) {
             Box::pin(self.check(seen, &transition)).await?;
         }
+        self.check_findings(seen, steps, goal).await
+    }
+
+    /// Refuses the steps that a present finding makes harmful.
+    pub(crate) async fn check_findings(
+        &self,
+        seen: &Observed,
+        steps: &[Step],
+        goal: &ChangeGoal,
+    ) -> Result<(), Error> {
+        let change = change_of(seen, steps, goal, self.wanted);
+        let check = findings::check(self.context, seen, &change, (self.action, self.route));
+        self.warn(Box::pin(check).await?);
         Ok(())
     }
 
-    /// Runs a rollout, and examines the data again before each restart that lowers a setting:
+    /// Runs a rollout. It checks the findings again before each step whose harm would not stop the
+    /// rollout by itself. It also examines the data again before each restart that lowers a setting:
     /// until the last server has restarted, clients can still write what needs it.
     pub(crate) async fn run(
         &self,
@@ -160,18 +237,30 @@ impl<'a> Guard<'a> {
         lease: &ChangeLease<'_>,
     ) -> Result<DriveResult, Error> {
         let cleared: RefCell<Option<(Step, Instant)>> = RefCell::default();
+        let (goal, checked) = (lease.change().aim, RefCell::new(None));
         let is_cleared = async |seen: &Observed, step: &Step| {
+            let steps = std::slice::from_ref(step);
+            let change = change_of(seen, steps, &goal, self.wanted);
+            let has_secrets = seen
+                .ensemble()
+                .is_some_and(|it| it.security.needs_secrets());
+            if (!change.erased.is_empty() || has_secrets && change.starts_pods())
+                && checked.replace(Some(step.clone())).as_ref() != Some(step)
+            {
+                self.check_findings(seen, steps, &goal).await?;
+                return Ok(false);
+            }
             let is_recent = |(last, at): &(Step, Instant)| last == step && at.elapsed() < CLEARANCE;
             if matches!(step, Step::Restart { serves: false, .. })
                 || cleared.borrow().as_ref().is_some_and(is_recent)
             {
                 return Ok(true);
             }
-            let transition = Transition::of_steps(seen, std::slice::from_ref(step)).pop();
+            let transition = Transition::of_steps(seen, steps).pop();
             let Some(transition) = transition.filter(|it| !it.needing_znodes().is_empty()) else {
                 return Ok(true);
             };
-            let data = Box::pin(self.examine(seen, &transition)).await;
+            let data = Box::pin(served_data::examine(self.context, seen, &transition)).await;
             self.judge(&transition, Evidence::default(), &data, true)?;
             cleared.replace(Some((step.clone(), Instant::now())));
             Ok::<bool, Error>(false)
@@ -189,36 +278,22 @@ impl<'a> Guard<'a> {
         found.map(|it| it.client_services()).unwrap_or_default()
     }
 
-    async fn examine(
-        &self,
-        seen: &Observed,
-        transition: &Transition,
-    ) -> Result<DataProfile, Error> {
-        if transition.needing_znodes().is_empty() {
-            Ok(data::estimate(seen).unwrap_or_default())
-        } else {
-            served_data::of_leader(self.context, seen).await
-        }
-    }
-
     /// Reviews the transition, and refuses if it endangers the data.
     fn judge(
         &self,
         transition: &Transition,
         evidence: Evidence,
-        data: &Result<DataProfile, Error>,
+        (data, unexamined): &Examined,
         is_pending: bool,
     ) -> Result<Review, Error> {
         let evidence = Evidence {
-            data: data
-                .as_ref()
-                .map_or(Data::Unknown, |it| Data::Served(it.clone())),
+            data: Data::Served(data.clone()),
             ..evidence
         };
         let (verdict, review) = (self.verdict(transition), review(transition, &evidence));
-        match data {
-            Ok(data) => verdict.require_fit(&review, data, is_pending)?,
-            Err(why) => self.warn(verdict.require_verified(&review, why)?),
+        verdict.require_fit(&review, data, is_pending)?;
+        if let Some(why) = unexamined {
+            self.warn(verdict.require_verified(why)?);
         }
         self.warn(review.mismatches.iter().map(|it| it.problem.clone()));
         Ok(review)

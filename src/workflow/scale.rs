@@ -34,7 +34,8 @@ use crate::plan::simulate::Plan;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 use crate::ui::Format;
-use crate::workflow::guard;
+use crate::workflow::guard::Guard;
+use crate::workflow::guard::verdict::Route;
 use crate::workflow::security::certificate_checks;
 use crate::workflow::security::required_secrets;
 
@@ -46,6 +47,8 @@ pub(crate) struct ScaleOptions {
     pub(crate) current_replicas: Option<Size>,
     pub(crate) dry_run: DryRun,
     pub(crate) force_conflicts: bool,
+    /// Whether the guard only warns, as for `update --force`.
+    pub(crate) force: bool,
     pub(crate) output: Format,
     pub(crate) timeout: Duration,
 }
@@ -64,7 +67,8 @@ pub(crate) async fn run(
             &options.output,
             &result,
             &format!("scaled: {size}"),
-        )?;
+        )
+        .await?;
         report_retained(context, &result, goal);
     }
     Ok(())
@@ -81,7 +85,17 @@ pub(crate) async fn preview(
     let drive = drive(context, options, &desired);
     let (seen, plan) = drive.preview(&aim(options.goal), first).await?;
     check_current(options, &seen)?;
-    guard::check_steps(context, &seen, &plan.steps, "scale").await?;
+    let route = if options.force {
+        Route::Update {
+            force: true,
+            undo: false,
+        }
+    } else {
+        Route::Pending
+    };
+    Guard::new(context, "scale", route)
+        .check_steps(&seen, &plan.steps, &aim(options.goal))
+        .await?;
     Ok((seen, plan))
 }
 

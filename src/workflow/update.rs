@@ -32,6 +32,7 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::manifest;
 use crate::plan::apply::at_size_of;
+use crate::plan::guard::restarts;
 use crate::plan::rolling::move_disks;
 use crate::plan::rolling::move_disks::OldDisks;
 use crate::plan::rolling::update;
@@ -66,7 +67,7 @@ pub(crate) async fn run(
     desired: &Ensemble,
 ) -> Result<Exit, Error> {
     if let Some(result) = Box::pin(run_without_output(context, options, first, desired)).await? {
-        print_result(context, &options.how.output, &result, result_word(options))?;
+        print_result(context, &options.how.output, &result, result_word(options)).await?;
         follow_up::advise(context, first, desired);
     }
     Ok(Exit::Success)
@@ -82,7 +83,8 @@ pub(crate) async fn run_without_output(
     let desired = &Box::pin(disk_move::with_named_class(context, first, desired)).await?;
     let disks = Box::pin(DiskMove::find(context, options, first, desired)).await?;
     let old_disks = disks.old_disks();
-    let guard = Guard::new(context, "update", options.route());
+    let guard =
+        Guard::new(context, "update", options.route(first, desired)).updating_to(Some(desired));
     let pass = Box::pin(preflight::check(context, options, &guard, first, desired)).await?;
     let (found, templates) = Box::pin(changes(context, options, first, &pass, &old_disks)).await?;
     // If no setting changes, `--undo` would revert the previous update.
@@ -103,6 +105,8 @@ pub(crate) async fn run_without_output(
         output: &options.how.output,
     };
     let (seen, plan) = drive.preview(&aim, first).await?;
+    let steps = foreseen_steps(&plan.steps, &planned.borrow(), &old_disks);
+    guard.check_findings(&seen, &steps, &aim).await?;
     let may_repair = options.undo || seen.members.values().any(|it| it.answer().is_none());
     let empties_serving = old_disks.keys().any(|id| seen.response_of(*id).is_some());
     let pods = PodChange {
@@ -191,7 +195,8 @@ pub(crate) async fn check(
 ) -> Result<(), Error> {
     let disks = Box::pin(DiskMove::find(context, options, seen, desired)).await?;
     let mut old_disks = disks.old_disks();
-    let guard = Guard::new(context, "update", options.route());
+    let guard =
+        Guard::new(context, "update", options.route(seen, desired)).updating_to(Some(desired));
     let mut pass = Box::pin(preflight::check(context, options, &guard, seen, desired)).await?;
     if let Some(smaller) = seen
         .ensemble()
@@ -225,8 +230,26 @@ pub(crate) async fn check(
         follows_changes: options.follows_changes,
         missing_rights: options.missing_rights,
     };
+    let steps = foreseen_steps(pods.steps, &found, &old_disks);
+    guard
+        .check_findings(seen, &steps, &aim(options, desired))
+        .await?;
     pod_admission::check(context, &pods).await?;
     Box::pin(disks.check_ahead(seen)).await
+}
+
+/// Adds the steps that a plan omits if it ends at a wait, or if they belong to a later pass.
+fn foreseen_steps(planned: &[Step], changes: &Changes, old_disks: &OldDisks) -> Vec<Step> {
+    let moves = old_disks.keys().map(|&server| Step::Empty {
+        server,
+        force: false,
+    });
+    planned
+        .iter()
+        .cloned()
+        .chain(restarts(&changes.templates))
+        .chain(moves)
+        .collect()
 }
 
 fn may_start_pods(plan: &Plan) -> bool {

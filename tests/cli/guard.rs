@@ -1,5 +1,9 @@
 //! Every route to new settings is compared with what the servers run, their data and their clients.
 
+mod clients;
+mod findings;
+mod limits;
+
 use base64::prelude::*;
 use kubectl_zk::zookeeper::snapshot::znode::StatPersisted;
 use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;

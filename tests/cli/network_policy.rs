@@ -242,7 +242,7 @@ async fn choosing_the_mode_again_does_not_cut_off_all_clients() {
         "{refused}"
     );
     world
-        .zk("update zk --network-policy=auto --allow-from kafka")
+        .zk("update zk --network-policy=auto --allow-from kafka --force")
         .await
         .succeeded();
     let restricted = rules(&world, "zk");
@@ -338,7 +338,7 @@ async fn members_clients_and_probes_get_through_an_ambient_mesh() {
         ("open --allow-from kafka", [true, false]),
         ("true --allow-from kafka", [true, false]),
     ] {
-        let update = format!("update zk --network-policy={flags}");
+        let update = format!("update zk --force --network-policy={flags}");
         world.zk(&update).await.succeeded();
         assert!(admits(&world, "zookeeper-pod", 15008), "{flags}");
         assert!(admits(&world, "169.254.7.127", 2181), "{flags}");
@@ -380,7 +380,7 @@ async fn an_address_range_gets_a_warning_under_cilium() {
             "create zk --network-policy --allow-from 10.0.0.0/8",
             true,
         ),
-        ("cilium.io", "update zk --allow-from kafka", false),
+        ("cilium.io", "update zk --allow-from kafka --force", false),
         ("cilium.io", "update zk --allow-from 10.1.0.0/16", true),
         ("crd.antrea.io", "update zk --allow-from 10.2.0.0/16", false),
     ] {

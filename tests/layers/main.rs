@@ -18,7 +18,8 @@ use crate::sources::sources;
 /// The layers, lowest first. A module may use only itself and lower layers.
 const LAYERS: &[&[&str]] = &[
     &["ensemble"],
-    &["manifest", "plan", "health", "zookeeper", "rights"],
+    &["manifest", "health", "zookeeper", "rights"],
+    &["plan"],
     &["observation"],
     &["cluster"],
     &["poll"],

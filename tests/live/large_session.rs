@@ -33,6 +33,9 @@ fn check_warns_in_time_and_its_command_cures_it() {
         let shown = namespace.zk(&["check", "zk", "-o", "wide"]).ok();
         shown.contains(figure)
     });
+    zk.roll("update --unset jvm-flags")
+        .exits_with(1)
+        .stderr_contains("take 2331000 bytes, and jute.maxbuffer is 1048575");
     session.stop().ok();
     await_until("its znodes are gone", || {
         checks(&zk, ["large-znode"])[0]["result"] == "ok"

@@ -2,32 +2,30 @@
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
-use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Pod;
 use kube::Api;
-use kube::ResourceExt as _;
 use kube::api::ListParams;
+use kube::api::ObjectMeta;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::logs::Container;
-use crate::cluster::observe::logs::LogOptions;
 use crate::cluster::server::access::Access;
+use crate::ensemble::EnsembleName;
 use crate::ensemble::observed;
 use crate::zookeeper::admin;
+use crate::zookeeper::four_letter::cons::Connection;
 use crate::zookeeper::four_letter::cons::Cons;
 use crate::zookeeper::four_letter::query::query_word;
 use crate::zookeeper::four_letter::word::Word;
-
-/// The time allowed for reading one server's log.
-const LOG_TIMEOUT: Duration = Duration::from_secs(30);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ClientConnection {
     pub(crate) address: IpAddr,
     pub(crate) session: u64,
     pub(crate) uses_tls_port: bool,
+    /// The Unix time of the connection in milliseconds, by the server's clock.
+    pub(crate) established: Option<i64>,
 }
 
 impl Cluster {
@@ -53,21 +51,26 @@ impl Cluster {
 
     /// Returns the sessions whose SASL login is in a server's log. No command reports logins.
     pub(crate) async fn sasl_sessions(&self, pod: &observed::Pod) -> Option<BTreeSet<u64>> {
-        let read = async {
-            let container = Container {
-                pod: &pod.name,
-                name: &pod.container,
-            };
-            let mut log = self.open_log(container, LogOptions::default()).await.ok()?;
-            let mut sessions: BTreeSet<u64> = BTreeSet::new();
-            while let Some((_, line)) = log.next().await.ok()? {
-                let login = line.split_once(": adding SASL authorization");
-                sessions
-                    .extend(login.and_then(|(before, _)| session_id(before.rsplit(' ').next()?)));
-            }
-            Some(sessions)
-        };
-        tokio::time::timeout(LOG_TIMEOUT, read).await.ok()?
+        let logins = self.search_log(pod, None, |_, line| {
+            let (before, _) = line.split_once(": adding SASL authorization")?;
+            session_id(before.rsplit(' ').next()?)
+        });
+        logins.await.map(BTreeSet::from_iter)
+    }
+
+    /// Returns the Unix times, in milliseconds, at which a server accepted a client's certificate.
+    /// The plugin itself presents that of the servers.
+    pub(crate) async fn certificate_logins(
+        &self,
+        name: &EnsembleName,
+        pod: &observed::Pod,
+    ) -> Option<Vec<i64>> {
+        let own = format!("'CN={name} servers'");
+        let logins = self.search_log(pod, None, |time, line| {
+            (line.ends_with("for Scheme 'x509'") && !line.contains(&own))
+                .then(|| time.as_millisecond())
+        });
+        logins.await
     }
 
     /// Returns a pod's addresses, or `None` if it does not exist.
@@ -87,21 +90,28 @@ impl Cluster {
 
     /// Returns `NAMESPACE/NAME` of the running pod with this address, among those that may be listed.
     pub(crate) async fn pod_with_address(&self, address: IpAddr) -> Option<String> {
+        let pod = self.client_pod(address).await.ok()??;
+        Some(format!("{}/{}", pod.namespace?, pod.name?))
+    }
+
+    /// Finds the running pod with this address. Fails if it is not in the current namespace, and the
+    /// others may not be listed.
+    pub(crate) async fn client_pod(&self, address: IpAddr) -> Result<Option<ObjectMeta>, Fault> {
         let params = ListParams::default()
             .fields(&format!("status.podIP={address},status.phase=Running"))
             .match_any();
         for api in [self.api::<Pod>(), Api::all(self.client.clone())] {
-            let pods = api.list(&params).await.ok()?;
+            let pods = api.list(&params).await?;
             // A node's address does not identify one of its pods.
             if let Some(pod) = pods.iter().find(|it| {
                 it.spec
                     .as_ref()
                     .is_some_and(|spec| spec.host_network != Some(true))
             }) {
-                return Some(format!("{}/{}", pod.namespace()?, pod.name_any()));
+                return Ok(Some(pod.metadata.clone()));
             }
         }
-        None
+        Ok(None)
     }
 }
 
@@ -116,15 +126,16 @@ async fn from_cons(
     let connections = Cons::parse(&String::from_utf8_lossy(&text)).connections;
     let sessions = connections
         .iter()
-        .filter_map(|it| Some((&it.client, session_id(it.session()?)?)));
+        .filter_map(|it| Some((it, session_id(it.session()?)?)));
     sessions
-        .map(|(client, session)| {
+        .map(|(Connection { client, fields }, session)| {
             let address =
                 ip_address(client).ok_or_else(|| format!("{client:?} is not an address"))?;
             Ok(ClientConnection {
                 address,
                 session,
                 uses_tls_port,
+                established: fields.get("est").and_then(|it| it.parse().ok()),
             })
         })
         .collect()
@@ -143,6 +154,7 @@ async fn from_admin_server(server: Access<'_>) -> Option<Vec<ClientConnection>> 
                 address,
                 session,
                 uses_tls_port,
+                established: entry["established"].as_i64(),
             }));
         }
     }

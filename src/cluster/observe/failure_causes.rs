@@ -1,6 +1,7 @@
 //! Finds out why a server is not up, from events and node conditions. These are fetched only when
 //! something is wrong, and skipped without permission.
 
+mod incidents;
 mod log_exceptions;
 mod missing_references;
 mod rejected_secrets;

@@ -14,7 +14,11 @@ use kube::api::LogParams;
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::cluster::fault::connection::describe_disconnect;
+use crate::ensemble::observed;
 use crate::ensemble::observed::trouble::exception::without_password;
+
+/// The time allowed for searching one server's log.
+const SEARCH_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A container of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -84,6 +88,32 @@ impl Cluster {
     /// Calls [`tail`] in the current namespace.
     pub async fn log(&self, container: Container<'_>, wanted: Tail) -> Result<String, Fault> {
         tail(&self.api(), container, wanted).await
+    }
+
+    /// Returns what `extract` finds in the lines of a server's log, if all can be read in time.
+    pub(crate) async fn search_log<T>(
+        &self,
+        pod: &observed::Pod,
+        since: Option<Since>,
+        mut extract: impl FnMut(Timestamp, &str) -> Option<T>,
+    ) -> Option<Vec<T>> {
+        let read = async {
+            let container = Container {
+                pod: &pod.name,
+                name: &pod.container,
+            };
+            let options = LogOptions {
+                since,
+                ..LogOptions::default()
+            };
+            let mut log = self.open_log(container, options).await.ok()?;
+            let mut found: Vec<T> = Vec::new();
+            while let Some((time, line)) = log.next().await.ok()? {
+                found.extend(extract(time, &line));
+            }
+            Some(found)
+        };
+        tokio::time::timeout(SEARCH_TIMEOUT, read).await.ok()?
     }
 
     /// Opens a log stream. Fails if the container has not run yet, or the requested previous

@@ -11,6 +11,7 @@ use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::data_comparison::Comparison;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
+use crate::ensemble::observed::incident::Incident;
 use crate::ensemble::observed::inheritance::Inheritance;
 use crate::ensemble::observed::launch::Launches;
 use crate::ensemble::observed::room::Room;
@@ -42,6 +43,9 @@ pub struct ObservedExtension {
     pub(crate) data: BTreeMap<ServerId, Comparison>,
     /// All metrics of the servers that reported them. Observed only by `check`.
     pub(crate) metrics: BTreeMap<ServerId, ServerMetrics>,
+    /// What each server logged in the last hour, or `None` if its log could not be read. Observed
+    /// only by `check`, and only if a server began to serve in that time.
+    pub(crate) incidents: BTreeMap<ServerId, Option<Vec<Incident>>>,
     /// Observed only by `check`, and only if the jobs of a backup schedule need Secrets.
     pub(crate) schedule_access: Option<ScheduleAccess>,
     /// Observed only by `check`, and only if it could open a session.

@@ -8,14 +8,14 @@ use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::BusiestClient;
-use crate::health::checks::saturation::high_usage_percent;
+use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
-pub(super) fn reports(seen: &Observed) -> impl Iterator<Item = (ServerId, &AdminReport)> {
+pub(crate) fn reports(seen: &Observed) -> impl Iterator<Item = (ServerId, &AdminReport)> {
     let known = match &seen.admins {
         Fact::Known(reports) => Some(reports),
         Fact::Unknown => None,

@@ -55,7 +55,7 @@ fn unknown_reason(_: &Rule, seen: &Observed) -> Option<String> {
 }
 
 /// Returns how a server's tree compares with the leader's.
-pub(super) fn comparison(seen: &Observed, id: ServerId) -> Comparison {
+pub(crate) fn comparison(seen: &Observed, id: ServerId) -> Comparison {
     let known = seen.extension().and_then(|it| it.data.get(&id));
     known.copied().unwrap_or(Comparison::Unknown)
 }

@@ -7,8 +7,10 @@ use crate::ensemble::ServerId;
 use crate::ensemble::formatting::count;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::heap;
-use crate::health::checks::load::HEAP_PER_DATA;
+use crate::ensemble::observed::server_metrics::ServerMetrics;
 use crate::health::checks::load::data_and_heap;
+use crate::health::danger::HEAP_PER_DATA;
+use crate::health::danger::METRICS_PERCENT;
 use crate::health::finding::Severity;
 use crate::health::resource_limits::has_resource_drift;
 use crate::health::resource_limits::limits_below_heap;
@@ -95,12 +97,13 @@ pub(crate) const GROWING_METRICS: Rule = Rule {
 /// writes, in bytes. A heap of 307 MiB was full after 14,200 such summaries.
 pub(crate) const BYTES_PER_SUMMARY: u64 = 22_000;
 
-/// The share of the heap at which the metrics are reported. The data may take another third.
-pub(crate) const METRICS_PERCENT: u64 = 25;
-
 /// The number of names that is reported with any heap. About twice as many exceed the size of
 /// `mntr` that the plugin reads.
 const MAX_NAMES: u64 = 10_000;
+
+pub(crate) fn metrics_bytes(metrics: &ServerMetrics) -> u64 {
+    (metrics.read_names + metrics.written_names) * BYTES_PER_SUMMARY
+}
 
 /// The heap that one server's metrics take.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -118,7 +121,7 @@ impl MetricsUsage {
             .ensemble()
             .and_then(|it| u64::try_from(it.effective_heap_mebibytes() << 20).ok());
         let heap = intended.or(metrics.heap)?;
-        let bytes = (metrics.read_names + metrics.written_names) * BYTES_PER_SUMMARY;
+        let bytes = metrics_bytes(metrics);
         let names = metrics.read_names.max(metrics.written_names);
         Some(Self {
             percent: (100 * bytes).checked_div(heap)?,

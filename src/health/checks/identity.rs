@@ -10,6 +10,7 @@ use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::identity::Identity;
 use crate::health::checks::required_objects::is_settled;
+use crate::health::declaration::Change;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
@@ -131,6 +132,23 @@ fn new_identity(seen: &Observed) -> Vec<Case> {
     );
     let restart = in_namespace(seen, &format!("kubectl zk restart {}", seen.name));
     vec![Case::new(what).about(older).with_fix(restart)]
+}
+
+pub(super) fn harm_if_missing(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
+    unless_restored(no_identity(seen), change)
+}
+
+pub(super) fn harm_if_other(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
+    unless_restored(other_identity(seen), change)
+}
+
+/// A restore writes the identity itself.
+fn unless_restored(cases: Vec<Case>, change: &Change<'_>) -> Vec<Case> {
+    if change.goal.verb.reseeds_data() {
+        Vec::new()
+    } else {
+        cases
+    }
 }
 
 #[cfg(test)]

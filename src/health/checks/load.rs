@@ -4,12 +4,15 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::LargestSession;
 use crate::health::checks::admin_server::reports;
-use crate::health::checks::saturation::high_usage_percent;
 use crate::health::checks::saturation::monitored;
+use crate::health::danger;
+use crate::health::danger::high_usage_percent;
+use crate::health::election_causes;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::max_buffer::MaxBuffer;
@@ -20,6 +23,7 @@ use crate::health::resource_limits::raise_memory_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::health::running;
 
 pub(crate) const FILLING_HEAP: Rule = Rule {
     id: "filling-heap",
@@ -29,28 +33,36 @@ pub(crate) const FILLING_HEAP: Rule = Rule {
     check: filling_heap,
 };
 
-/// The heap that a server needs, as a multiple of the data's size.
-pub(crate) const HEAP_PER_DATA: i128 = 3;
-
 /// The approximate heap overhead of a znode beyond its path and data, in bytes.
 pub(crate) const ZNODE_OVERHEAD: u64 = 250;
 
-/// The estimated size of the data in memory, and the size of the heap, in mebibytes.
-pub(super) fn data_and_heap(seen: &Observed) -> Option<(u64, i128)> {
+/// Estimates the size of the data in memory.
+pub(crate) fn heap_bytes(seen: &Observed) -> Option<u64> {
     let sizes = seen.serving().filter_map(|(_, it)| {
         let data = it.monitor.as_ref()?.data_size?;
-        Some(data.saturating_add(it.znodes.saturating_mul(ZNODE_OVERHEAD)) >> 20)
+        Some(data.saturating_add(it.znodes.saturating_mul(ZNODE_OVERHEAD)))
     });
-    sizes
-        .max()
-        .zip(seen.ensemble().map(Ensemble::effective_heap_mebibytes))
+    sizes.max()
 }
 
-/// A server needs several times the data's size, because it also keeps recent transactions.
-/// Snapshots are as large as the data.
+/// The estimated size of the data in memory, and the smallest heap, in mebibytes.
+pub(super) fn data_and_heap(seen: &Observed) -> Option<(u64, i128)> {
+    let servers = running::servers(seen);
+    let heap = servers
+        .values()
+        .map(Ensemble::effective_heap_mebibytes)
+        .min()?;
+    Some((heap_bytes(seen)? >> 20, heap))
+}
+
 fn filling_heap(seen: &Observed) -> Vec<Case> {
+    let profile = DataProfile {
+        heap_bytes: heap_bytes(seen).unwrap_or(0),
+        ..DataProfile::default()
+    };
+    let is_filled = |settings: &Ensemble| danger::filling_heap(&profile, settings).is_some();
     match data_and_heap(seen) {
-        Some((data, heap)) if heap <= HEAP_PER_DATA * i128::from(data) => {
+        Some((data, heap)) if running::servers(seen).values().any(is_filled) => {
             let what = format!(
                 "the data takes about {data}Mi of a heap of {heap}Mi: when the heap is full, all servers stop"
             );
@@ -80,7 +92,11 @@ fn slow_disk(seen: &Observed) -> Vec<Case> {
         Some(Case::new(what).about([id]))
     };
     let means = mean_latency::cases(seen, |it| it.sync_latency, "disk syncs", SLOW_FSYNC_MS);
-    monitored(seen).filter_map(case).chain(means).collect()
+    monitored(seen)
+        .filter_map(case)
+        .chain(means)
+        .chain(election_causes::disk_stall(seen))
+        .collect()
 }
 
 pub(super) const OLD_SNAPSHOT: Rule = Rule {

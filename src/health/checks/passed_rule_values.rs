@@ -13,10 +13,10 @@ use crate::health::checks::admin_server;
 use crate::health::checks::admin_server::reports;
 use crate::health::checks::load;
 use crate::health::checks::saturation;
-use crate::health::checks::saturation::WARN_PERCENT;
 use crate::health::checks::saturation::monitored;
 use crate::health::checks::servers;
 use crate::health::checks::znodes;
+use crate::health::danger::WARN_PERCENT;
 use crate::health::max_buffer::MaxBuffer;
 use crate::health::mean_latency;
 

@@ -5,7 +5,7 @@ use crate::ensemble::observed::hard_quotas::HardLimit;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
 use crate::ensemble::observed::hard_quotas::QuotaUnit;
 use crate::ensemble::shell::quote;
-use crate::health::checks::saturation::high_usage_percent;
+use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;

@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
+use crate::health::declaration::Change;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -46,13 +48,43 @@ fn unknown_reason(_: &Rule, seen: &Observed) -> Option<String> {
     ))
 }
 
-fn rejected_secret(seen: &Observed) -> Vec<Case> {
-    let mut same: BTreeMap<(&String, &String), Vec<ServerId>> = BTreeMap::new();
+/// Returns the servers that reject each Secret for each reason.
+fn rejections(seen: &Observed) -> BTreeMap<(&String, &String), Vec<ServerId>> {
+    let mut same: BTreeMap<_, Vec<ServerId>> = BTreeMap::new();
     for (id, reasons) in reports(seen) {
         for rejection in reasons {
             same.entry(rejection).or_default().push(*id);
         }
     }
+    same
+}
+
+/// Only a running pod keeps the certificate that it loaded before.
+pub(super) fn harm(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
+    let case = |((secret, reason), ids): ((&String, &String), Vec<ServerId>)| {
+        let Ensemble { name, security, .. } = change.wanted.or(seen.ensemble())?;
+        let fix = if security.tls_secret.as_ref() == Some(secret) {
+            format!("kubectl zk update {name} --unset tls-secret")
+        } else if TrustDomain::all_secrets(name).any(|own| own == *secret) {
+            format!("kubectl zk tls rotate {name}")
+        } else {
+            return None;
+        };
+        let who = servers(ids.iter().copied());
+        let what = format!(
+            "{who} did not load Secret {secret}: {reason}; a new pod would lack the previous \
+             certificate, so correct the Secret and wait until the pods load it, or use a \
+             certificate of the ensemble's own CA"
+        );
+        let case = Case::new(what)
+            .about(ids)
+            .with_fix(in_namespace(seen, &fix));
+        Some(case.with_severity(Severity::Critical))
+    };
+    rejections(seen).into_iter().filter_map(case).collect()
+}
+
+fn rejected_secret(seen: &Observed) -> Vec<Case> {
     let case = |((secret, reason), ids): ((&String, &String), Vec<ServerId>)| {
         let domain = TrustDomain::ALL
             .into_iter()
@@ -66,7 +98,7 @@ fn rejected_secret(seen: &Observed) -> Vec<Case> {
         (!has_visible_problem(seen, domain))
             .then(|| case.about(ids).with_fix(in_namespace(seen, &fix)))
     };
-    same.into_iter().filter_map(case).collect()
+    rejections(seen).into_iter().filter_map(case).collect()
 }
 
 /// Whether `bad-certificate` already reports the Secret of a domain, or else that of `--tls-secret`.

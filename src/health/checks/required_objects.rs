@@ -16,6 +16,7 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Route;
 use crate::ensemble::observed::service_routing::PORTS;
+use crate::health::declaration::Change;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
@@ -186,6 +187,12 @@ fn no_config(seen: &Observed) -> Vec<Case> {
         Case::new(what).about(ids).with_fix(reconcile_command(seen))
     };
     missing.into_iter().map(case).collect()
+}
+
+pub(super) fn harm_without_config(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
+    let mut cases = no_config(seen);
+    cases.retain(|case| change.uses_template_of(&case.servers));
+    cases
 }
 
 pub(super) const NO_STATEFUL_SET: Rule = Rule {

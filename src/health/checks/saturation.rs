@@ -7,6 +7,9 @@ use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::count;
 use crate::ensemble::observed::Monitor;
+use crate::ensemble::observed::incident::RECENT_SECONDS;
+use crate::health::danger::high_usage_percent;
+use crate::health::election_causes;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::mean_latency;
@@ -14,9 +17,6 @@ use crate::health::mean_latency::SLOW_WRITE_MS;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
-
-/// The percentage of a limit at which usage is reported.
-pub(crate) const WARN_PERCENT: u128 = 80;
 
 pub(super) const FILLING_DISK: Rule = Rule {
     id: "filling-disk",
@@ -152,30 +152,41 @@ pub(crate) const RECENT_ELECTION: Rule = Rule {
     check: recent_election,
 };
 
-/// The maximum age of a reported election, in seconds.
-const RECENT_SECONDS: i64 = 3_600;
-
 /// The time allowed for a server to join a quorum after it starts, in seconds.
 const STARTUP_SECONDS: i64 = 120;
 
 /// Reports servers that resumed serving without a container restart, which indicates an election or
 /// a lost connection to the leader.
 fn recent_election(seen: &Observed) -> Vec<Case> {
+    let startup = if election_causes::is_logged(seen) {
+        0
+    } else {
+        STARTUP_SECONDS
+    };
+    let cause = election_causes::from_logs(seen);
     let anew = |(member, monitor): (&Member, &Monitor)| {
         let serves = i64::try_from(monitor.uptime? / 1_000).ok()?;
         let runs = seen.now - member.pod.as_ref()?.running_since?;
-        (serves < RECENT_SECONDS && serves + STARTUP_SECONDS < runs).then_some((member.id, serves))
+        (serves < i64::from(RECENT_SECONDS) && serves + startup < runs)
+            .then_some((member.id, serves))
     };
     let case = |(id, serves): (ServerId, i64)| {
         let what = format!(
-            "server {id} has served for only {}, but has run for longer: it had no leader before{}",
+            "server {id} has served for only {}, but has run for longer: it had no leader before{}{}",
             count(serves / 60, "minute"),
-            coinciding_start(seen, seen.now - serves).unwrap_or_default()
+            cause
+                .as_ref()
+                .map(|it| format!("; {}", it.what))
+                .unwrap_or_default(),
+            coinciding_start(seen, seen.now - serves)
+                .filter(|_| 0 < startup)
+                .unwrap_or_default()
         );
         let logs = format!("kubectl zk logs {} --since 1h --grep ELECTION", seen.name);
+        let cure = cause.as_ref().and_then(|it| it.fix.clone());
         Case::new(what)
             .about([id])
-            .with_fix(in_namespace(seen, &logs))
+            .with_fix(cure.unwrap_or_else(|| in_namespace(seen, &logs)))
     };
     monitored(seen).filter_map(anew).map(case).collect()
 }
@@ -193,12 +204,6 @@ fn coinciding_start(seen: &Observed, time: i64) -> Option<String> {
 pub(super) fn monitored(seen: &Observed) -> impl Iterator<Item = (&Member, &Monitor)> {
     let serving = seen.serving();
     serving.filter_map(|(member, answer)| Some((member, answer.monitor.as_ref()?)))
-}
-
-/// Returns the usage as a percentage of `limit`, if it is high enough to report.
-pub(super) fn high_usage_percent(taken: u128, limit: u128) -> Option<u128> {
-    let part = (taken * 100).checked_div(limit)?;
-    (WARN_PERCENT <= part).then_some(part)
 }
 
 #[cfg(test)]

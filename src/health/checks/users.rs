@@ -16,6 +16,8 @@ use crate::ensemble::observed::user_logins::PasswordProblem;
 use crate::ensemble::observed::user_logins::UserLogin;
 use crate::ensemble::observed::user_logins::UserSecret;
 use crate::ensemble::observed::user_logins::refusing;
+use crate::health::checks::diverged_data::DIVERGED_DATA;
+use crate::health::declaration::Change;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -44,6 +46,54 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
             .find_map(|it| unknown_reason(seen, it))
     },
 };
+
+/// Returns the SASL logins that running servers have and new pods would lack. A command that repairs
+/// one user is only warned of the others, or two of them would block each other's repair.
+pub(super) fn harm(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
+    let repaired = match change.goal.detail() {
+        ChangeDetail::User(goal) => Some(goal.user),
+        _ => None,
+    };
+    let repaired =
+        repaired.filter(|user| users(seen).contains(user) && problem(seen, user).is_some());
+    // Repairing a user restarts all servers, which must wait until their trees agree.
+    let repairs_data = (change.goal.verb == Operation::Replace || change.goal.verb.reseeds_data())
+        && !DIVERGED_DATA.findings(seen).is_empty();
+    let severity = if repaired.is_some() || repairs_data {
+        Severity::Warning
+    } else {
+        Severity::Critical
+    };
+    let case = |user: &String| {
+        let case = problem(seen, user).filter(|_| repaired.as_ref() != Some(user))?;
+        let is_lost = login(seen, user).is_some_and(|login| match &login.secret {
+            Fact::Known(secret) => secret.as_ref().is_none_or(|it| it.problem.is_some()),
+            Fact::Unknown => false,
+        });
+        // An update rewrites the pod templates, and recreates the plugin's own Secret.
+        let is_cured = change.wanted.is_some() && (!is_lost || user == PLUGIN_USER);
+        let is_unlisted = seen
+            .template_users()
+            .any(|(id, users)| change.restarted.contains(id) && !users.contains_key(user));
+        let is_refused = is_unlisted || case.severity.is_none_or(|it| it == Severity::Critical);
+        let is_loaded = seen.pod_users().any(|(_, users)| users.contains_key(user));
+        if is_loaded && is_refused && !is_cured {
+            return Some(case.with_severity(severity));
+        }
+        let what = format!(
+            "Secret {} has another password than the servers: once they restart, clients need \
+             the new one",
+            seen.name.user_secret(user)
+        );
+        let is_replaced = user != PLUGIN_USER && !refusing(&login(seen, user)?.results).is_empty();
+        is_replaced.then(|| Case::new(what).with_severity(Severity::Warning))
+    };
+    let settings = change.wanted.or(seen.ensemble()).into_iter();
+    settings
+        .flat_map(|it| it.security.sasl_users.keys())
+        .filter_map(case)
+        .collect()
+}
 
 fn has_sasl(seen: &Observed) -> bool {
     seen.ensemble().is_some_and(|it| it.security.has_sasl())

@@ -9,7 +9,7 @@ use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::inspection::Volume;
 use crate::health::checks::required_objects::is_settled;
-use crate::health::checks::saturation::high_usage_percent;
+use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;

@@ -6,7 +6,7 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::inspection::Unseen;
 use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::inspection::Znodes;
-use crate::health::checks::saturation::high_usage_percent;
+use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
 use crate::health::max_buffer::MaxBuffer;
 use crate::health::max_buffer::list_size;

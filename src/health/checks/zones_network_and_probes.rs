@@ -45,7 +45,7 @@ pub(super) const BLOCKED_PEERS: Rule = Rule {
 };
 
 /// Established connections may survive a new policy, hiding its effect until the next election.
-fn blocked_peers(seen: &Observed) -> Vec<Case> {
+pub(super) fn blocked_peers(seen: &Observed) -> Vec<Case> {
     let names: Vec<&str> = match &seen.barriers {
         Fact::Known(names) if !names.is_empty() && 1 < seen.members.len() => {
             names.iter().map(String::as_str).collect()

@@ -63,9 +63,10 @@ fn every_restriction_and_client() {
             let mark = |has_sasl_login| match restriction.impact(ClientFacts {
                 uses_tls_port,
                 has_sasl_login,
+                lacks_certificate: false,
             }) {
                 Some(Impact::CutOff(_)) => "x",
-                Some(Impact::Unknown(_)) => "?",
+                Some(Impact::Unknown(_) | Impact::Possible(_)) => "?",
                 None => "-",
             };
             [Some(true), Some(false), None].map(mark).concat()
@@ -73,4 +74,17 @@ fn every_restriction_and_client() {
         assert_eq!(row, expected, "{restriction:?}");
         assert_eq!(restriction.depends_on_sasl(), reads_logs, "{restriction:?}");
     }
+}
+
+#[test]
+fn one_certificate_vouches_for_one_connection() {
+    let sessions = [(1000, 1), (1001, 2), (60_000, 3)].into();
+    assert_eq!(
+        without_certificate(&sessions, &[5, 1050, 60_020]),
+        [2].into()
+    );
+    assert_eq!(
+        without_certificate(&sessions, &[1050, 1050, 1060]),
+        [3].into()
+    );
 }

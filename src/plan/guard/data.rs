@@ -2,20 +2,19 @@
 
 use std::collections::BTreeSet;
 
+use serde_json::Value;
+use serde_json::json;
+
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
-use crate::ensemble::data_profile::DataProfile;
-use crate::plan::guard::running;
-use crate::plan::restore::sizing;
-use crate::plan::restore::sizing::OLD_TTL;
-use crate::plan::restore::sizing::Setting;
-use crate::plan::restore::sizing::TTL;
-
-/// The heap of a znode apart from its path and data, in bytes.
-const HEAP_PER_ZNODE: u64 = 260;
-
-/// Less data than this, in bytes, is not the reason why a heap is too small.
-pub(super) const SMALL_DATA: u64 = 8 << 20;
+use crate::ensemble::intent::jvm_flags::is_options_file;
+use crate::ensemble::intent::jvm_flags::may_hide_properties;
+use crate::ensemble::intent::pod_template;
+use crate::health::danger;
+use crate::health::danger::OLD_TTL;
+use crate::health::danger::Setting;
+use crate::health::danger::TTL;
+use crate::health::running;
 
 /// Returns the settings in which `wanted` allows less data than `running`.
 pub(super) fn lowered(running: &Ensemble, wanted: &Ensemble) -> Vec<Setting> {
@@ -23,36 +22,61 @@ pub(super) fn lowered(running: &Ensemble, wanted: &Ensemble) -> Vec<Setting> {
     let mut files = running
         .jvm_flags
         .split_whitespace()
-        .filter(|it| it.starts_with('@'));
+        .filter(|it| is_options_file(it));
     let drops_file = files.any(|file| wanted.jvm_flags.split_whitespace().all(|it| it != file));
-    let had_ttl = drops_file || sizing::allows_ttl(running);
+    let had_ttl = drops_file || danger::allows_ttl(running);
     let (before, after) = (
-        sizing::record_limits(running),
-        sizing::record_limits(wanted),
+        danger::record_limits(running),
+        danger::record_limits(wanted),
     );
     let has_less_heap = wanted.effective_heap_mebibytes() < running.effective_heap_mebibytes();
     let all = [
         (drops_file || after.0 < before.0 || after.1 < before.1).then_some(Setting::MaxBuffer),
         has_less_heap.then_some(Setting::Memory),
-        (had_ttl && !sizing::allows_ttl(wanted)).then_some(Setting::Ttl),
-        (sizing::allows_old_ttl(running) && !sizing::allows_old_ttl(wanted))
+        (had_ttl && !danger::allows_ttl(wanted)).then_some(Setting::Ttl),
+        (danger::allows_old_ttl(running) && !danger::allows_old_ttl(wanted))
             .then_some(Setting::OldTtl),
     ];
-    all.into_iter().flatten().collect()
+    let connections = [Setting::MaxClientCnxns, Setting::MaxCnxns]
+        .into_iter()
+        .filter(|it| {
+            danger::connection_limit(wanted, *it) < danger::connection_limit(running, *it)
+        });
+    all.into_iter().flatten().chain(connections).collect()
 }
 
-/// Returns what the leader's counters say about the data, which is enough to judge the heap.
-pub(crate) fn estimate(seen: &Observed) -> Option<DataProfile> {
-    let (_, leader) = seen.leader()?;
-    let bytes = leader.monitor.as_ref()?.data_size?;
-    let heap_bytes = leader
-        .znodes
-        .saturating_mul(HEAP_PER_ZNODE)
-        .saturating_add(bytes);
-    Some(DataProfile {
-        heap_bytes,
-        ..DataProfile::default()
-    })
+/// Whether `wanted` lacks a flag, variable or volume that may give the servers system properties
+/// which the plugin cannot read.
+pub(super) fn drops_hidden_source(running: &Ensemble, wanted: &Ensemble) -> bool {
+    let kept = hidden_sources(wanted);
+    hidden_sources(running)
+        .iter()
+        .any(|source| !kept.contains(source))
+}
+
+fn hidden_sources(settings: &Ensemble) -> Vec<Value> {
+    let flags = settings.jvm_flags.split_whitespace();
+    let mut sources: Vec<Value> = flags
+        .filter(|flag| may_hide_properties(flag))
+        .map(Value::from)
+        .collect();
+    let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
+    let spec = &json!(settings.pod_template)["spec"];
+    if !sources.is_empty() {
+        sources.extend(list(&spec["volumes"]));
+    }
+    let is_for_java = |variable: &Value| {
+        let name = variable["name"].as_str().unwrap_or_default();
+        name.contains("JAVA") || name.contains("JVM")
+    };
+    if let Some(container) = list(&spec["containers"])
+        .iter()
+        .find(|it| it["name"] == pod_template::SERVER)
+    {
+        sources.extend(list(&container["envFrom"]));
+        sources.extend(list(&container["env"]).into_iter().filter(is_for_java));
+    }
+    sources
 }
 
 /// Returns the intent to record on the disks. While a server still accepts data that the intent
@@ -63,8 +87,8 @@ pub(crate) fn intent_for_disks(seen: &Observed) -> Option<Ensemble> {
         for key in lowered_ttl_keys(server, &intent) {
             intent.config.insert(key.to_owned(), "true".to_owned());
         }
-        let (limit, _) = sizing::record_limits(server);
-        if sizing::record_limits(&intent).0 < limit {
+        let (limit, _) = danger::record_limits(server);
+        if danger::record_limits(&intent).0 < limit {
             let flags = format!("{} -Djute.maxbuffer={limit}", intent.jvm_flags);
             flags.trim().clone_into(&mut intent.jvm_flags);
         }

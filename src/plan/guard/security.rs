@@ -3,7 +3,7 @@
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::security_settings::SecuritySettings;
 use crate::ensemble::intent::security_settings::TlsStage;
-use crate::plan::restore::sizing::is_true;
+use crate::health::danger::is_true;
 
 /// A change that running servers cannot make.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -91,6 +91,7 @@ impl ApplyFlags {
                 delete_data: false,
             },
             current_replicas: None,
+            force: self.force,
             dry_run: self.dry_run,
             force_conflicts: self.force_conflicts,
             output: Format::Table,

@@ -176,7 +176,9 @@ pub(super) async fn check_stages(
     for (index, stage) in survey.stages.iter().enumerate() {
         match *stage {
             Stage::Scale(voters, observers) if index == 0 || is_settled => {
-                let options = flags.for_scale(&seen.name, voters, observers);
+                let mut options = flags.for_scale(&seen.name, voters, observers);
+                // The update before it may cure a finding, and the scale is checked again then.
+                options.force |= 0 < index;
                 Box::pin(scale::preview(context, &options, seen)).await?;
                 settings = settings.scaled(voters, observers);
             }

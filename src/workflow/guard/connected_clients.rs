@@ -9,12 +9,16 @@ use std::time::Duration;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::ensemble::Observed;
+use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::client_impact::ClientFacts;
+use crate::plan::client_impact::Restriction;
+use crate::plan::client_impact::without_certificate;
 use crate::plan::guard::Client;
 use crate::plan::guard::Transition;
 use crate::poll;
+use crate::workflow::guard::verdict::Route;
 
 /// The sources of port-forwards, including the plugin's own. A service mesh has another loopback address.
 const OWN_POD: [IpAddr; 2] = [
@@ -26,14 +30,16 @@ const OWN_POD: [IpAddr; 2] = [
 const SETTLE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Retries while servers start or elect a leader, as they do right after an interrupted update.
-/// With `force`, a server that does not answer is left out.
+/// With `--force`, a server that does not answer is left out. `of_all` also lists the clients of
+/// the servers that demand nothing new, if they answer.
 pub(super) async fn list(
     context: &Context<'_>,
     seen: &Observed,
     transition: &Transition,
-    force: bool,
+    route: Route,
+    of_all: bool,
 ) -> Result<Vec<Client>, Error> {
-    let first = match list_once(context, seen, transition, force).await {
+    let first = match list_once(context, seen, transition, route, of_all).await {
         Err(error) => error,
         found => return found,
     };
@@ -43,7 +49,11 @@ pub(super) async fn list(
     // Not `until`: the user cannot be prompted once signal handlers are installed.
     let retried = poll::within(SETTLE_TIMEOUT, || async {
         let seen = Box::pin(require_managed(context, &seen.name, "update")).await?;
-        Ok::<_, Error>(list_once(context, &seen, transition, force).await.ok())
+        Ok::<_, Error>(
+            list_once(context, &seen, transition, route, of_all)
+                .await
+                .ok(),
+        )
     });
     retried.await.map_err(|error| match error.kind {
         Kind::Deadline => first,
@@ -55,12 +65,17 @@ async fn list_once(
     context: &Context<'_>,
     seen: &Observed,
     transition: &Transition,
-    force: bool,
+    route: Route,
+    of_all: bool,
 ) -> Result<Vec<Client>, Error> {
     let mut clients = Vec::new();
     for (&server, member) in &seen.members {
         let restrictions = transition.restrictions(server);
-        let Some(pod) = member.pod.as_ref().filter(|_| !restrictions.is_empty()) else {
+        let Some(pod) = member
+            .pod
+            .as_ref()
+            .filter(|_| of_all || !restrictions.is_empty())
+        else {
             continue;
         };
         // A server that answers neither the plugin nor its kubelet must not block its own cure.
@@ -69,7 +84,13 @@ async fn list_once(
         }
         let connections = match context.cluster.client_connections(pod).await {
             Ok(connections) => connections,
-            Err(_) if force => continue,
+            Err(_) if route.is_forced() => continue,
+            Err(why) if restrictions.is_empty() => {
+                context.ui.warning(&format!(
+                    "the clients of server {server} are unknown: {why}"
+                ));
+                continue;
+            }
             Err(why) => {
                 let text = format!("cannot tell which clients of server {server} would be cut off");
                 return Err(Error::new(Kind::Refused, text).caused_by(why));
@@ -84,11 +105,28 @@ async fn list_once(
         let others = connections
             .iter()
             .filter(|it| !OWN_POD.contains(&it.address));
+        let secure = others.clone().filter(|it| it.uses_tls_port);
+        let secure: BTreeSet<(i64, u64)> = secure
+            .filter_map(|it| Some((it.established?, it.session)))
+            .collect();
+        let mut anonymous = BTreeSet::new();
+        if restrictions.contains(&Restriction::Require(AuthScheme::X509))
+            && !secure.is_empty()
+            && !route.is_undo()
+        {
+            if let Some(logins) = context.cluster.certificate_logins(&seen.name, pod).await {
+                anonymous = without_certificate(&secure, &logins);
+            } else {
+                let text = format!("the log of server {server} could not be read (get pods/log)");
+                context.ui.warning(&text);
+            }
+        }
         clients.extend(others.map(|connection| Client {
             server,
             address: connection.address,
             facts: ClientFacts {
                 uses_tls_port: connection.uses_tls_port,
+                lacks_certificate: anonymous.contains(&connection.session),
                 has_sasl_login: logins.as_ref().map(|it| it.contains(&connection.session)),
             },
         }));

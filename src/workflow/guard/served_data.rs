@@ -1,6 +1,7 @@
 //! Examines the data of a serving ensemble in a copy of its leader's memory. Clients cannot tell a
 //! TTL znode from a persistent one, and the copy also has what ACLs hide or no snapshot has yet.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use jiff::Timestamp;
@@ -12,13 +13,18 @@ use crate::cluster::server::access::Access;
 use crate::cluster::server::logins::Login;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
+use crate::engine::observation_for_reports::observe_load;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::formatting::abridged;
+use crate::ensemble::max_buffer_errors::encoded_size;
 use crate::ensemble::observed::Pod;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::health::danger::Setting;
+use crate::health::sizing;
+use crate::plan::guard::Transition;
 use crate::poll;
 use crate::zookeeper::four_letter::query::query_word;
 use crate::zookeeper::four_letter::srvr::Srvr;
@@ -34,11 +40,48 @@ const ELECTION_TIMEOUT: Duration = Duration::from_secs(30);
 /// The number of TTL znodes that a refusal names.
 const EXAMPLES: usize = 5;
 
-/// Examines the data of a managed ensemble. The error has `lacks` if a right is missing.
-pub(super) async fn of_leader(
+/// The profile of the data, and the reason why its znodes could not be examined.
+pub(super) type Examined = (DataProfile, Option<Error>);
+
+/// Finds out as much about the data as a transition needs: what `check` would see, and the znodes.
+pub(super) async fn examine(
     context: &Context<'_>,
     seen: &Observed,
-) -> Result<DataProfile, Error> {
+    transition: &Transition,
+) -> Examined {
+    let mut load = DataProfile::default();
+    if transition.lowers_any(&[Setting::Memory, Setting::MaxBuffer]) {
+        let detailed = Box::pin(observe_load(context, &seen.name)).await;
+        load = sizing::profile(
+            detailed
+                .as_ref()
+                .filter(|it| it.leader().is_some())
+                .unwrap_or(seen),
+        );
+    }
+    if !transition.examines_znodes() {
+        return (load, None);
+    }
+    // Removing a flag may be the cure of an outage, which a mere suspicion must not delay.
+    if transition.needing_znodes().is_empty() && seen.leader().is_none() {
+        return (load, Some(Error::new(Kind::Cluster, "no server leads")));
+    }
+    match of_leader(context, seen).await {
+        Ok(copy) => {
+            let both = DataProfile {
+                heap_bytes: copy.heap_bytes.max(load.heap_bytes),
+                watch_bytes: load.watch_bytes,
+                metrics_bytes: load.metrics_bytes,
+                ..copy
+            };
+            (both, None)
+        }
+        Err(why) => (load, Some(why)),
+    }
+}
+
+/// Examines the data of a managed ensemble. The error has `lacks` if a right is missing.
+async fn of_leader(context: &Context<'_>, seen: &Observed) -> Result<DataProfile, Error> {
     let (cluster, pod) = (context.cluster, Box::pin(leader(context, seen)).await?);
     cluster.quorum_certificate(&pod.security).await?;
     let login = cluster.with_required_login(Login::default(), &seen.namespace, &pod.security);
@@ -65,6 +108,7 @@ pub(super) async fn copy(context: &Context<'_>, name: &EnsembleName) -> Result<D
     let backup = Box::pin(capture.copy_leader(COPY_TIMEOUT)).await?;
     let snapshot = BackupSource::from_file(name.as_str(), backup.snapshot);
     let (mut profiler, mut extra) = (Profiler::default(), DataProfile::default());
+    let mut sessions: BTreeMap<i64, u64> = BTreeMap::new();
     reader::scan(context.ui, &snapshot, |part| {
         profiler.add(&part);
         let Part::Node(node) = part else { return };
@@ -76,6 +120,9 @@ pub(super) async fn copy(context: &Context<'_>, name: &EnsembleName) -> Result<D
         } else if node.stat.session().is_some_and(i64::is_negative) {
             add_example(&mut extra.old_ttl_examples);
         }
+        if let Some(session) = node.stat.session() {
+            *sessions.entry(session).or_default() += encoded_size(&node.path);
+        }
         // Unlike a restore, a restart also loads the ephemeral znodes.
         if extra.largest_znode.0 < node.size() {
             extra.largest_znode = (node.size(), abridged(node.name()));
@@ -84,6 +131,11 @@ pub(super) async fn copy(context: &Context<'_>, name: &EnsembleName) -> Result<D
     let profile = profiler.finish();
     Ok(DataProfile {
         largest_znode: extra.largest_znode.max(profile.largest_znode),
+        largest_session: sessions
+            .into_iter()
+            .map(|(id, bytes)| (bytes, id))
+            .max()
+            .unwrap_or_default(),
         ttl_examples: extra.ttl_examples,
         old_ttl_examples: extra.old_ttl_examples,
         ..profile

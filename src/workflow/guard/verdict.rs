@@ -11,25 +11,38 @@ use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::health::danger::Mismatch;
+use crate::health::danger::Severity;
+use crate::health::sizing;
 use crate::plan::client_impact::Impact;
 use crate::plan::client_impact::Restriction;
 use crate::plan::guard::Review;
 use crate::plan::guard::Transition;
 use crate::plan::guard::security::Obstacle;
-use crate::plan::restore::sizing;
-use crate::plan::restore::sizing::Mismatch;
-use crate::plan::restore::sizing::Severity;
+use crate::workflow::guard::network::DENIED;
 
 /// The way by which a command leads to new settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Route {
     Update {
         force: bool,
+        undo: bool,
     },
     /// Another verb starts servers with the settings of an unfinished change.
     Pending,
     RetainedDisks,
     Adoption,
+}
+
+impl Route {
+    pub(super) fn is_forced(self) -> bool {
+        matches!(self, Self::Update { force: true, .. })
+    }
+
+    /// An undo is the way out of an emergency, so it only warns of most dangers.
+    pub(super) fn is_undo(self) -> bool {
+        matches!(self, Self::Update { undo: true, .. })
+    }
 }
 
 pub(super) struct Verdict<'a> {
@@ -41,10 +54,6 @@ pub(super) struct Verdict<'a> {
 }
 
 impl Verdict<'_> {
-    pub(super) fn is_forced(&self) -> bool {
-        self.route == Route::Update { force: true }
-    }
-
     pub(super) fn require_possible(&self, review: &Review) -> Result<(), Error> {
         let Ensemble { name, security, .. } = &self.transition.wanted;
         let (text, hint) = match review.obstacle {
@@ -71,8 +80,14 @@ impl Verdict<'_> {
     ) -> Result<(), Error> {
         let all = &review.mismatches;
         let deletes = all.iter().any(|it| it.setting.protects_znodes());
-        let is_harmful = |it: &Mismatch| Severity::Unusable <= it.severity;
-        if !deletes && (self.is_forced() || !all.iter().any(is_harmful)) {
+        let is_harmful = |it: &Mismatch| {
+            Severity::Unusable <= it.severity
+                || matches!(
+                    self.route,
+                    Route::Update { undo: false, .. } | Route::Pending
+                ) && !it.is_doubtful
+        };
+        if !deletes && (self.route.is_forced() || !all.iter().any(is_harmful)) {
             return Ok(());
         }
         let flags = sizing::flags(data, &self.transition.wanted, all);
@@ -94,12 +109,12 @@ impl Verdict<'_> {
 
     /// Refuses to risk znodes in data that could not be examined. A limit that is too low only
     /// keeps a server from starting, and a check that lacks a right is skipped.
-    pub(super) fn require_verified(
-        &self,
-        review: &Review,
-        why: &Error,
-    ) -> Result<Option<String>, Error> {
-        let names: Vec<&str> = review.unverified.iter().map(|it| it.name()).collect();
+    pub(super) fn require_verified(&self, why: &Error) -> Result<Option<String>, Error> {
+        let unverified = self.transition.needing_znodes();
+        let mut names: Vec<&str> = unverified.iter().map(|it| it.name()).collect();
+        if names.is_empty() && self.transition.examines_znodes() {
+            names.push("JVM flags");
+        }
         let cause = match &why.lacks {
             Some(denied) => format!("this right is missing: {}", denied.right),
             None => why.to_string(),
@@ -108,8 +123,8 @@ impl Verdict<'_> {
             "it is unknown whether the data still needs its {}: {cause}",
             names.join(" and ")
         );
-        let deletes = review.unverified.iter().any(|it| it.protects_znodes());
-        if !deletes || self.is_forced() || why.lacks.is_some() {
+        let deletes = unverified.iter().any(|it| it.protects_znodes());
+        if !deletes || self.route.is_forced() || why.lacks.is_some() {
             return Ok((!names.is_empty()).then_some(text));
         }
         let error = self.refusal(&format!(
@@ -126,7 +141,8 @@ impl Verdict<'_> {
     /// Prints the affected clients, and refuses if any would be cut off.
     pub(super) async fn require_clients_served(&self, review: &Review) -> Result<(), Error> {
         let mut cut_off: BTreeSet<IpAddr> = BTreeSet::new();
-        for (impact @ (Impact::CutOff(why) | Impact::Unknown(why)), address) in &review.clients {
+        for (impact, address) in &review.clients {
+            let (Impact::CutOff(why) | Impact::Unknown(why) | Impact::Possible(why)) = impact;
             let client = match self.context.cluster.pod_with_address(*address).await {
                 Some(pod) => format!("pod {pod} ({address})"),
                 None => format!("client {address}"),
@@ -134,7 +150,7 @@ impl Verdict<'_> {
             self.context.ui.warning(&format!("{client} {why}"));
             cut_off.extend(matches!(impact, Impact::CutOff(_)).then_some(*address));
         }
-        if self.is_forced() || cut_off.is_empty() {
+        if self.route.is_forced() || cut_off.is_empty() {
             return Ok(());
         }
         let clients = count(cut_off.len(), "client");
@@ -146,6 +162,13 @@ impl Verdict<'_> {
                 .hint(format!("or {}", self.way_to_insist())));
         }
         let mut error = self.refusal(&format!("{clients} would be cut off"));
+        if review
+            .clients
+            .iter()
+            .any(|(it, _)| *it == Impact::CutOff(DENIED))
+        {
+            error = error.hint("to admit them, add their namespaces or addresses to --allow-from");
+        }
         let flags = self.flags_for_all_clients();
         if !flags.is_empty() {
             error = error.hint(format!(

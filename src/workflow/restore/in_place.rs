@@ -20,6 +20,7 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::backup::ReplaceDataFlags;
+use crate::health::danger::Severity;
 use crate::plan::conflict;
 use crate::plan::restore;
 use crate::plan::restore::Data;
@@ -28,10 +29,10 @@ use crate::plan::restore::Refusal;
 use crate::plan::restore::RestoreState;
 use crate::plan::restore::UndoRefusal;
 use crate::plan::restore::simulate::predict_steps;
-use crate::plan::restore::sizing::Severity;
 use crate::plan::restore::step::RestoreStep;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
+use crate::workflow::guard;
 use crate::workflow::restore::current_access::CurrentAccess;
 use crate::workflow::restore::executor::RestoreReconciler;
 use crate::workflow::restore::executor::hand_over_to_create;
@@ -302,6 +303,7 @@ impl InPlaceRestore<'_> {
         }
         settings_for_data::require_references(context, intent(seen)?).await?;
         required_secrets::require_restartable(context, seen).await?;
+        guard::check_restore(context, seen, goal).await?;
         preflight::check_can_finish(context, intent(seen)?, folder).await?;
         Ok(match backup {
             Some(it) => {

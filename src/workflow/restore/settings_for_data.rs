@@ -14,16 +14,17 @@ use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::create::UpdateFlags;
+use crate::health::danger;
+use crate::health::danger::Mismatch;
+use crate::health::danger::Setting;
+use crate::health::danger::Severity;
+use crate::health::sizing;
+use crate::health::sizing::problems;
 use crate::plan::guard;
 use crate::plan::guard::Data;
 use crate::plan::guard::Evidence;
 use crate::plan::guard::Review;
 use crate::plan::guard::Transition;
-use crate::plan::restore::sizing;
-use crate::plan::restore::sizing::Mismatch;
-use crate::plan::restore::sizing::Setting;
-use crate::plan::restore::sizing::Severity;
-use crate::plan::restore::sizing::problems;
 use crate::ui::Ui;
 
 /// Raises the settings of a new ensemble. A value that the user gave in `flags` is never changed.
@@ -138,7 +139,7 @@ pub(super) async fn require_free_space(
         ..pod.clone()
     };
     let volumes = context.cluster.volumes(&pod).await.unwrap_or_default();
-    let needed = sizing::disk_to_start(data);
+    let needed = danger::disk_to_start(data);
     let Some(volume) = volumes
         .first()
         .filter(|it| i128::from(it.available >> 20) < needed)

@@ -21,7 +21,7 @@ use crate::ensemble::znode_path::is_below;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::plan::restore::sizing::Severity;
+use crate::health::danger::Severity;
 use crate::plan::restore::step::RestoreStep;
 use crate::poll;
 use crate::workflow::restore::batched_writes;

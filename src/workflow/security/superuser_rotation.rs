@@ -73,7 +73,7 @@ pub(crate) async fn rotate(
         output: &Format::Table,
     };
     let (_, plan) = drive.preview(&goal, seen).await?;
-    guard::check_steps(context, seen, &plan.steps, drive.attempt.action).await?;
+    guard::check_steps(context, seen, &plan.steps, &goal, drive.attempt.action).await?;
     warn_of_outage(context, seen, &plan.steps);
     if dry_run != DryRun::None {
         let restarts = require_complete_plan(context, seen, plan)?;

@@ -4,7 +4,7 @@ use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::security_settings::TlsStage;
-use crate::plan::guard::running;
+use crate::health::running;
 
 /// Compares with what the servers ran `before`, because an interrupted run has saved the intent.
 pub(crate) fn advise(context: &Context<'_>, before: &Observed, desired: &Ensemble) {

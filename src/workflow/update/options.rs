@@ -3,8 +3,11 @@
 use crate::engine::Context;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::engine::rolling_flags::RollingFlags;
+use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
 use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::Operation;
 use crate::workflow::guard::verdict::Route;
 use crate::workflow::pod_admission::MissingRights;
 
@@ -43,11 +46,19 @@ impl UpdateOptions {
         }
     }
 
-    pub(super) fn route(&self) -> Route {
+    pub(super) fn route(&self, seen: &Observed, desired: &Ensemble) -> Route {
+        let continues_undo = seen.ensemble() == Some(desired)
+            && seen
+                .change
+                .as_ref()
+                .is_some_and(|it| it.aim.verb == Operation::Undo);
         if self.follows_changes {
             Route::Pending
         } else {
-            Route::Update { force: self.force }
+            Route::Update {
+                force: self.force,
+                undo: self.undo || continues_undo,
+            }
         }
     }
 

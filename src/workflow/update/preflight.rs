@@ -4,8 +4,9 @@ use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::error::Error;
+use crate::health::running;
+use crate::plan::client_impact::Impact;
 use crate::plan::guard::Transition;
-use crate::plan::guard::running;
 use crate::plan::tls_migration::next_pass;
 use crate::ui::PromptError;
 use crate::workflow::guard::Guard;
@@ -45,7 +46,11 @@ pub(super) async fn check(
     }
     let is_confirmed = if options.force || options.how.is_dry_run() {
         true
-    } else if !review.clients.is_empty() {
+    } else if review
+        .clients
+        .iter()
+        .any(|(it, _)| matches!(it, Impact::Unknown(_)))
+    {
         ui.confirm(&format!(
             "Update ensemble {name}, although those clients may be cut off?"
         ))?

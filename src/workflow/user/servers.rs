@@ -25,7 +25,8 @@ use crate::plan::rolling::update::next;
 use crate::plan::run_state::Run;
 use crate::plan::user::UserStep;
 use crate::ui::Format;
-use crate::workflow::guard;
+use crate::workflow::guard::Guard;
+use crate::workflow::guard::verdict::Route;
 use crate::workflow::pod_admission;
 use crate::workflow::security::acl_rewrite::REQUEST_TIMEOUT;
 use crate::workflow::security::required_secrets;
@@ -87,10 +88,12 @@ pub(super) async fn require_restartable(
     let rollout = drive(account, |seen: &Observed, run: &Run| {
         next(&changes, seen, run)
     });
-    let (seen, plan) = rollout
-        .preview(&ChangeGoal::of_user(&change.goal), seen)
+    let goal = ChangeGoal::of_user(&change.goal);
+    let (seen, plan) = rollout.preview(&goal, seen).await?;
+    Guard::new(context, "change the users of", Route::Pending)
+        .updating_to(steps.contains(&UserStep::UpdateServers).then_some(ensemble))
+        .check_steps(&seen, &plan.steps, &goal)
         .await?;
-    guard::check_steps(context, &seen, &plan.steps, "change the users of").await?;
     if change.dry_run != DryRun::None || !steps.contains(&UserStep::UpdateServers) {
         warn_of_outage(context, &seen, &plan.steps);
     }

@@ -81,6 +81,8 @@ struct Inner {
     filler: FakeHelperPod,
     /// The latency of every response.
     delay: Option<Duration>,
+    /// The replacements in the responses to four-letter words.
+    replacements: BTreeMap<&'static str, String>,
     asked: Vec<String>,
     bell: Notifier,
 }
@@ -134,6 +136,11 @@ impl FakeServers {
             }
             _ => {}
         }
+    }
+
+    /// Replaces a text of the recorded responses, on all servers.
+    pub(crate) fn respond_with(&self, recorded: &'static str, text: String) {
+        self.0.lock().unwrap().replacements.insert(recorded, text);
     }
 
     /// Delays every response.
@@ -302,10 +309,15 @@ impl FakeServers {
         }
         let question = String::from_utf8_lossy(&question[..length]).into_owned();
         let drips = self.server(&pod).byte_delay;
-        let answer = match port {
+        let mut answer = match port {
             8080 => server_responses::admin(&self.question(&pod, "admin"), &question),
             _ => server_responses::answer(&self.question(&pod, &question), &question),
         };
+        for (recorded, text) in &self.0.lock().unwrap().replacements {
+            answer = String::from_utf8_lossy(&answer)
+                .replace(recorded, text)
+                .into();
+        }
         for part in answer.chunks(drips.map_or(usize::MAX, |_| 1)) {
             // The client may have closed the connection already.
             if let (Ok(()), Some(pause)) = (stream.write_all(part).await, drips) {

@@ -22,6 +22,7 @@ async fn service_and_policy_changes_restart_no_server() {
     let back = "--unset service-type --unset load-balancer-source-range --service-annotation a/b- --network-policy=false";
     let back = updated(&world, back).await;
     insta::assert_snapshot!(said(&back), @r#"
+    Warning: client 10.99.0.1 may use an external address that the client Service would close to it
     (1 of 2) save the settings: networkPolicy: true -> <none>, service.annotations.a/b: c -> <none>, service.sourceRanges: ["10.0.0.0/8"] -> <none>, service.type: LoadBalancer -> ClusterIP
     (2 of 2) apply networkpolicy.networking.k8s.io/zk, service/zk-client
     ensemble/zk updated

@@ -29,7 +29,11 @@ async fn with_handshake_delay(seconds: u64) -> World {
 async fn each_server_has_one_handshake_before_and_one_after_its_restart() {
     let world = created("--tls=only").await;
     world.servers.tls(|tls| tls.handshakes.clear());
-    world.zk("update zk --tls=both --yes").await.succeeded();
+    // The final status would add handshakes of its own.
+    world
+        .zk("update zk --tls=both --yes -o name")
+        .await
+        .succeeded();
     let mut all = handshakes(&world);
     all.sort();
     insta::assert_snapshot!(all.join("\n"), @r#"
@@ -45,7 +49,7 @@ async fn each_server_has_one_handshake_before_and_one_after_its_restart() {
 #[tokio::test(start_paused = true)]
 async fn a_handshake_that_hung_before_fails_no_restart() {
     let world = with_handshake_delay(86_400).await;
-    let outcome = world.zk("restart zk").await;
+    let outcome = world.zk("restart zk -o name").await;
     let warnings = outcome
         .succeeded()
         .stderr

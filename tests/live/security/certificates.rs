@@ -68,6 +68,11 @@ fn require_x509(zk: &Ensemble<'_>, files: &Path) {
 
     let client = Client::new(zk).x509(files);
     let _connected = client.hold();
+    let anonymous = Client::new(zk).tls(files).hold();
+    zk.roll(update)
+        .exits_with(1)
+        .stderr_contains("has no certificate in its server's log");
+    anonymous.close(zk);
     zk.roll(update)
         .exits_with(0)
         .stderr_contains("does not report whether it has a certificate");

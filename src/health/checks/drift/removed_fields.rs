@@ -8,6 +8,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::checks::required_objects::reconcile_command;
+use crate::health::declaration::Change;
 use crate::health::finding::Severity;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
@@ -37,6 +38,24 @@ fn removed_field(seen: &Observed) -> Vec<Case> {
         Case::new(what).about(ids).with_fix(reconcile_command(seen))
     };
     same.into_iter().map(case).collect()
+}
+
+/// Of these fields, a server can do without only its readiness probe.
+pub(crate) fn harm(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
+    let is_broken = |id: &ServerId| {
+        let set = seen.members.get(id).and_then(|it| it.workload.as_ref());
+        set.is_some_and(|set| set.lacks.iter().any(|field| field != "readinessProbe"))
+    };
+    let mut cases = removed_field(seen);
+    cases.retain(|case| change.uses_template_of(&case.servers));
+    for case in &mut cases {
+        case.severity = case
+            .servers
+            .iter()
+            .any(is_broken)
+            .then_some(Severity::Critical);
+    }
+    cases
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 use super::*;
 use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::fixture;
+use crate::ensemble::observed::incident::Incident;
 use crate::health::checks::tests::finding_lines;
 
 /// Returns the findings when server 1 has these `mntr` values and a 1Gi disk.
@@ -114,4 +115,43 @@ fn elections() {
             "recent-election: server 1 has served for only 10 minutes, but has run for longer: it had no leader before [kubectl zk logs zk --since 1h --grep ELECTION -n default]"
         ]
     );
+}
+
+#[test]
+fn an_election_is_explained_from_the_logs() {
+    let following = "WARN - Exception when following the leader";
+    let stall = "fsync-ing the write ahead log in SyncThread:1 took 12000ms which will adversely";
+    for (previous, line, cause, cure) in [
+        (
+            "",
+            stall,
+            "took 12000 ms on the disk of server 1",
+            "syncLimit=9",
+        ),
+        (
+            following,
+            "SocketTimeoutException: Read timed out",
+            "heard nothing",
+            "--grep",
+        ),
+        (
+            following,
+            "IOException: Unreasonable length = 2403548",
+            "2403548 bytes",
+            "maxbuffer=8388608",
+        ),
+    ] {
+        let mut seen = fixture::ensemble(3, 3);
+        let member = seen.members.values_mut().next().unwrap();
+        member.pod.as_mut().unwrap().running_since = Some(seen.now - 60);
+        fixture::response_mut(member)
+            .monitor
+            .get_or_insert_default()
+            .uptime = Some(10_000);
+        assert!(finding_lines(&RECENT_ELECTION, &seen).is_empty());
+        let logged = Vec::from_iter(Incident::parse(previous, line));
+        seen.extension_mut().incidents = [(ServerId::any(1), Some(logged))].into();
+        let said = finding_lines(&RECENT_ELECTION, &seen).concat();
+        assert!(said.contains(cause) && said.contains(cure), "{said}");
+    }
 }

@@ -11,7 +11,7 @@ use crate::ensemble::adoption::server_config::ServerConfig;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::launch::Launch;
-use crate::plan::restore::sizing::TTL;
+use crate::health::danger::TTL;
 
 /// Returns the settings that each server runs with. One without a pod is about to run its template.
 pub(crate) fn servers(seen: &Observed) -> BTreeMap<ServerId, Ensemble> {

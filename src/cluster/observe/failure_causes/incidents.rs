@@ -1,0 +1,47 @@
+//! Searches the servers' logs for the cause of a recent election.
+
+use std::time::Duration;
+
+use futures::future::join_all;
+
+use crate::cluster::Cluster;
+use crate::cluster::observe::logs::Since;
+use crate::ensemble::Observed;
+use crate::ensemble::observed::incident::Incident;
+use crate::ensemble::observed::incident::RECENT_SECONDS;
+
+impl Cluster {
+    /// Reads no log if all servers have served for an hour.
+    pub(crate) async fn add_incidents(&self, seen: &mut Observed) {
+        let recent = Duration::from_secs(RECENT_SECONDS.into());
+        let is_steady = seen.members.values().all(|member| {
+            let uptime = member.answer().and_then(|it| it.monitor.as_ref()?.uptime);
+            uptime.is_some_and(|millis| recent <= Duration::from_millis(millis))
+        });
+        if is_steady || seen.members.len() < 2 {
+            return;
+        }
+        let pods = seen
+            .members
+            .values()
+            .filter_map(|it| Some((it.id, it.pod.as_ref()?)));
+        let reads = pods
+            .filter(|(_, pod)| pod.running && pod.node_trouble.is_none())
+            .map(|(id, pod)| async move {
+                let mut previous = String::new();
+                let search = self.search_log(pod, Some(Since::Ago(recent)), |_, line| {
+                    let found = Incident::parse(&previous, line);
+                    line.clone_into(&mut previous);
+                    found
+                });
+                (
+                    id,
+                    tokio::time::timeout(self.deadline() * 2, search)
+                        .await
+                        .ok()
+                        .flatten(),
+                )
+            });
+        seen.extension_mut().incidents = join_all(reads).await.into_iter().collect();
+    }
+}

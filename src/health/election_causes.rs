@@ -1,0 +1,110 @@
+//! Explains a recent election from the servers' logs, and finds its cure.
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::max_buffer_errors;
+use crate::ensemble::observed::incident::Incident;
+use crate::health::resource_limits::update_command;
+use crate::health::rule::Case;
+use crate::health::running;
+
+/// The `syncLimit` of ZooKeeper's sample configuration.
+const USUAL_SYNC_LIMIT: u64 = 5;
+
+/// The `tickTime` of that configuration, in milliseconds.
+const USUAL_TICK_TIME: u64 = 2000;
+
+/// To tolerate a stall of more milliseconds, a failover would have to outlast most sessions.
+const LONGEST_TOLERATED_STALL: u64 = 20_000;
+
+fn incidents(seen: &Observed) -> impl Iterator<Item = (Incident, ServerId)> {
+    let logs = seen.extension().into_iter().flat_map(|it| &it.incidents);
+    logs.flat_map(|(id, found)| found.iter().flatten().map(|incident| (*incident, *id)))
+}
+
+/// Returns a server's `tickTime` and `syncLimit`, which are known only for a managed ensemble.
+fn timing(seen: &Observed, id: ServerId) -> (u64, u64) {
+    let config = running::servers(seen)
+        .get(&id)
+        .map(Ensemble::effective_config)
+        .unwrap_or_default();
+    let number = |key: &str, usual: u64| {
+        let number: Option<u32> = config.get(key).and_then(|text| text.trim().parse().ok());
+        number.map_or(usual, u64::from).max(1)
+    };
+    (
+        number("tickTime", USUAL_TICK_TIME),
+        number("syncLimit", USUAL_SYNC_LIMIT),
+    )
+}
+
+fn raise_sync_limit(seen: &Observed, ticks: u64) -> Option<String> {
+    let flag = format!(" --config syncLimit={}", ticks.max(USUAL_SYNC_LIMIT));
+    seen.ensemble().and(update_command(seen, &flag))
+}
+
+/// Reports the longest disk stall, if it outlasted `syncLimit`. The cure allows half as long again.
+pub(super) fn disk_stall(seen: &Observed) -> Option<Case> {
+    let stalls = incidents(seen).filter_map(|(incident, id)| match incident {
+        Incident::DiskStall(millis) => Some((millis, id)),
+        Incident::SilentLeader | Incident::LargeTransaction(_) => None,
+    });
+    let (millis, id) = stalls.max()?;
+    let (tick, limit) = timing(seen, id);
+    let what = format!(
+        "the longest sync of the last hour took {millis} ms on the disk of server {id}, and a \
+         leader drops a follower that stalls for longer than syncLimit"
+    );
+    let fix = raise_sync_limit(seen, millis.saturating_add(millis / 2).div_ceil(tick));
+    (tick * limit <= millis).then(|| {
+        Case::new(what)
+            .about([id])
+            .with_fix(fix.filter(|_| millis <= LONGEST_TOLERATED_STALL))
+    })
+}
+
+/// Returns the cause that the logs show, or says that one of them could not be read.
+pub(super) fn from_logs(seen: &Observed) -> Option<Case> {
+    disk_stall(seen).or_else(|| match incidents(seen).max() {
+        Some((Incident::LargeTransaction(bytes), id)) => {
+            let what = format!(
+                "server {id} got a transaction of {bytes} bytes, which exceeds jute.maxbuffer"
+            );
+            let flag = seen
+                .ensemble()
+                .map(|it| max_buffer_errors::update_flag(&it.jvm_flags, bytes));
+            Some(
+                Case::new(what)
+                    .with_fix(flag.and_then(|flag| update_command(seen, &format!(" {flag}")))),
+            )
+        }
+        Some((Incident::SilentLeader, id)) => {
+            let what = format!(
+                "server {id} heard nothing from its leader within syncLimit, as after a pause, a \
+                 lack of CPU or a network failure"
+            );
+            let is_short = timing(seen, id).1 < USUAL_SYNC_LIMIT;
+            Some(
+                Case::new(what)
+                    .with_fix(raise_sync_limit(seen, USUAL_SYNC_LIMIT).filter(|_| is_short)),
+            )
+        }
+        Some((Incident::DiskStall(_), _)) | None => {
+            let (id, _) = seen
+                .extension()?
+                .incidents
+                .iter()
+                .find(|(_, log)| log.is_none())?;
+            Some(Case::new(format!(
+                "the log of server {id} could not be read (get pods/log)"
+            )))
+        }
+    })
+}
+
+/// Whether a log proves that a server lost its leader, even if that was soon after its start.
+pub(super) fn is_logged(seen: &Observed) -> bool {
+    disk_stall(seen).is_some()
+        || incidents(seen).any(|(it, _)| !matches!(it, Incident::DiskStall(_)))
+}

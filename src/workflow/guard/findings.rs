@@ -1,0 +1,88 @@
+//! Observes what the findings need to judge a change, and turns their objections into a refusal.
+
+use std::slice;
+
+use crate::cluster::observe::user_logins::Logins;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::health::declaration::Change;
+use crate::health::impact;
+use crate::health::impact::Objections;
+use crate::health::rule::Case;
+use crate::workflow::guard::verdict::Route;
+
+/// Returns the warnings about a change that may proceed. No flag accepts the loss of a disk.
+pub(super) async fn check(
+    context: &Context<'_>,
+    seen: &Observed,
+    change: &Change<'_>,
+    (action, route): (&str, Route),
+) -> Result<Vec<String>, Error> {
+    let Objections {
+        losses,
+        outages,
+        warnings,
+    } = impact::objections(observe(context, seen.clone(), change).await, change);
+    let refusal = |cases: &[Case], advice: &str| {
+        let problems: Vec<&str> = cases.iter().map(|case| case.what.as_str()).collect();
+        let text = format!(
+            "cannot {action} ensemble {}: {}",
+            seen.name,
+            problems.join("; ")
+        );
+        let mut hints: Vec<String> = cases
+            .iter()
+            .filter_map(|case| Some(format!("{advice}: {}", case.fix.as_ref()?)))
+            .collect();
+        hints.dedup();
+        hints
+            .into_iter()
+            .fold(Error::new(Kind::Refused, text), Error::hint)
+    };
+    let insists = route.is_forced() || route.is_undo();
+    let only_restarts = seen.ensemble().is_some_and(Ensemble::is_ephemeral);
+    if !(losses.is_empty() || insists && only_restarts) {
+        return Err(refusal(&losses, "first find the data to keep"));
+    }
+    if !outages.is_empty() && !insists {
+        let error = refusal(&outages, "to repair it");
+        return Err(match route {
+            Route::Update { .. } => error.hint("or add --force to restart the servers regardless"),
+            _ => error,
+        });
+    }
+    let describe = |case: Case| match case.fix {
+        Some(fix) => format!("{}: {fix}", case.what),
+        None => case.what,
+    };
+    Ok([losses, outages, warnings]
+        .into_iter()
+        .flatten()
+        .map(describe)
+        .collect())
+}
+
+async fn observe(context: &Context<'_>, mut seen: Observed, change: &Change<'_>) -> Observed {
+    let cluster = context.cluster;
+    if change.starts_pods() {
+        cluster
+            .identity(&seen.namespace, &seen.name)
+            .await
+            .add_to(&mut seen);
+        if let Ok(policies) = cluster.list_all().await {
+            Box::pin(cluster.add_policies(slice::from_mut(&mut seen), policies)).await;
+        }
+        if seen.ensemble().is_some_and(|it| it.security.has_sasl()) {
+            Box::pin(cluster.add_users(&mut seen, Logins::InDoubt)).await;
+        }
+        Box::pin(cluster.add_rejected_secrets(&mut seen, true)).await;
+    }
+    if change.stops_or_erases() {
+        let with_digests = change.removes_servers || !change.erased.is_empty();
+        seen.extension_mut().data = Box::pin(cluster.compare_data(&seen, with_digests)).await;
+    }
+    seen
+}

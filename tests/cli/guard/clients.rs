@@ -1,0 +1,96 @@
+//! Connected clients are cut off only with `--force`. The recorded client has the address 10.99.0.1.
+
+use super::*;
+
+fn run_client_in(world: &World, namespace: &str) {
+    let pod = json!({
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "web", "namespace": namespace, "labels": {"app": "web"}},
+        "spec": {"containers": []},
+        "status": {"phase": "Running", "podIP": "10.99.0.1"},
+    });
+    world.api.store(|it| it.put("pods", namespace, pod));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_connection_limit_must_admit_the_connected_clients() {
+    let world = created("--config maxClientCnxns=300").await;
+    let more = " /10.0.0.7:1[1](sid=0x1)\n".repeat(70);
+    world
+        .servers
+        .respond_with("sent=0)\n", format!("sent=0)\n{more}"));
+    let line = "update zk --yes --config maxClientCnxns-";
+    assert_refused(&world, line, "10.0.0.7 has 70 connections").await;
+    assert_refused(&world, "update zk --config maxCnxns=50", "71 connections").await;
+    for limit in [
+        "maxClientCnxns=70",
+        "maxClientCnxns=0",
+        "maxClientCnxns- --force",
+    ] {
+        world
+            .zk(&format!("update zk --dry-run --config {limit}"))
+            .await
+            .succeeded();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_network_policy_must_admit_the_connected_clients() {
+    let world = created("").await;
+    run_client_in(&world, "search");
+    for source in ["shop", "app=web", "10.98.0.0/16"] {
+        let line = format!("update zk --yes --allow-from {source}");
+        assert_refused(&world, &line, "pod search/web (10.99.0.1)").await;
+    }
+    for source in ["search", "search:app=web", "10.99.0.0/16", "shop --force"] {
+        world
+            .zk(&format!("update zk --allow-from {source}"))
+            .await
+            .succeeded();
+    }
+    // A client that is already denied loses nothing, and an undo only warns.
+    for flags in ["--allow-from billing", "--allow-from search", "--undo"] {
+        world.zk(&format!("update zk {flags}")).await.succeeded();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn another_policy_can_admit_a_client() {
+    let world = created("").await;
+    run_client_in(&world, "default");
+    let line = "update zk --allow-from shop";
+    assert_refused(&world, line, "1 client would be cut off").await;
+    let policy = json!({
+        "apiVersion": "networking.k8s.io/v1",
+        "kind": "NetworkPolicy",
+        "metadata": {"name": "neighbours"},
+        "spec": {"podSelector": {}, "ingress": [{"from": [{"podSelector": {}}]}]},
+    });
+    world
+        .api
+        .store(|it| it.put("networkpolicies", "default", policy));
+    world.zk(line).await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_log_shows_which_tls_clients_have_no_certificate() {
+    let world = created("--tls").await;
+    // The recorded clients connected at 04:20:00.
+    for (time, subject, is_cut_off) in [
+        ("04:20:00.2", "CN=app", false),
+        ("04:20:00.2", "CN=zk servers", true),
+        ("04:19:00", "CN=app", true),
+        ("04:21:00", "CN=app", true),
+    ] {
+        let log =
+            format!("2026-11-23T{time}Z INFO - Authenticated Id '{subject}' for Scheme 'x509'\n");
+        world.api.store(|it| it.log = log.leak());
+        let said = refusal(&world, "update zk --require-auth x509 --yes").await;
+        assert_eq!(
+            said.contains("has no certificate"),
+            is_cut_off,
+            "{time}: {said}"
+        );
+    }
+}
