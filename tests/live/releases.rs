@@ -1,6 +1,7 @@
 //! Runs every current verb, under writers and without a migration step, on the exact objects that
 //! earlier releases created. Each new release adds its objects.
 
+mod applied;
 mod recorded;
 mod secured;
 

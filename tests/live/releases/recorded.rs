@@ -1,9 +1,12 @@
 //! Recreates an ensemble from the objects and disks that `hack/record-ensemble` saved. Only the
-//! values that a cluster assigns change: the namespace, uids, cluster IPs and volumes.
+//! values that a cluster assigns change: the namespace, uids, cluster IPs and volumes. The dates of
+//! the certificates change too, so that a recording never expires.
 
 use std::fs;
 use std::fs::File;
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 use serde_json::json;
 
@@ -28,6 +31,8 @@ const ASSIGNED: [(&str, &str); 7] = [
     ("/spec", "clusterIPs"),
 ];
 
+const REDATE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/live/releases/redate.sh");
+
 struct Replay<'a> {
     namespace: &'a Namespace,
     /// Each recorded value, with the one that this cluster assigned in its place.
@@ -48,6 +53,7 @@ pub(super) fn replay<'a>(namespace: &'a Namespace, release: &str) -> Ensemble<'a
         namespace,
         replacements: vec![(RECORDED_NAMESPACE.to_owned(), namespace.name.clone())],
     };
+    replay.redate_certificates(&others);
     for object in others {
         replay.create(object);
     }
@@ -59,6 +65,32 @@ pub(super) fn replay<'a>(namespace: &'a Namespace, release: &str) -> Ensemble<'a
 }
 
 impl Replay<'_> {
+    /// Signs the certificates again from today, with their recorded keys, names and extensions.
+    fn redate_certificates(&mut self, objects: &[&str]) {
+        let files = tempfile::tempdir().unwrap();
+        for (name, ca) in [
+            ("zk-client-ca", "zk-client-ca"),
+            ("zk-quorum-ca", "zk-quorum-ca"),
+            ("zk-quorum-tls", "zk-quorum-ca"),
+            ("zk-tls-solr", "zk-client-ca"),
+        ] {
+            let mut parsed = objects
+                .iter()
+                .map(|it| serde_json::from_str::<Value>(it).unwrap());
+            let secret = parsed.find(|it| it["metadata"]["name"] == name).unwrap();
+            let [recorded, _] = ["crt", "key"].map(|extension| {
+                let encoded = secret["data"][format!("tls.{extension}")].as_str().unwrap();
+                let path = files.path().join(format!("{name}.{extension}"));
+                fs::write(path, STANDARD.decode(encoded).unwrap()).unwrap();
+                encoded.to_owned()
+            });
+            let mut openssl = testbed::admin(REDATE);
+            openssl.args([name, ca]).current_dir(&files);
+            self.replacements
+                .push((recorded, STANDARD.encode(run(openssl, None).ok())));
+        }
+    }
+
     fn create(&mut self, recorded: &str) {
         let pairs = self.replacements.iter();
         let text = pairs.fold(recorded.to_owned(), |text, (old, new)| {
@@ -122,7 +154,7 @@ impl Replay<'_> {
             ])
             .ok();
         let pairs = self.replacements.iter();
-        let edits: Vec<String> = pairs.map(|(old, new)| format!("s/{old}/{new}/g")).collect();
+        let edits: Vec<String> = pairs.map(|(old, new)| format!("s|{old}|{new}|g")).collect();
         let script = r#"cd "$0" && tar --extract --gzip && sed --in-place "$1" conf/zoo.cfg*"#;
         for id in ids {
             let mut exec = testbed::admin("kubectl");

@@ -73,7 +73,7 @@ fn open(namespace: &Namespace) -> (Ensemble<'_>, Credentials) {
     }
     await_until("all voters are in sync", || zk.status()["inSync"] == 3);
     // The client ports' certificate names the recorded namespace, and is valid for only a year. The
-    // CAs stay, and expire in December 2036.
+    // CAs stay.
     plugin(&zk, "tls rotate zk").ok();
     assert_eq!(infos(&zk), ["inherited-names"]);
     clients.assert_served(&zk);
