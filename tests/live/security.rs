@@ -12,6 +12,7 @@ mod leak_search;
 mod logins;
 mod manual_sasl;
 mod operations;
+mod overload;
 mod quorum_ports;
 mod recovery;
 mod unusable_secrets;
