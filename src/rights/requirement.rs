@@ -114,6 +114,11 @@ pub(crate) const HEALTH_NEEDS: &[Need] = &[
         "get",
         "what a server that does not serve logged last",
     ),
+    optional(
+        "cronjobs.batch",
+        "get",
+        "whether scheduled backups are made",
+    ),
 ];
 
 // Former public names, kept for compatibility.

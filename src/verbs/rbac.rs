@@ -32,7 +32,7 @@ pub const VERB: VerbSpec = VerbSpec {
     place: 0,
     examples: &[
         (
-            "Grant a user the permissions for all verbs",
+            "Grant a user the permissions for all verbs except adopt and apply",
             "rbac --for user jane | kubectl apply -f -",
         ),
         (
@@ -49,7 +49,7 @@ const KINDS: [&str; 3] = ["user", "group", "serviceaccount"];
 
 /// Print the Role that verbs need, and its binding, to pipe into `kubectl apply -f -`
 ///
-/// Without VERB, covers all verbs. docs/rbac.md explains each permission.
+/// Without VERB, covers all verbs except adopt and apply. docs/rbac.md explains each permission.
 #[derive(Args, Debug)]
 pub struct RbacArgs {
     /// Verbs to grant permissions for [default: all]

@@ -19,6 +19,7 @@ use crate::engine::observation_for_reports::refresh;
 use crate::engine::server_log::down_server_warnings;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::observed::Fact;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -194,6 +195,7 @@ async fn render_one(
     search: &mut Option<RoomSearch>,
 ) -> Result<(String, Vec<Health>), Error> {
     let seen = refresh(context, name, depth, search).await?;
+    warn_of_unread_schedule(context, &seen);
     let (view, health) = assess_status(&seen);
     let view = if args.no_logs || !args.output.is_human_readable() {
         view
@@ -236,6 +238,9 @@ async fn render_all(
     };
     let seen = observe_all(context, &scope, depth).await?;
     warn_of_missing_permissions(context, args, &scope, &seen).await?;
+    for seen in seen.iter().filter(|it| it.is_managed()) {
+        warn_of_unread_schedule(context, seen);
+    }
     let (views, judged): (Vec<_>, Vec<_>) =
         seen.into_iter().map(|seen| assess_status(&seen)).unzip();
     if views.is_empty() && args.output.is_human_readable() {
@@ -285,6 +290,17 @@ async fn warn_of_missing_permissions(
         context.ui.warning(&missing_permissions_hint(missing));
     }
     Ok(())
+}
+
+/// Without this warning, failing backups would look healthy.
+fn warn_of_unread_schedule(context: &Context<'_>, seen: &Observed) {
+    if seen.has_backup_schedule() && seen.backups == Fact::Unknown {
+        context.ui.warning(&format!(
+            "it is not known whether scheduled backups are made: CronJob {} in namespace {} could not be looked at (get cronjobs)",
+            seen.name.backup_job(),
+            seen.namespace
+        ));
+    }
 }
 
 fn assess_status(seen: &Observed) -> (EnsembleStatus, Health) {

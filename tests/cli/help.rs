@@ -151,7 +151,7 @@ fn of_rbac() {
     --- stdout
     Print the Role that verbs need, and its binding, to pipe into `kubectl apply -f -`
 
-    Without VERB, covers all verbs. docs/rbac.md explains each permission.
+    Without VERB, covers all verbs except adopt and apply. docs/rbac.md explains each permission.
 
     Usage: kubectl zk rbac [OPTIONS] [VERB]...
 
@@ -171,7 +171,7 @@ fn of_rbac() {
       -h, --help               Print help
 
     Examples:
-      # Grant a user the permissions for all verbs
+      # Grant a user the permissions for all verbs except adopt and apply
       kubectl zk rbac --for user jane | kubectl apply -f -
 
       # Print the Role and binding that let a group run status and exec

@@ -51,6 +51,9 @@ fn for_all_verbs() {
     - apiGroups: - apps
       resources: - statefulsets
       verbs: - get - list - create - patch - delete
+    - apiGroups: - batch
+      resources: - cronjobs
+      verbs: - get
     - apiGroups: - networking.k8s.io
       resources: - networkpolicies
       verbs: - get - list - create - patch - delete

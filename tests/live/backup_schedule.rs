@@ -83,11 +83,19 @@ fn jobs_follow_tls_and_new_users() {
     namespace
         .kubectl(&["auth", "can-i", "get", "secret/s3", "--as", &account])
         .exits_with(1);
+
+    // The Role of `check` shows the state of the schedule.
+    let suspend = r#"-p={"spec":{"suspend":true}}"#;
+    namespace
+        .kubectl(&["patch", "cronjob/zk-backup", suspend])
+        .ok();
+    let shown = user.zk(&["status", "zk"]).ok();
+    assert!(shown.contains("backups are suspended"), "{shown}");
 }
 
 /// Runs a job of the schedule without retries, and checks its pod's final phase and log.
 #[track_caller]
-fn run_job(namespace: &Namespace, name: &str, phase: &str, text: &str) {
+pub(crate) fn run_job(namespace: &Namespace, name: &str, phase: &str, text: &str) {
     let mut spec = namespace.get("cronjob", "zk-backup")["spec"]["jobTemplate"]["spec"].take();
     spec["backoffLimit"] = json!(0);
     namespace.apply(

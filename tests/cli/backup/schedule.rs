@@ -337,3 +337,28 @@ async fn the_newest_are_kept() {
     let outcome = world.zk("backup zk nightly").await;
     assert!(outcome.stderr.contains("there is no folder nightly"));
 }
+
+#[tokio::test(start_paused = true)]
+async fn printed_roles_may_read_the_schedule() {
+    for line in ["rbac", "rbac status", "rbac check"] {
+        let role = World::default().zk(line).await;
+        assert!(role.succeeded().stdout.contains("- cronjobs"), "{role}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn status_says_that_it_could_not_read_the_schedule() {
+    let world = World::with_zk().await;
+    world.zk(SCHEDULE).await.succeeded();
+    assert_eq!(world.zk("status zk").await.stderr, "");
+    world.api.deny("get cronjobs.batch");
+    for line in ["status zk", "status", "status zk -o json"] {
+        let shown = world
+            .zk(&format!("{line} --exit-code --fail-on warning"))
+            .await;
+        assert!(
+            shown.succeeded().stderr.contains("(get cronjobs)"),
+            "{shown}"
+        );
+    }
+}

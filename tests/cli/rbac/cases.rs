@@ -55,7 +55,8 @@ const CREATE: [Case; 6] = [
     first(crashing, "create zk"),
     after("", unsealed, "create zk"),
 ];
-const STATUS: [Case; 4] = [
+const STATUS: [Case; 5] = [
+    after("", with_user_and_schedule, "status zk"),
     on("", "status zk"),
     after("", looking, "status zk"),
     on("", "status"),

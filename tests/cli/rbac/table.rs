@@ -22,15 +22,11 @@ use crate::security::refusal;
 /// recreate a failed pod at once.
 const FOR_MORE: [&str; 2] = ["get nodes", "delete pods"];
 
-/// Three more matter only to `check`: the identity, the last scheduled backup and the policies,
+/// Two more matter only to `check`: the identity and the policies,
 /// which `status` reads too. A read-only Role need not grant them. `monitoring` lists the
 /// Prometheus objects of all namespaces.
 fn is_for_more(verb: &str, right: &str) -> bool {
-    let of_check = [
-        "get secrets",
-        "get cronjobs.batch",
-        "list networkpolicies.networking.k8s.io",
-    ];
+    let of_check = ["get secrets", "list networkpolicies.networking.k8s.io"];
     FOR_MORE.contains(&right)
         || verb == "check" && of_check.contains(&right)
         || verb == "status" && right == "list networkpolicies.networking.k8s.io"
@@ -163,7 +159,9 @@ fn is_told(verb: &VerbSpec, need: &Need, with: &Outcome, outcome: &Outcome) -> b
             let mut lines = said.lines().filter(|line| line.contains("missing: "));
             // A verb that cannot see the cause of a failure waits until the deadline.
             let goes_on = [with.exit, Exit::Deadline].contains(&outcome.exit);
-            goes_on && lines.any(|line| line.contains(&rule))
+            let is_unknown =
+                said.contains(&format!("({} {})", need.right, need.group_and_resource().1));
+            goes_on && (is_unknown || lines.any(|line| line.contains(&rule)))
         }
         IfDenied::Fails => {
             let name = verb.name;
