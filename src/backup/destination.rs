@@ -23,7 +23,9 @@ use crate::backup::file_name::EncryptedName;
 use crate::backup::format_detection::Format;
 use crate::backup::manifest::Manifest;
 use crate::backup::open_bucket;
+use crate::backup::secret_index;
 use crate::cluster::bucket::Bucket;
+use crate::cluster::bucket::BucketError;
 use crate::cluster::bucket::s3_url::Address;
 use crate::engine::output_path_checks;
 use crate::engine::output_path_checks::OutputKind;
@@ -62,6 +64,8 @@ pub(crate) struct BackupDestination<'a> {
     pub(crate) sink: Sink,
     compression: Compression,
     recipients: Option<Recipients>,
+    /// Whether an encrypted backup gets an index of its Secrets.
+    pub(crate) writes_index: bool,
     /// The name used in a folder if the first is taken by a backup from the same second, possibly
     /// of another namespace.
     fallback_name: Option<String>,
@@ -141,6 +145,7 @@ impl<'a> BackupDestination<'a> {
             sink,
             compression,
             recipients: options.recipients.clone(),
+            writes_index: false,
             fallback_name,
         })
     }
@@ -219,23 +224,46 @@ impl<'a> BackupDestination<'a> {
         // Some file systems reject `persist_noclobber` even if the name is free.
         match (self.path.try_exists()?, &self.fallback_name) {
             (true, Some(name)) => self.path.set_file_name(name),
-            (true, None) if !may_replace(made, &self.existing_prefix()) => return Ok(None),
+            (true, None) if !may_replace(made, &local_prefix(&self.path)) => return Ok(None),
             _ => {}
         }
         refused.file.persist(&self.path)?;
         Ok(Some(size))
     }
 
-    /// Returns as much of the start of the existing file as can be read.
-    fn existing_prefix(&self) -> Vec<u8> {
-        let mut prefix = Vec::new();
-        if let Ok(file) = File::open(&self.path) {
-            drop(
-                file.take(archive_writer::MANIFEST_PREFIX_SIZE)
-                    .read_to_end(&mut prefix),
-            );
+    /// Whether the user named a folder, in which the backup gets a generated name.
+    pub(crate) fn is_folder(&self) -> bool {
+        self.fallback_name.is_some()
+    }
+
+    /// Lists the files in that folder.
+    pub(crate) async fn list(&self) -> Result<Vec<String>, BucketError> {
+        if let Sink::Bucket { bucket, named, .. } = &self.sink {
+            return bucket.list(&named.key).await;
         }
-        prefix
+        let files = self.temp_dir.read_dir()?.collect::<io::Result<Vec<_>>>()?;
+        let files = files.into_iter().filter(|it| it.path().is_file());
+        Ok(files
+            .filter_map(|it| it.file_name().into_string().ok())
+            .collect())
+    }
+
+    /// Returns the start of a file in that folder, or of the file that the user named. It is empty
+    /// if there is no such file.
+    pub(crate) async fn read_prefix(&self, name: &str) -> Result<Vec<u8>, BucketError> {
+        match &self.sink {
+            Sink::Stdout | Sink::Stream => Ok(Vec::new()),
+            Sink::File => Ok(local_prefix(&self.temp_dir.join(name))),
+            Sink::Bucket { bucket, named, .. } => {
+                let file = if named.is_folder {
+                    &named.join(name)
+                } else {
+                    named
+                };
+                let prefix = bucket.read_prefix(&file.key, archive_writer::MANIFEST_PREFIX_SIZE);
+                Ok(prefix.await?.unwrap_or_default().into())
+            }
+        }
     }
 
     /// Writes the archive. Returns the name of an encrypted file in a folder, which depends on its content.
@@ -265,8 +293,14 @@ impl<'a> BackupDestination<'a> {
         now: Timestamp,
     ) -> Result<(), Error> {
         let time = now.as_second().unsigned_abs();
-        let write =
-            archive_writer::write(to, time, backup, self.compression, self.recipients.as_ref());
+        let mut recipients = self.recipients.clone();
+        if self.writes_index
+            && let (Some(recipients), Some(secrets)) = (&mut recipients, &backup.secrets)
+            && let Some(index) = secret_index::seal(&backup.manifest, secrets.names())
+        {
+            recipients.add_stanza(secret_index::TAG, index);
+        }
+        let write = archive_writer::write(to, time, backup, self.compression, recipients.as_ref());
         tokio::select! {
             done = Box::pin(write) => done.map(drop).map_err(|it| self.write_error(it)),
             ended = signal() => Err(ended.into()),
@@ -281,7 +315,7 @@ impl<'a> BackupDestination<'a> {
         made: &Manifest,
     ) -> Result<Option<u64>, Error> {
         let failed = |why| open_bucket::to_error("write", to, why);
-        if !made.is_complete() || !made.missing_secrets.is_empty() {
+        if !self.is_folder() && (!made.is_complete() || !made.missing_secrets.is_empty()) {
             let begins = bucket
                 .read_prefix(&to.key, archive_writer::MANIFEST_PREFIX_SIZE)
                 .await;
@@ -318,13 +352,27 @@ impl<'a> BackupDestination<'a> {
 
 /// Returns true if the new backup may overwrite an existing file. One that may lack data overwrites
 /// nothing. One that is inexact or lacks Secrets overwrites neither a good backup nor an encrypted one.
+/// One whose data is in doubt overwrites no backup.
 fn may_replace(made: &Manifest, existing: &[u8]) -> bool {
     let may_be_good = || {
         Format::of(existing) == Format::Age
-            || archive_writer::read_manifest(existing).is_some_and(|it| it.is_good())
+            || archive_writer::read_manifest(existing)
+                .is_some_and(|it| it.is_good() || !made.findings.is_empty())
     };
     made.is_complete() && made.missing_secrets.is_empty()
         || made.verified != Some(false) && !may_be_good()
+}
+
+/// Returns as much of the start of a file as can be read.
+fn local_prefix(path: &Path) -> Vec<u8> {
+    let mut prefix = Vec::new();
+    if let Ok(file) = File::open(path) {
+        drop(
+            file.take(archive_writer::MANIFEST_PREFIX_SIZE)
+                .read_to_end(&mut prefix),
+        );
+    }
+    prefix
 }
 
 fn local_sink(ui: &Ui, path: PathBuf) -> Result<(PathBuf, Sink), Error> {

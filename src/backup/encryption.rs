@@ -1,6 +1,7 @@
 //! Encrypts and decrypts streams in the age format. No message repeats a key, because even the
 //! value of `--encrypt-to` may be a private key by mistake.
 
+use std::collections::HashSet;
 use std::io;
 use std::io::Cursor;
 use std::io::Read;
@@ -11,11 +12,14 @@ use std::sync::Arc;
 
 use age::DecryptError;
 use age::Decryptor;
+use age::EncryptError;
 use age::Encryptor;
 use age::armor::ArmoredReader;
 use age::pq;
 use age::stream::StreamWriter;
 use age::x25519;
+use age_core::format::FileKey;
+use age_core::format::Stanza;
 
 use crate::backup::compression::Decoded;
 use crate::backup::format_detection;
@@ -57,12 +61,42 @@ impl Recipients {
         Ok(Some(recipients))
     }
 
+    /// Adds a line to the header. Readers of the age format skip a stanza whose tag they do not know.
+    pub(super) fn add_stanza(&mut self, tag: &'static str, argument: String) {
+        if let Some(recipient) = self.0.pop() {
+            self.0.push(Arc::new(WithStanza {
+                recipient,
+                tag,
+                argument,
+            }));
+        }
+    }
+
     /// Wraps `output`. The file is complete only after `finish`.
     pub(super) fn encrypt<W: Write>(&self, output: W) -> io::Result<StreamWriter<W>> {
         let recipients = self.0.iter().map(|it| &**it as &dyn age::Recipient);
         Encryptor::with_recipients(recipients)
             .map_err(io::Error::other)?
             .wrap_output(output)
+    }
+}
+
+/// A recipient that writes one more stanza after its own.
+struct WithStanza {
+    recipient: Recipient,
+    tag: &'static str,
+    argument: String,
+}
+
+impl age::Recipient for WithStanza {
+    fn wrap_file_key(&self, key: &FileKey) -> Result<(Vec<Stanza>, HashSet<String>), EncryptError> {
+        let (mut stanzas, labels) = self.recipient.wrap_file_key(key)?;
+        stanzas.push(Stanza {
+            tag: self.tag.to_owned(),
+            args: vec![self.argument.clone()],
+            body: Vec::new(),
+        });
+        Ok((stanzas, labels))
     }
 }
 

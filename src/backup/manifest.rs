@@ -82,9 +82,12 @@ pub(crate) struct Manifest {
     /// The Secrets that an encrypted backup lacks because they could not be read.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) unread_secrets: Vec<String>,
-    /// The Secrets that an encrypted backup lacks because they did not exist.
+    /// The Secrets that an encrypted backup lacks because they, or the record of them, were lost.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) missing_secrets: Vec<String>,
+    /// The ids of the findings that put the data in doubt when the backup was taken.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) findings: BTreeSet<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) checksum: Option<String>,
 }
@@ -132,6 +135,7 @@ impl Manifest {
             secrets: None,
             unread_secrets: Vec::new(),
             missing_secrets: Vec::new(),
+            findings: BTreeSet::new(),
             checksum: None,
         }
     }
@@ -139,6 +143,21 @@ impl Manifest {
     /// Returns the ensemble's settings, if the backup has them and this release can read them.
     pub(crate) fn settings(&self) -> Option<Ensemble> {
         serde_json::from_value(self.ensemble.clone()?).ok()
+    }
+
+    /// Says where and when the backup was taken. A copy of a server's files does not record that.
+    pub(crate) fn origin(&self) -> Option<String> {
+        let Self {
+            name,
+            namespace,
+            taken_at,
+            ..
+        } = self;
+        (!namespace.is_empty()).then(|| {
+            format!(
+                "the backup is of ensemble {name} in namespace {namespace}, taken at {taken_at}"
+            )
+        })
     }
 
     /// Records the names of the current and the deleted users from the identity's metadata.
@@ -158,9 +177,10 @@ impl Manifest {
         users
     }
 
-    /// Returns whether the backup is good, and has every Secret that it tried to read and that existed.
+    /// Returns whether the backup is good and not in doubt, and has every Secret that it tried to
+    /// read and that existed.
     pub(crate) fn is_complete(&self) -> bool {
-        self.is_good() && self.unread_secrets.is_empty()
+        self.is_good() && self.findings.is_empty() && self.unread_secrets.is_empty()
     }
 
     /// Returns whether the backup is exact and has not failed verification.
@@ -203,6 +223,7 @@ impl From<Manifest> for BackupView {
             secrets: manifest.secrets,
             unread_secrets: manifest.unread_secrets,
             missing_secrets: manifest.missing_secrets,
+            findings: manifest.findings,
             checksum: manifest.checksum,
         }
     }

@@ -159,6 +159,9 @@ impl<'a> Dataset<'a> {
             }
             (None, _) => None,
         };
+        diagnosis.warnings.extend(manifest.findings.iter().map(|id| {
+            format!("it was taken while the ensemble had the finding {id}, so an older backup may have data that it lacks")
+        }));
         if !manifest.missing_secrets.is_empty() {
             diagnosis.warnings.push(format!(
                 "it lacks these Secrets, which an older backup may have: {}",

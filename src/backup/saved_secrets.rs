@@ -10,10 +10,13 @@ use serde::Serialize;
 use crate::cluster::Cluster;
 use crate::cluster::Fault;
 use crate::ensemble::Ensemble;
+use crate::ensemble::certificate::CHAIN_KEY;
+use crate::ensemble::certificate::PRIVATE_KEY;
 use crate::ensemble::certificate::TrustDomain;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::client_secret;
+use crate::manifest::credential_secrets;
 use crate::manifest::identity_secret;
 use crate::manifest::scheduled_backup_access::SecretPurpose;
 use crate::manifest::scheduled_backup_access::secrets_to_save;
@@ -41,7 +44,7 @@ pub(crate) struct Collected {
     pub(crate) secrets: SavedSecrets,
     /// The identity's metadata.
     pub(crate) identity: Secret,
-    /// The Secrets that the ensemble should have, but that do not exist.
+    /// The Secrets that the ensemble should have, but that are empty or do not exist.
     pub(crate) missing: Vec<String>,
     pub(crate) unreadable: Vec<(String, Fault)>,
 }
@@ -148,7 +151,19 @@ pub(crate) async fn collect(cluster: &Cluster, ensemble: &Ensemble) -> Collected
             _ => !client_secret::is_from_another(secret, &cluster.namespace, &ensemble.name),
         };
         match cluster.get::<Secret>(&name).await {
-            Ok(Some(secret)) if is_wanted(&secret) => collected.secrets.insert(purpose, secret),
+            Ok(Some(secret)) if is_wanted(&secret) => {
+                let keys: &[&str] = match purpose {
+                    SecretPurpose::Password(_) => &[identity_secret::PASSWORD],
+                    _ => &[CHAIN_KEY, PRIVATE_KEY],
+                };
+                let is_empty = keys
+                    .iter()
+                    .any(|key| credential_secrets::bytes(&secret, key).is_empty());
+                collected
+                    .missing
+                    .extend((is_expected && is_empty).then_some(name));
+                collected.secrets.insert(purpose, secret);
+            }
             Ok(_) => collected.missing.extend(is_expected.then_some(name)),
             Err(fault) => collected.unreadable.push((name, fault)),
         }

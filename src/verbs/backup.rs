@@ -3,6 +3,7 @@
 
 mod args;
 pub(super) mod diff;
+mod earlier_secrets;
 mod offline_dispatch_and_verify;
 mod prune;
 mod schedule;
@@ -17,9 +18,11 @@ use jiff::Timestamp;
 use crate::backup::capture::BackupCapture;
 use crate::backup::capture::require_exact;
 use crate::backup::capture::require_leaders_digest;
+use crate::backup::data_doubts::DataDoubts;
 use crate::backup::destination::BackupDestination;
 use crate::backup::destination::Sink;
 use crate::backup::input_source::BackupSource;
+use crate::backup::manifest::Manifest;
 use crate::engine::Context;
 use crate::engine::invocation::Invocation;
 use crate::engine::member_lookup;
@@ -34,6 +37,7 @@ use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Ui;
 pub(crate) use crate::verbs::backup::args::BackupArgs;
 use crate::verbs::backup::args::BackupCommand;
+use crate::verbs::backup::earlier_secrets::EarlierSecrets;
 use crate::verbs::backup::prune::prune;
 use crate::workflow::backup_schedule::objects::BACKUP_NEEDS;
 
@@ -142,10 +146,20 @@ async fn back_up(
         }
         None => (capture.copy_leader(args.timeout).await?, None),
     };
+    record_doubts(context, name, args, &mut backup.manifest).await;
+    let mut earlier = Box::pin(EarlierSecrets::read(&place, &backup.manifest)).await;
+    // The next backup must look past this one if it could not be compared with its predecessors.
+    place.writes_index = earlier.error.is_none();
     let secrets_error = if place.is_encrypted() {
-        secrets::include(context, name, &mut backup.manifest, &mut backup.secrets)
-            .await
-            .err()
+        secrets::include(
+            context,
+            name,
+            &mut backup.manifest,
+            &mut backup.secrets,
+            &mut earlier,
+        )
+        .await
+        .err()
     } else {
         secrets::leave_out(context, &mut backup).await?;
         None
@@ -163,7 +177,7 @@ async fn back_up(
     if written.is_none() {
         let outcome = format!("{} is not replaced", place.path.display());
         return Err(secrets_error.map_or_else(
-            || not_replaced(&place, &backup.manifest.missing_secrets),
+            || not_replaced(&place, &backup.manifest),
             |it| prefixed(&outcome, it),
         ));
     }
@@ -173,7 +187,16 @@ async fn back_up(
     if let Some(size) = written.filter(|_| args.record && secrets_error.is_none()) {
         record(context, name, &place, now, size).await;
     }
-    match prune(ui, &place, &backup.manifest, args.keep, DryRun::None).await {
+    match prune(
+        ui,
+        &place,
+        &backup.manifest,
+        earlier,
+        args.keep,
+        DryRun::None,
+    )
+    .await
+    {
         // A failed Job would be retried and take another backup.
         Err(error) if args.record && error.kind == Kind::Cluster => ui.error(&error, &[]),
         pruned => pruned?,
@@ -181,6 +204,25 @@ async fn back_up(
     secrets_error.map_or(Ok(Exit::Success), |it| {
         Err(prefixed("the backup has the data, but is incomplete", it))
     })
+}
+
+/// Warns of the findings that put the data in doubt, and records them in the manifest.
+async fn record_doubts(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    args: &BackupArgs,
+    manifest: &mut Manifest,
+) {
+    let (ui, doubts) = (context.ui, Box::pin(DataDoubts::find(context, name)).await);
+    if args.keep.flag().is_some() {
+        doubts.warn_if_unknown(ui);
+    }
+    for finding in doubts.findings {
+        ui.warning(&format!("the backup may lack data: {}", finding.what));
+        let check = || context.in_namespace(&format!("kubectl zk check {name}"));
+        ui.hint(&finding.fix.unwrap_or_else(check));
+        manifest.findings.insert(finding.id.to_owned());
+    }
 }
 
 async fn open_disk(ui: &Ui, path: &Path, args: &BackupArgs) -> Result<BackupSource, Error> {
@@ -208,9 +250,18 @@ async fn preview(
         }
         None => capture.predict().await?,
     };
+    record_doubts(context, capture.name, args, &mut manifest).await;
+    let mut earlier = Box::pin(EarlierSecrets::read(place, &manifest)).await;
     let mut saved = None;
     if place.is_encrypted() {
-        secrets::include(context, capture.name, &mut manifest, &mut saved).await?;
+        secrets::include(
+            context,
+            capture.name,
+            &mut manifest,
+            &mut saved,
+            &mut earlier,
+        )
+        .await?;
     } else if let Some(ensemble) = manifest.settings() {
         let registered = context
             .cluster
@@ -226,7 +277,7 @@ async fn preview(
     };
     ui.status(&format!("would write {target}{}", dry_run.suffix()));
     secrets::print_included(ui, saved.as_ref());
-    prune(ui, place, &manifest, args.keep, dry_run).await?;
+    prune(ui, place, &manifest, earlier, args.keep, dry_run).await?;
     Ok(Exit::Success)
 }
 
@@ -255,10 +306,15 @@ fn with_job_hint(context: &Context<'_>, name: &EnsembleName, records: bool, erro
     }
 }
 
-fn not_replaced(place: &BackupDestination<'_>, missing_secrets: &[String]) -> Error {
+fn not_replaced(place: &BackupDestination<'_>, made: &Manifest) -> Error {
     let path = place.path.display();
-    if !missing_secrets.is_empty() {
-        let text = format!("{path} is not replaced: it may have Secrets that the new copy lacks");
+    if !made.missing_secrets.is_empty() || !made.findings.is_empty() {
+        let what = if made.findings.is_empty() {
+            "Secrets"
+        } else {
+            "data"
+        };
+        let text = format!("{path} is not replaced: it may have {what} that the new copy lacks");
         return Error::new(Kind::Refused, text).hint("name another file, or a folder");
     }
     let text = format!(

@@ -178,7 +178,8 @@ async fn restore(
         };
         return Box::pin(subtree::run(context, &options, &from, path, report)).await;
     }
-    let prepared = PreparedSnapshot::new(context.ui, &from, args.reading.allow_inexact)?;
+    let prepared =
+        PreparedSnapshot::new(context, &args.name, &from, args.reading.allow_inexact).await?;
     let objects = context.cluster.owned_objects(&args.name).await?;
     if objects
         .iter()

@@ -86,9 +86,13 @@ pub(crate) struct BackupView {
     /// The Secrets that an encrypted backup lacks because they could not be read.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub unread_secrets: Vec<String>,
-    /// The Secrets that an encrypted backup lacks because they did not exist.
+    /// The Secrets that an encrypted backup lacks because they, or the record of them, were lost.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub missing_secrets: Vec<String>,
+    /// The ids of the findings that put the data in doubt when the backup was taken, such as
+    /// `diverged-data`.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub findings: BTreeSet<String>,
     /// The SHA-256 of all other fields as compact JSON with sorted keys, in hexadecimal. A backup without it is valid.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub checksum: Option<String>,

@@ -12,6 +12,7 @@ pub(crate) mod in_place;
 mod new_credentials;
 pub(crate) mod new_ensemble;
 mod newest_disk_selection;
+mod origin;
 pub(crate) mod permissions;
 pub(super) mod preflight;
 pub(crate) mod prepared_snapshot;

@@ -34,6 +34,14 @@ fn place(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name)
 }
 
+/// Drops the lines about a backup's origin, which have the current time.
+pub(crate) fn without_origin(output: &str) -> String {
+    let lines = output.split_inclusive('\n');
+    lines
+        .filter(|it| !it.contains("the backup is of "))
+        .collect()
+}
+
 pub(crate) fn unpacked(bytes: &[u8]) -> BTreeMap<String, Vec<u8>> {
     let mut archive = tar::Archive::new(GzDecoder::new(bytes));
     let files = archive.entries().unwrap().map(|entry| {
@@ -154,7 +162,7 @@ async fn a_data_directory_can_be_the_source() {
         path.display()
     );
     assert_eq!(world.zk(&line).await.succeeded().stderr, said);
-    assert_eq!(world.api.log().lines().count(), 2, "{}", world.api.log());
+    assert_eq!(world.api.changes(), "");
     let files = unpacked(&std::fs::read(&path).unwrap());
     let manifest: Value = serde_json::from_slice(&files["manifest.json"]).unwrap();
     assert_eq!(manifest["ensemble"]["replicas"], 3);
@@ -240,4 +248,40 @@ async fn a_folder_that_is_not_there_is_found_first() {
             .starts_with("error: cannot write /nowhere/zk.tgz: ")
     );
     assert_eq!(world.api.log(), "");
+}
+
+#[tokio::test(start_paused = true)]
+async fn readers_name_the_origin_and_restores_warn_of_another_ensemble() {
+    let (world, file) = (
+        World::with_zk().await,
+        tempfile::NamedTempFile::new().unwrap(),
+    );
+    let file = file.path().display();
+    world.zk("create zk -n other").await.succeeded();
+    world.zk(&format!("backup zk -o {file}")).await.succeeded();
+    let warns = async |line: &str| {
+        let said = world.zk(&format!("{line} {file}")).await;
+        let origin = "ensemble zk in namespace default, taken at 20";
+        assert!(said.stderr.contains(origin), "{line}: {said}");
+        said.stderr
+            .contains("Warning: the backup is of another ensemble")
+    };
+    for (line, expected) in [
+        ("backup verify", false),
+        ("backup show", false),
+        ("restore zk --dry-run --from", false),
+        ("restore zk --path /app --dry-run --from", false),
+        ("restore zk -n other --dry-run --from", true),
+        ("restore zk -n other --path /app --dry-run --from", true),
+        ("restore zk -n empty --dry-run --from", true),
+        ("create zk -n empty --dry-run --from", true),
+    ] {
+        assert_eq!(warns(line).await, expected, "{line}");
+    }
+    world.api.store(|store| {
+        store.change("configmaps", "zk", |it| {
+            it["metadata"]["uid"] = "new".into()
+        });
+    });
+    assert!(warns("restore zk --dry-run --from").await);
 }

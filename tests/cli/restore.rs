@@ -17,6 +17,7 @@ use std::path::PathBuf;
 use kubectl_zk::error::Exit;
 use serde_json::Value;
 
+use crate::backup::without_origin;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
@@ -42,7 +43,7 @@ async fn fills_a_disk_that_create_then_uses() {
     let from = backup("restore-a-disk.tgz").await;
     let world = World::default();
     let outcome = world.zk(&format!("restore new --from {from}")).await;
-    insta::assert_snapshot!(outcome.succeeded().stderr, @r"
+    insta::assert_snapshot!(without_origin(&outcome.succeeded().stderr), @r"
     the disk of server 1 has 4 znodes of zk, as after transaction 0x100000005
     hint: create the ensemble from it: kubectl zk create new -n default
     ");
@@ -71,7 +72,7 @@ async fn fills_a_disk_that_create_then_uses() {
         created.stdout
     );
     let again = world.zk(&format!("create new --from {from}")).await;
-    insta::assert_snapshot!(again.failed().stderr, @r"
+    insta::assert_snapshot!(without_origin(&again.failed().stderr), @r"
     error: cannot restore ensemble new: statefulset.apps/new-server-1 exists, and no existing data is replaced
     hint: choose another name
     hint: or, if nobody needs its data any more: kubectl zk delete new --delete-data -n default
@@ -85,7 +86,7 @@ async fn kept_disks_are_not_touched() {
     world.zk("delete zk --yes").await.succeeded();
     world.api.reset();
     let outcome = world.zk(&format!("restore zk --from {from}")).await;
-    insta::assert_snapshot!(outcome.failed().stderr, @r"
+    insta::assert_snapshot!(without_origin(&outcome.failed().stderr), @r"
     error: cannot restore ensemble zk: persistentvolumeclaim/data-zk-server-2-0 exists, and no existing data is replaced
     hint: choose another name
     hint: or, if nobody needs its data any more: kubectl zk delete zk --delete-data -n default
@@ -150,7 +151,7 @@ async fn the_later_of_two_runs_owns_the_disk() {
         world.api.fault(filled, ApiFault::Meanwhile(change));
         let outcome = world.zk(&format!("restore new --from {from}")).await;
         insta::allow_duplicates! {
-            insta::assert_snapshot!(outcome.failed().stderr, @"error: disk data-new-server-1-0 is not restored: someone restores to it again, or deletes it");
+            insta::assert_snapshot!(without_origin(&outcome.failed().stderr), @"error: disk data-new-server-1-0 is not restored: someone restores to it again, or deletes it");
         }
         let marks = annotations(&world, "data-new-server-1-0");
         assert_eq!(marks["kubectl-zk/founded"], Value::Null);

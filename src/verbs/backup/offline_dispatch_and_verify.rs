@@ -1,6 +1,7 @@
 //! Dispatches the `backup` subcommands that need no cluster, and implements `verify`.
 
 use crate::backup::input_source::BackupSource;
+use crate::backup::manifest::Manifest;
 use crate::backup::reader;
 use crate::cluster::Fault;
 use crate::engine::invocation::Invocation;
@@ -60,6 +61,9 @@ pub(super) async fn run(
 fn verify(ui: &Ui, file: &BackupSource) -> Result<(), Error> {
     let mut profiler = Profiler::default();
     let summary = reader::scan(ui, file, |part| profiler.add(&part))?;
+    if let Some(origin) = summary.manifest.as_ref().and_then(Manifest::origin) {
+        ui.status(&origin);
+    }
     summary.require_complete(ui)?;
     for restricted in profiler.finish().restricted.values() {
         ui.warning(&format!(

@@ -2,7 +2,6 @@
 //! Ignores files without a generated name, and those whose manifest names another ensemble. An
 //! encrypted backup is judged by its name, and only another encrypted backup displaces it.
 
-use std::fs::File;
 use std::io;
 use std::num::NonZeroU32;
 
@@ -25,6 +24,7 @@ use crate::flags::dry_run::DryRun;
 use crate::poll::signal;
 use crate::ui::Ui;
 use crate::verbs::backup::args::RetentionFlags;
+use crate::verbs::backup::earlier_secrets::EarlierSecrets;
 
 /// What decides whether a backup is retained.
 #[derive(Clone)]
@@ -49,6 +49,7 @@ pub(super) async fn prune(
     ui: &Ui,
     place: &BackupDestination<'_>,
     made: &Manifest,
+    mut earlier: EarlierSecrets,
     keep: RetentionFlags,
     dry_run: DryRun,
 ) -> Result<(), Error> {
@@ -59,13 +60,21 @@ pub(super) async fn prune(
         ui.warning("no backup is deleted: it is not known which are of this ensemble");
         return Ok(());
     }
+    if !made.findings.is_empty() {
+        ui.warning("no backup is deleted: an older one may be the last good copy");
+        return Ok(());
+    }
     let is_real = dry_run == DryRun::None;
     let work = async {
+        if let Some(error) = earlier.error.take() {
+            return Err(error);
+        }
         let own = place.path.file_name().unwrap_or_default().to_string_lossy();
         let mut older = other_backups(ui, place, made).await?;
         // Concurrent backups must not delete each other.
         older.retain(|(name, it)| sort_key(name, it) < sort_key(&own, &made.into()));
-        for name in expired_after_verifying(ui, place, older, made, keep, is_real).await? {
+        for name in expired_after_verifying(ui, place, older, made, &earlier, keep, is_real).await?
+        {
             let path = place.path.with_file_name(&name);
             if is_real {
                 remove(place, &name).await?;
@@ -98,6 +107,7 @@ async fn expired_after_verifying(
     place: &BackupDestination<'_>,
     mut older: Vec<(String, Candidate)>,
     made: &Manifest,
+    earlier: &EarlierSecrets,
     keep: RetentionFlags,
     is_written: bool,
 ) -> Result<Vec<String>, BucketError> {
@@ -120,7 +130,7 @@ async fn expired_after_verifying(
             None => verified += 1,
         }
     }
-    let last_copies = last_copies_of_secrets(ui, place, &older, made).await?;
+    let last_copies = last_copies_of_secrets(ui, place, &older, made, earlier).await?;
     let mut names = expired(older, &made.into(), keep);
     for name in last_copies.iter().filter(|it| names.contains(it)) {
         ui.warning(&format!(
@@ -131,14 +141,16 @@ async fn expired_after_verifying(
     Ok(names)
 }
 
-/// Returns each intact encrypted backup that misses fewer Secrets than all newer ones. That is at
-/// most one for each lost Secret. `older` is ranked.
+/// Returns the newest intact backup with each Secret that `made` lacks. Not every backup has an
+/// index, so one that misses fewer Secrets than all newer ones counts too. `older` is ranked.
 async fn last_copies_of_secrets(
     ui: &Ui,
     place: &BackupDestination<'_>,
     older: &[(String, Candidate)],
     made: &Manifest,
+    earlier: &EarlierSecrets,
 ) -> Result<Vec<String>, BucketError> {
+    let mut lacking = [&made.missing_secrets[..], &made.unread_secrets].concat();
     let mut fewest = if made.is_complete() {
         made.missing_secrets.len()
     } else {
@@ -147,11 +159,14 @@ async fn last_copies_of_secrets(
     let mut names = Vec::new();
     for (name, _) in older {
         if let Some(it) = EncryptedName::parse(name, made)
-            && it.is_complete
-            && it.missing_secrets < fewest
+            && (it.is_complete && it.missing_secrets < fewest
+                || lacking.iter().any(|secret| earlier.has(name, secret)))
             && damage(ui, place, name, made).await?.is_none()
         {
-            fewest = it.missing_secrets;
+            if it.is_complete {
+                fewest = fewest.min(it.missing_secrets);
+            }
+            lacking.retain(|secret| !earlier.has(name, secret));
             names.push(name.clone());
         }
     }
@@ -248,7 +263,7 @@ async fn other_backups(
 ) -> Result<Vec<(String, Candidate)>, BucketError> {
     let of = |it: &Manifest| (it.name.clone(), it.namespace.clone(), it.uid.clone());
     let mut others = Vec::new();
-    for name in names(place).await? {
+    for name in place.list().await? {
         if place.path.ends_with(&name) {
             continue;
         }
@@ -261,7 +276,8 @@ async fn other_backups(
                 },
             ));
         } else if is_generated(&name, &made.name) {
-            match manifest(place, &name).await {
+            let prefix = place.read_prefix(&name).await;
+            match prefix.map(|it| archive_writer::read_manifest(&*it)) {
                 Ok(Some(manifest)) if of(&manifest) == of(made) => others.push((name, (&manifest).into())),
                 Ok(Some(_)) => {}
                 Ok(None) => ui.warning(&format!("{name} does not count as a backup, and is not deleted: its manifest cannot be read")),
@@ -270,32 +286,6 @@ async fn other_backups(
         }
     }
     Ok(others)
-}
-
-async fn names(place: &BackupDestination<'_>) -> Result<Vec<String>, BucketError> {
-    if let Sink::Bucket { bucket, named, .. } = &place.sink {
-        return bucket.list(&named.key).await;
-    }
-    let files = place.temp_dir.read_dir()?.collect::<io::Result<Vec<_>>>()?;
-    let files = files.into_iter().filter(|it| it.path().is_file());
-    Ok(files
-        .filter_map(|it| it.file_name().into_string().ok())
-        .collect())
-}
-
-async fn manifest(
-    place: &BackupDestination<'_>,
-    name: &str,
-) -> Result<Option<Manifest>, BucketError> {
-    if let Sink::Bucket { bucket, named, .. } = &place.sink {
-        let begins = bucket
-            .read_prefix(&named.join(name).key, archive_writer::MANIFEST_PREFIX_SIZE)
-            .await?;
-        return Ok(begins.and_then(|it| archive_writer::read_manifest(&*it)));
-    }
-    Ok(File::open(place.temp_dir.join(name))
-        .ok()
-        .and_then(archive_writer::read_manifest))
 }
 
 async fn remove(place: &BackupDestination<'_>, name: &str) -> Result<(), BucketError> {
@@ -311,6 +301,8 @@ async fn remove(place: &BackupDestination<'_>, name: &str) -> Result<(), BucketE
 
 #[cfg(test)]
 mod tests {
+    use std::fs::File;
+
     use super::*;
 
     fn keep(count: u32, days: u32) -> RetentionFlags {

@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::Seek as _;
 
+use k8s_openapi::api::core::v1::Secret;
+
 use crate::backup::archive_writer::Backup;
 use crate::backup::manifest::Manifest;
 use crate::backup::saved_secrets;
@@ -17,6 +19,7 @@ use crate::error::Kind;
 use crate::manifest::identity_secret;
 use crate::manifest::scheduled_backup_access::secrets_to_save;
 use crate::ui::Ui;
+use crate::verbs::backup::earlier_secrets::EarlierSecrets;
 use crate::zookeeper::snapshot::file_format::Reader;
 use crate::zookeeper::snapshot::tree_records::Part;
 
@@ -28,6 +31,7 @@ pub(super) async fn include(
     name: &EnsembleName,
     manifest: &mut Manifest,
     secrets: &mut Option<SavedSecrets>,
+    earlier: &mut EarlierSecrets,
 ) -> Result<(), Error> {
     let (ui, settings) = (context.ui, manifest.settings());
     if settings.is_none() && matches!(context.cluster.intent(name).await, Ok((Intent::Absent, _))) {
@@ -41,7 +45,7 @@ pub(super) async fn include(
     if !collected.missing.is_empty() {
         let names = collected.missing.join(", ");
         ui.warning(&format!(
-            "the backup lacks these Secrets, because they do not exist: {names}"
+            "the backup lacks these Secrets, because they are empty or do not exist: {names}"
         ));
     }
     warn_of_external_secret(ui, &ensemble);
@@ -50,7 +54,37 @@ pub(super) async fn include(
     manifest.record_users(name, &collected.identity);
     manifest.missing_secrets = collected.missing;
     *secrets = Some(collected.secrets);
+    if !manifest.unread_secrets.contains(&name.identity()) {
+        record_forgotten(context, name, manifest, &collected.identity, earlier);
+    }
     readable
+}
+
+/// Counts as missing the passwords whose record in the identity was lost.
+fn record_forgotten(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    manifest: &mut Manifest,
+    identity: &Secret,
+    earlier: &mut EarlierSecrets,
+) {
+    let (ui, record) = (context.ui, name.identity());
+    if identity.metadata.name.is_none() || earlier.note_older_than(name, identity) {
+        ui.warning(&format!(
+            "the backup may lack passwords, because Secret {record}, which lists the users, is missing or was recreated"
+        ));
+        manifest.missing_secrets.push(record.clone());
+    }
+    for user in earlier.forgotten_users(name, manifest) {
+        let secret = name.user_secret(&user);
+        ui.warning(&format!(
+            "the backup lacks Secret {secret}, which an earlier one has: {record} no longer lists user {user}, and records no deletion"
+        ));
+        ui.hint(&context.in_namespace(&format!(
+            "restore that Secret if it is lost, and then: kubectl zk user create {name} {user}"
+        )));
+        manifest.missing_secrets.push(secret);
+    }
 }
 
 /// Records only the users' names, and names the Secrets that the backup leaves out.

@@ -49,11 +49,17 @@ pub(super) fn show(ui: &Ui, file: &BackupSource, args: &ShowArgs) -> Result<(), 
         acl,
         manifest,
     } = walk(ui, file, path, |node| sizes.count(node))?;
+    let format = args.output.as_ref().unwrap_or(&Format::Table);
+    if format.is_human_readable()
+        && let Some(origin) = manifest.as_ref().and_then(Manifest::origin)
+    {
+        ui.status(&origin);
+    }
     let view = ContentsView::new(
         manifest.map(Into::into),
         SubtreeUsage::new(NodeView::new(&node, acl), sizes),
     );
-    print(ui, view, args.output.as_ref().unwrap_or(&Format::Table))
+    print(ui, view, format)
 }
 
 fn print(ui: &Ui, mut view: ContentsView, format: &Format) -> Result<(), Error> {

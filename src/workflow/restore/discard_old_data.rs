@@ -1,6 +1,7 @@
 //! `restore --discard`: deletes the pre-restore data from the first disk. Must not touch data that
 //! a server uses.
 
+use crate::backup::data_doubts::DataDoubts;
 use crate::cluster::Fault;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
@@ -23,6 +24,7 @@ pub(crate) async fn run(
 ) -> Result<Exit, Error> {
     let seen = require_managed(context, name, "discard the old data of").await?;
     let (cluster, pod) = (context.cluster, serving_first_pod(context, &seen)?);
+    Box::pin(require_no_doubts(context, &seen)).await?;
     let bytes = cluster.old_data_size(pod).await.map_err(exec_error)?;
     if bytes == 0 {
         context.ui.status(&format!(
@@ -52,6 +54,19 @@ pub(crate) async fn run(
         .status(&format!("ensemble/{name}: {data} of old data deleted"));
     report.record([step]);
     Ok(Exit::Success)
+}
+
+/// Refuses while the old data may be the last good copy.
+async fn require_no_doubts(context: &Context<'_>, seen: &Observed) -> Result<(), Error> {
+    let doubts = DataDoubts::of(context, seen.clone()).await;
+    doubts.warn_if_unknown(context.ui);
+    let Some(finding) = doubts.findings.into_iter().next() else {
+        return Ok(());
+    };
+    let (name, why) = (&seen.name, finding.what);
+    let text = format!("cannot discard the old data of ensemble {name}: {why}");
+    let status = || context.in_namespace(&format!("kubectl zk status {name}"));
+    Err(Error::new(Kind::Refused, text).hint(finding.fix.unwrap_or_else(status)))
 }
 
 /// Returns the pod of server 1. Fails until the new data is known to be served.

@@ -56,7 +56,7 @@ pub(crate) async fn from_file(
     let given = BackupSource::new(ui, file, &reading.endpoint)
         .await?
         .with_keys(&reading.keys)?;
-    let prepared = PreparedSnapshot::new(ui, &given, reading.allow_inexact)?;
+    let prepared = PreparedSnapshot::new(context, name, &given, reading.allow_inexact).await?;
     let restored = Box::pin(restore_first_disk(
         context, name, prepared, desired, timeout, report,
     ))

@@ -28,6 +28,7 @@ use crate::ui::Ui;
 use crate::view::backup_summary::FileView;
 use crate::view::backup_summary::Source;
 use crate::workflow::restore::helper_pod::DiskHelper;
+use crate::workflow::restore::origin;
 use crate::zookeeper::snapshot::acl_repair::AclRepair;
 use crate::zookeeper::snapshot::acl_usage::AclUsage;
 use crate::zookeeper::snapshot::data_profiler::Profiler;
@@ -50,11 +51,19 @@ pub(crate) struct PreparedSnapshot {
 }
 
 impl PreparedSnapshot {
-    /// Reads the data, and refuses it unless it is exact and complete, or `allow_inexact` is set.
-    pub(crate) fn new(ui: &Ui, from: &BackupSource, allow_inexact: bool) -> Result<Self, Error> {
+    /// Reads the data for ensemble `name`, and refuses it unless it is exact and complete, or
+    /// `allow_inexact` is set.
+    pub(crate) async fn new(
+        context: &Context<'_>,
+        name: &EnsembleName,
+        from: &BackupSource,
+        allow_inexact: bool,
+    ) -> Result<Self, Error> {
+        let ui = context.ui;
         let prepared = Dataset::open(ui, from).and_then(|it| Self::read(&it));
         let prepared = prepared.map_err(|why| from.unrestorable(why))?;
         prepared.summary.require_restorable(ui, allow_inexact)?;
+        Box::pin(origin::print(context, name, &prepared.manifest)).await;
         Ok(prepared)
     }
 

@@ -30,6 +30,7 @@ use crate::workflow::restore::batched_writes::MAX_BATCH_BYTES;
 use crate::workflow::restore::existing_znodes;
 use crate::workflow::restore::existing_znodes::ExistingZnodes;
 use crate::workflow::restore::helper_pod::with_rerun_hint;
+use crate::workflow::restore::origin;
 use crate::workflow::restore::permissions::RESTORE_NEEDS;
 use crate::workflow::restore::settings_for_data;
 use crate::workflow::restore::step_report::StepReport;
@@ -73,6 +74,9 @@ pub(crate) async fn run(
 ) -> Result<Exit, Error> {
     let to = options.to.as_ref().unwrap_or(from);
     let (mut wanted, manifest) = read_desired_znodes(context, options, backup, [from, to])?;
+    if let Some(manifest) = &manifest {
+        Box::pin(origin::print(context, &options.name, manifest)).await;
+    }
     require_no_conflict(context, &options.name, REFUSED).await?;
     let (mut session, seen) = open(context, options).await?;
     let ExistingZnodes {

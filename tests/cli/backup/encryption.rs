@@ -365,3 +365,82 @@ async fn recent_partial_backups_are_kept_beside_the_complete_ones() {
     let partial: Vec<bool> = names.lines().map(|it| it.contains("-partial")).collect();
     assert_eq!(partial, [false, false, true, true]);
 }
+
+#[tokio::test(start_paused = true)]
+async fn passwords_that_the_identity_forgot_keep_their_last_backup() {
+    for is_recreated in [false, true] {
+        let (world, (scratch, flag)) = (with_user().await, keys());
+        let [to_folder, to_file] = ["out --keep 1", "b.age"]
+            .map(|it| format!("backup zk {flag} -o {}", scratch.path(it).display()));
+        world.zk(&to_folder).await.succeeded();
+        world.zk(&to_file).await.succeeded();
+        scratch.run("sha256sum b.age out/* >sums");
+        for name in ["zk-identity", "zk-user-app"] {
+            world.api.store(|it| it.remove("secrets", name));
+        }
+        if is_recreated {
+            world.zk("create zk").await.succeeded();
+            world.zk("user create zk late").await.succeeded();
+        }
+        for _ in 0..3 {
+            let made = world.zk(&to_folder).await;
+            for text in ["zk-user-app", "-missing", "is kept"] {
+                assert!(made.succeeded().stderr.contains(text), "{made}");
+            }
+        }
+        world.zk(&to_file).await.failed();
+        let files = || fs::read_dir(scratch.path("out")).unwrap().count();
+        assert_eq!((files(), scratch.run("sha256sum -c sums").0), (2, 0));
+        for line in ["create zk", "user create zk app", &to_folder, &to_file] {
+            world.zk(line).await.succeeded();
+        }
+        assert_eq!(files(), 1);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_backup_without_an_index_is_kept_if_the_identity_is_newer() {
+    let (world, (scratch, flag)) = (with_user().await, keys());
+    let line = format!(
+        "backup zk {flag} --keep 1 {}",
+        scratch.path("out").display()
+    );
+    world.zk(&line).await.succeeded();
+    let (code, said) = scratch.run(
+        "owner=$(ls out | cut -d. -f2 | cut -c-12); age -d -i key out/* | age -e -i key >old; rm out/*
+        mv old out/zk-backup-20200101-000000.$owner-$(sha256sum old | cut -c-12).tgz.age",
+    );
+    assert_eq!(code, 0, "{said}");
+    for (created, files) in [(2021, 2), (2021, 2), (2019, 1)] {
+        world.api.store(|store| {
+            store.change("secrets", "zk-identity", |it| {
+                it["metadata"]["creationTimestamp"] = format!("{created}-01-01T00:00:00Z").into();
+            });
+        });
+        world.zk(&line).await.succeeded();
+        assert_eq!(fs::read_dir(scratch.path("out")).unwrap().count(), files);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_emptied_secret_keeps_its_backup_although_another_has_returned() {
+    let (world, (scratch, flag)) = (with_user().await, keys());
+    let line = format!(
+        "backup zk {flag} --keep 1 {}",
+        scratch.path("out").display()
+    );
+    world.api.store(|it| it.remove("secrets", "zk-user-app"));
+    for line in ["user create zk late", &line, "user create zk app --yes"] {
+        world.zk(line).await.succeeded();
+    }
+    scratch.run("sha256sum out/* >sums");
+    world.api.store(|store| {
+        store.change("secrets", "zk-user-late", |it| {
+            it["data"]["password"] = "".into()
+        });
+    });
+    for _ in 0..2 {
+        world.zk(&line).await.succeeded();
+    }
+    assert_eq!(scratch.run("sha256sum -c sums").0, 0);
+}

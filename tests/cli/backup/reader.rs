@@ -11,6 +11,7 @@ use crate::backup::samples::Scratch;
 use crate::backup::samples::forms;
 use crate::backup::samples::snapshot;
 use crate::backup::samples::tree;
+use crate::backup::without_origin;
 use crate::fake::World;
 
 #[tokio::test(start_paused = true)]
@@ -45,7 +46,7 @@ fn any_pipe_is_read() {
     ] {
         let (code, output) = scratch.run(script);
         assert!(
-            code == 0 && output.starts_with("23 znodes"),
+            code == 0 && output.contains("\n23 znodes"),
             "{script}: {output}"
         );
     }
@@ -61,6 +62,7 @@ async fn verdicts(original: &str, scripts: &[&str]) -> String {
             &format!("{put}; {script}; [ -e out ] || mv in out"),
         );
         let (code, output) = scratch.run("zk backup verify out");
+        let output = without_origin(&output);
         writeln!(all, "$ {script}\n{output}exit {code}").unwrap();
         let world = World::default();
         let restored = world
@@ -429,10 +431,9 @@ async fn backups_of_2efd1db_restore_whole() {
         let line = format!("restore new --from tests/releases/2efd1db/{name}");
         let restored = World::default().zk(&line).await;
         assert!(
-            restored
-                .succeeded()
-                .stderr
-                .starts_with(&format!("{logins}the disk of server 1 has {znodes} znodes")),
+            restored.succeeded().stderr.contains(&format!(
+                "default\n{logins}the disk of server 1 has {znodes} znodes"
+            )),
             "{restored}"
         );
     }

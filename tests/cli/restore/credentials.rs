@@ -2,6 +2,7 @@
 
 use serde_json::json;
 
+use crate::backup::without_origin;
 use crate::clone::ready;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
@@ -62,7 +63,7 @@ async fn users(world: &World, name: &str) -> String {
 async fn an_encrypted_backup_brings_everything_back() {
     let source = Source::new(&format!("{SECURE} --tls-name zk.example.com")).await;
     let (world, from) = (empty(), source.encrypted_backup("zk").await);
-    insta::assert_snapshot!(run(&world, &format!("restore zk {from} --dry-run")).await, @"
+    insta::assert_snapshot!(without_origin(&run(&world, &format!("restore zk {from} --dry-run")).await), @"
     these Secrets are restored: zk-client-ca, zk-quorum-ca, zk-tls-app, zk-user-app, zk-user-gone, zk-user-kubectl-zk
     these logins are no users of ensemble zk, and keep the passwords that the restored ACLs admit: solr
     hint: this only fills the first disk; `create` then starts the servers
@@ -163,6 +164,7 @@ async fn without_secrets_it_says_what_clients_must_change() {
     let source = Source::new(SECURE).await;
     let (world, from) = (empty(), source.backup().await);
     let said = run(&world, &format!("create zk {from}")).await;
+    let said = without_origin(&said);
     insta::assert_snapshot!(said.split_once("the disk of server 1 has").unwrap().0, @"
     Warning: the ensemble gets another client CA than its source: TLS clients are locked out until they have its ca.crt, and a new certificate if they present one
     hint: to issue both: kubectl zk tls client zk USER --secret -n default

@@ -5,6 +5,7 @@ use std::time::Duration;
 use serde_json::Value;
 use tempfile::TempDir;
 
+use crate::backup::without_origin;
 use crate::fake::World;
 use crate::fake::ensemble::Behaviour;
 use crate::fake::faults::ApiFault;
@@ -47,6 +48,8 @@ async fn nothing_is_touched_without_the_name_and_every_right() {
         tree.hidden = Some("/secret");
     });
     insta::assert_snapshot!(world.zk(&line("--yes").0).await.failed().stderr, @r"
+    the backup is of ensemble zk in namespace demo, taken at 2026-12-21T08:13:40Z
+    Warning: the backup is of another ensemble than zk in namespace default
     Warning: this replaces the data of ensemble zk in namespace default, context test:
     the backup of zk at 2026-12-21T08:13:40Z has 4 znodes, as after transaction 0x100000002
       /zookeeper: 3 znodes
@@ -147,7 +150,8 @@ async fn a_held_lease_admits_only_the_same_backup() {
     assert!(cut.failed().stderr.contains("connection"), "{cut}");
     world.api.reset();
     let refused = world.zk(&other).await;
-    let (error, hints) = refused.failed().stderr.split_once('\n').unwrap();
+    let said = without_origin(&refused.failed().stderr);
+    let (error, hints) = said.split_once('\n').unwrap();
     assert!(error.contains("uses a different backup"), "{error}");
     insta::assert_snapshot!(hints, @r"
     hint: wait until it is done; a command that was killed counts as gone after 60 seconds

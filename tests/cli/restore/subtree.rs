@@ -2,6 +2,7 @@
 
 use kubectl_zk::error::Exit;
 
+use crate::backup::without_origin;
 use crate::fake::World;
 use crate::fake::tree::Tree;
 use crate::restore::backup;
@@ -20,16 +21,16 @@ async fn missing_znodes_are_created_and_existing_ones_kept() {
     let world = World::with_zk().await;
     let line = format!("restore zk --from {from} --path /app/a");
     let outcome = world.zk(&line).await;
-    insta::assert_snapshot!(outcome.succeeded().stderr, @"ensemble/zk: znodes created: 2, overwritten: 0, left as they are: 0");
+    insta::assert_snapshot!(without_origin(&outcome.succeeded().stderr), @"ensemble/zk: znodes created: 2, overwritten: 0, left as they are: 0");
     assert_eq!(written(&world), ["create /app=hello\ncreate /app/a=you"]);
     let change = |tree: &mut Tree| tree.set("/app/a", Some(b"new"));
     world.servers.tree(change);
     let again = world.zk(&line).await;
-    insta::assert_snapshot!(again.succeeded().stderr, @"ensemble/zk: znodes created: 0, overwritten: 0, left as they are: 2");
+    insta::assert_snapshot!(without_origin(&again.succeeded().stderr), @"ensemble/zk: znodes created: 0, overwritten: 0, left as they are: 2");
     let all = world
         .zk(&format!("restore zk --from {from} --path /"))
         .await;
-    insta::assert_snapshot!(all.succeeded().stderr, @"ensemble/zk: znodes created: 1, overwritten: 0, left as they are: 2");
+    insta::assert_snapshot!(without_origin(&all.succeeded().stderr), @"ensemble/zk: znodes created: 1, overwritten: 0, left as they are: 2");
     assert_eq!(written(&world)[1..], ["create /b="]);
     assert_eq!(world.api.changes(), "");
 }
@@ -46,14 +47,14 @@ async fn overwriting_needs_the_flag_and_a_confirmation() {
     let line = format!("restore zk --from {from} --path /app");
     let overwrite = format!("{line} --overwrite");
     let asked = world.zk_answering("n\n", &overwrite).await;
-    insta::assert_snapshot!(asked.failed().stderr, @r"Overwrite the data of 2 znodes of ensemble zk in namespace default, context test, with older data? ACLs stay. (y/N): error: nothing was restored");
+    insta::assert_snapshot!(without_origin(&asked.failed().stderr), @r"Overwrite the data of 2 znodes of ensemble zk in namespace default, context test, with older data? ACLs stay. (y/N): error: nothing was restored");
     world.servers.tree(|tree| tree.znode("/app/a").owner = 1);
     let refused = world.zk(&format!("{overwrite} --yes")).await;
     assert!(refused.failed().stderr.contains("/app/a is now ephemeral"));
     world.servers.tree(|tree| tree.znode("/app/a").owner = 0);
     world.zk(&format!("{line} --to /old")).await.succeeded();
     let done = world.zk(&format!("{overwrite} --yes")).await;
-    insta::assert_snapshot!(done.succeeded().stderr, @"ensemble/zk: znodes created: 0, overwritten: 2, left as they are: 0");
+    insta::assert_snapshot!(without_origin(&done.succeeded().stderr), @"ensemble/zk: znodes created: 0, overwritten: 2, left as they are: 0");
     let beside = "create /old=hello\ncreate /old/a=you";
     let over = "set /app=hello\nset /app/a=you";
     assert_eq!(written(&world), [beside, over]);
@@ -87,7 +88,7 @@ async fn invalid_targets_and_denied_writes_are_reported() {
     world.servers.tree(|tree| tree.closed = true);
     let line = format!("restore zk --from {from} --path /app");
     said += &world.zk(&line).await.failed().stderr;
-    insta::assert_snapshot!(said.replace(&from, "FILE"), @r#"
+    insta::assert_snapshot!(without_origin(&said.replace(&from, "FILE")), @r#"
     error: FILE has no znode /nowhere to restore
     hint: ephemeral znodes and ZooKeeper's own znodes are never restored
     error: /zookeeper/a is ZooKeeper's own: nothing is restored there
