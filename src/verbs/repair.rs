@@ -2,6 +2,7 @@
 //! Services.
 
 mod diverged_data;
+mod stale_ephemerals;
 
 use std::time::Duration;
 

@@ -1,10 +1,22 @@
 //! A server whose tree differs from the leader's is reported, and either tree can be kept.
 
+use std::io::Read as _;
+use std::io::Write as _;
+use std::net::TcpStream;
+use std::time::Duration;
+
+use kubectl_zk::zookeeper::jute::Encoder;
+
+use crate::backup_schedule::run_job;
 use crate::create_failures::run_hint;
 use crate::harness::ensemble::Ensemble;
 use crate::harness::ensemble::Writing;
 use crate::harness::namespace::Namespace;
+use crate::harness::s3::KEYS;
+use crate::harness::s3::S3;
 use crate::harness::subprocess::await_some;
+use crate::harness::subprocess::run;
+use crate::harness::testbed;
 use crate::security::fixture::plugin;
 
 /// Sends the request `$0` with the file `$1` as its body to the pod's AdminServer.
@@ -19,7 +31,9 @@ fn either_tree_can_be_kept() {
     plugin(&zk, "znode create zk /a first").ok();
     for (written, keeps_leaders) in [("second", true), ("third", false)] {
         let follower = zk.leader() % 3 + 1;
-        write_except_on(&zk, follower, written);
+        write_except_on(&zk, follower, || {
+            plugin(&zk, &format!("znode set zk /a {written} --id {follower}")).ok();
+        });
         let fix = await_some("status reports the difference", || {
             // A server compares digests only when it applies a transaction.
             plugin(&zk, "znode get zk /a").ok();
@@ -48,12 +62,106 @@ fn either_tree_can_be_kept() {
     }
 }
 
-/// Sets `/a`, and then makes one server load a snapshot from before that.
-fn write_except_on(zk: &Ensemble<'_>, id: u8, value: &str) {
+#[live_test(tier = full, area = backup, minutes = 4)]
+fn scheduled_jobs_keep_the_last_good_backup() {
+    let (namespace, s3) = (Namespace::new("last-good"), S3::new());
+    let zk = namespace.create("zk", &[]);
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path().display();
+    let [_, recipient] = ["-o", "-y"].map(|flag| {
+        let mut keygen = testbed::admin("age-keygen");
+        keygen.args([flag, &format!("{folder}/key")]);
+        run(keygen, None).ok().trim().to_owned()
+    });
+    let mut secret = vec!["create", "secret", "generic", "s3"];
+    let keys = KEYS.map(|(key, it)| format!("--from-literal={key}={it}"));
+    secret.extend(keys.iter().map(String::as_str));
+    namespace.kubectl(&secret).ok();
+    let schedule = format!(
+        "backup zk --schedule @yearly --image {} --to s3://backups/zk/ --s3-secret s3 --s3-endpoint {} --keep 1 --encrypt-to {recipient}",
+        testbed::load_plugin(),
+        s3.plain
+    );
+    for line in ["znode create zk /a first", "user create zk app", &schedule] {
+        plugin(&zk, line).ok();
+    }
+    run_job(&namespace, "good", "Succeeded", "zk-user-app");
+    let good = s3.names("zk").remove(0);
+
+    let follower = zk.leader() % 3 + 1;
+    write_except_on(&zk, follower, hold_lock(&zk, follower));
+    run_job(&namespace, "diverged", "Succeeded", "no backup is deleted");
+    plugin(&zk, "restore zk --discard --yes")
+        .exits_with(1)
+        .stderr_contains("repair zk --data");
+    let repair = plugin(&zk, &format!("repair zk --data --save-to {folder}")).exits_with(1);
+    let stale = format!("server {follower} still has the ephemeral znode /lock of session 0x");
+    assert!(
+        repair.stdout.starts_with(&stale) && repair.hinted().len() == 1,
+        "{repair:?}"
+    );
+    run_hint(&format!("{} --yes", repair.hinted()[0])).ok();
+    assert_eq!(reported_fix(&zk), None);
+
+    namespace
+        .kubectl(&["delete", "secret", "zk-identity", "zk-user-app"])
+        .ok();
+    plugin(&zk, "create zk").ok();
+    for job in ["forgotten", "still-forgotten"] {
+        run_job(&namespace, job, "Succeeded", "lacks Secret zk-user-app");
+    }
+    let names = s3.names("zk");
+    assert!(names.contains(&good), "DATA LOSS: {names:?}");
+    assert_eq!(names.len(), 2, "{names:?}");
+    let restore =
+        format!("create other --from s3://backups/zk/{good} --decrypt-with {folder}/key --dry-run");
+    s3.zk(&namespace, &restore, &[])
+        .exits_with(0)
+        .stderr_contains(&format!("zk in namespace {}, taken at", namespace.name));
+}
+
+/// Creates the ephemeral znode `/lock`, and returns a function that closes its session.
+fn hold_lock(zk: &Ensemble<'_>, id: u8) -> impl FnOnce() {
+    let mut stream = TcpStream::connect((zk.address(id), 2181)).unwrap();
+    stream
+        .set_read_timeout(Some(Duration::from_secs(30)))
+        .unwrap();
+    let mut send = move |request: &Encoder| {
+        stream
+            .write_all(Encoder::default().buffer(Some(request.bytes())).bytes())
+            .unwrap();
+        let mut size = [0; 4];
+        stream.read_exact(&mut size).unwrap();
+        stream
+            .read_exact(&mut vec![0; u32::from_be_bytes(size) as usize])
+            .unwrap();
+    };
+    let [mut connect, mut create, mut close] = <[Encoder; 3]>::default();
+    connect
+        .int(0)
+        .long(0)
+        .int(40_000)
+        .long(0)
+        .buffer(Some(&[0; 16]));
+    create.int(1).int(1).ustring(Some("/lock")).buffer(None);
+    create
+        .int(1)
+        .int(31)
+        .ustring(Some("world"))
+        .ustring(Some("anyone"))
+        .int(1);
+    close.int(2).int(-11);
+    send(&connect);
+    send(&create);
+    move || send(&close)
+}
+
+/// Writes, and then makes one server load a snapshot from before that.
+fn write_except_on(zk: &Ensemble<'_>, id: u8, write: impl FnOnce()) {
     let request = |line, body| zk.in_pod(id, &["bash", "-c", REQUEST, line, body]).ok();
     plugin(zk, &format!("znode get zk /a --id {id}")).ok();
     request("GET /commands/snapshot?streaming=false", "/dev/null");
-    plugin(zk, &format!("znode set zk /a {value} --id {id}")).ok();
+    write();
     let newest = "ls -t /data/version-2/snapshot.* | head -n 1";
     let snapshot = zk.in_pod(id, &["sh", "-c", newest]).ok();
     request("POST /commands/restore", snapshot.trim());

@@ -28,6 +28,7 @@ use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::rights::requirement::Need;
+use crate::verbs::repair::stale_ephemerals::StaleEphemerals;
 
 /// The parameters of the command.
 pub(super) struct DataRepair<'a> {
@@ -59,6 +60,8 @@ impl DataRepair<'_> {
         let compared = Box::pin(context.cluster.compare_data(&seen, true)).await;
         let leader = Box::pin(self.save(leader, None)).await?;
         let (mut differing, mut is_proven) = (Vec::new(), false);
+        let (mut stale, mut needs_choice) = (StaleEphemerals::default(), false);
+        stale.add(context.ui, leader.id, &leader.path)?;
         for member in seen.members.values().filter(|it| it.id != leader.id) {
             let id = member.id;
             let Some(pod) = member.answer().and(member.pod.as_ref()) else {
@@ -73,15 +76,21 @@ impl DataRepair<'_> {
             let [before, after] = [&leader, &tree].map(|it| BackupSource::from_path(&it.path));
             let diff = TreeDiff::without_later_writes(context.ui, &before, &after)?;
             is_proven |= diff.proves_divergence(context.ui, &before, &after)?;
-            if self.print_differences(&leader, &tree, &diff, evidence)? {
+            stale.add(context.ui, id, &tree.path)?;
+            let is_stale = stale.differ(leader.id, id);
+            let unexplained = evidence.filter(|_| !is_stale);
+            let differs = self.print_differences(&leader, &tree, &diff, unexplained)?;
+            needs_choice |= differs;
+            if differs || is_stale {
                 differing.push(tree);
             }
         }
+        stale.print(context.ui)?;
         if is_proven
             || leader.manifest.verified == Some(false)
             || compared.values().any(|it| it.evidence().is_some())
         {
-            return Err(self.choices(&seen, &leader, &differing));
+            return Err(self.choices(&seen, &leader, &differing, &stale.servers(), needs_choice));
         }
         if differing.is_empty() {
             let text = format!("ensemble/{name} unchanged: the saved trees do not differ");
@@ -184,7 +193,15 @@ impl DataRepair<'_> {
         Ok(!diff.is_empty() || evidence.is_some())
     }
 
-    fn choices(&self, seen: &Observed, leader: &SavedTree, differing: &[SavedTree]) -> Error {
+    /// `stale` has the servers with stale ephemeral znodes. Without `needs_choice`, nothing else differs.
+    fn choices(
+        &self,
+        seen: &Observed,
+        leader: &SavedTree,
+        differing: &[SavedTree],
+        stale: &[ServerId],
+        needs_choice: bool,
+    ) -> Error {
         let name = self.name;
         let command = |line: String| self.context.in_namespace(&format!("kubectl zk {line}"));
         let is_intact = leader.manifest.is_good();
@@ -201,9 +218,19 @@ impl DataRepair<'_> {
             format!("to keep the tree of server {}: {line}", tree.id)
         };
         // A server can give up its disk only if the other voters are a majority.
-        let keep_leaders = if is_intact && 2 < seen.voters_in_sync().len() {
-            let replace = |it: &SavedTree| command(format!("replace {name} --id {}", it.id));
-            let lines: Vec<String> = differing.iter().map(replace).collect();
+        let can_replace = is_intact && 2 < seen.voters_in_sync().len();
+        let replace = |id: &ServerId| command(format!("replace {name} --id {id}"));
+        // A replaced server copies the tree of whichever other server leads.
+        let is_leader_stale = stale.contains(&leader.id);
+        if can_replace && !needs_choice && (!is_leader_stale || stale.len() == 1) {
+            let text =
+                format!("the trees of ensemble {name} differ only in stale ephemeral znodes");
+            let lines = stale.iter().map(replace).collect::<Vec<_>>().join(" && ");
+            return Error::new(Kind::Refused, text)
+                .hint(format!("to remove them without downtime: {lines}"));
+        }
+        let keep_leaders = if can_replace && !is_leader_stale {
+            let lines: Vec<String> = differing.iter().map(|it| replace(&it.id)).collect();
             let (id, lines) = (leader.id, lines.join(" && "));
             format!("to keep the tree of server {id} while it leads, without downtime: {lines}")
         } else {

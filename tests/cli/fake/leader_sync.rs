@@ -45,7 +45,7 @@ pub(crate) fn snapshot(server: &Server) -> Option<Vec<u8>> {
             path: path.to_owned(),
             data: None,
             acl: -1,
-            stat: StatPersisted::new(zxid, 1000, 0),
+            stat: StatPersisted::new(zxid, 1000, server.own_znode_owner),
         };
         tree.node(&node).unwrap();
     }

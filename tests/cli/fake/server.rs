@@ -41,6 +41,8 @@ pub(crate) struct Server {
     pub(crate) zxid: &'static str,
     /// A znode that only this server has, and the zxid that created it.
     pub(crate) own_znode: Option<(&'static str, i64)>,
+    /// The session that owns that znode, or 0 if it is persistent.
+    pub(crate) own_znode_owner: i64,
     /// Its count of digest mismatches, and how many each session adds.
     pub(crate) mismatches: (u64, u64),
     /// Words that its whitelist lacks.
@@ -81,6 +83,7 @@ impl Server {
             late: 0,
             zxid: "0x100000004",
             own_znode: None,
+            own_znode_owner: 0,
             mismatches: (0, 0),
             unlisted: &[],
             admin: true,

@@ -1,5 +1,7 @@
 //! Servers with different trees: the finding, `backup`, and the choices of `repair --data`.
 
+use kubectl_zk::zookeeper::snapshot::znode::StatPersisted;
+use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;
 use tempfile::TempDir;
 
 use crate::fake::Outcome;
@@ -157,4 +159,54 @@ async fn a_dry_run_saves_no_tree() {
         3
     );
     assert_eq!(folder.path().read_dir().unwrap().count(), 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_stale_ephemeral_znode_is_named_with_its_dead_owner() {
+    // Only session 7 is open.
+    for (owner, is_stale) in [(0xdead, true), (7, false)] {
+        let world = with(3, |it| {
+            (it.own_znode, it.own_znode_owner) = (Some(("/lock", 3)), owner);
+        })
+        .await;
+        let (repair, _) = run_hint(&world, "kubectl zk repair zk --data", "", "").await;
+        let named =
+            "server 3 still has the ephemeral znode /lock of session 0xdead, which has ended\n";
+        assert_eq!(repair.failed().stdout == named, is_stale, "{repair}");
+        assert!(repair.stderr.contains("replace zk --id 3"), "{repair}");
+        assert_eq!(repair.stderr.contains("zk restore"), !is_stale, "{repair}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_leaders_stale_ephemeral_znode_is_not_copied_to_the_followers() {
+    let world = with(3, |it| it.mismatches = (7, 2)).await;
+    world
+        .servers
+        .change("zk-server-1-0", |it| it.mismatches = (7, 2));
+    world.servers.tree(|it| {
+        it.copied.push(StoredZnode {
+            path: "/lock".to_owned(),
+            data: None,
+            acl: -1,
+            stat: StatPersisted::new(3, 1000, 0xdead),
+        });
+    });
+    let (repair, _) = run_hint(&world, "kubectl zk repair zk --data", "", "").await;
+    assert!(
+        repair.failed().stdout.starts_with("server 2 still has"),
+        "{repair}"
+    );
+    let (_, cure) = repair.stderr.split_once("kubectl zk ").unwrap();
+    assert_eq!(cure, "replace zk --id 2 -n default\n");
+    world.zk(&format!("{cure} --dry-run")).await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_data_from_before_a_restore_is_not_discarded() {
+    let world = with(3, |it| it.own_znode = Some(("/t", 3))).await;
+    let refused = world.zk("restore zk --discard --yes").await;
+    assert!(refused.failed().stderr.contains("other data"), "{refused}");
+    let (repair, _) = run_hint(&world, &refused.stderr, "--data", "").await;
+    assert!(repair.stdout.contains("+ /t"), "{repair}");
 }
