@@ -85,6 +85,9 @@ fn take_no_server_down() {
         fixture::await_served(zk, "client", "subject", "CN=untidy");
     }
     fixture::await_fix(zk, "rejected-secret", "Secret pub: Java cannot use it");
+    zk.roll("restart")
+        .exits_with(1)
+        .stderr_contains("did not load Secret pub");
     assert_eq!(fixture::container(zk, 1), container);
 
     fixture::delete_secret(zk, "pub");
