@@ -1,6 +1,7 @@
 //! Logic shared by the verbs: finding the target ensemble, acquiring the change lease, driving a
 //! plan, and waiting for a quorum.
 
+pub(crate) mod assumptions;
 pub(crate) mod client_session;
 pub(crate) mod cluster_defaults;
 pub(crate) mod detailed_inspection;

@@ -5,6 +5,7 @@
 
 pub(crate) mod adoption;
 pub mod announcement;
+pub(crate) mod assumptions;
 pub(crate) mod certificate;
 pub mod chroot;
 pub(crate) mod client_addresses;
@@ -23,6 +24,7 @@ pub mod membership;
 pub(crate) mod object_fields;
 pub(crate) mod object_ref;
 pub mod observed;
+pub(crate) mod ownership;
 pub mod permission;
 pub mod preexisting_objects;
 pub(crate) mod security;

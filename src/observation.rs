@@ -9,6 +9,7 @@ pub(crate) mod assemble;
 pub(crate) mod drift;
 pub(crate) mod group_by_ensemble;
 pub(crate) mod inheritance;
+pub(crate) mod live_objects;
 pub(crate) mod manual_ensembles;
 pub(crate) mod network_policies;
 pub(crate) mod object_facts;

@@ -7,6 +7,7 @@
 
 pub(crate) mod adopt;
 pub(crate) mod apply;
+pub(crate) mod assumed_objects;
 pub(crate) mod certificates;
 pub(crate) mod client_impact;
 pub mod conflict;

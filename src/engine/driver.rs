@@ -18,6 +18,7 @@ use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::observe::poller::Decided;
 use crate::engine::Context;
+use crate::engine::assumptions;
 use crate::engine::driver::client_trial::ClientTrial;
 use crate::engine::driver::control_loop::Decision;
 use crate::engine::driver::control_loop::Reconciler;
@@ -127,6 +128,8 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
         let result = poll::within(self.timeout, step).await;
         drop(progress);
         let (seen, plan) = result.map_err(|error| self.explain_error(error, state.into_inner()))?;
+        let (force, verb) = (self.apply_options.force, self.attempt.action);
+        assumptions::check_plan(self.context, &seen, &plan.steps, force, verb).await?;
         Ok((seen, plan))
     }
 

@@ -15,6 +15,7 @@ use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::update::UpdateOutcome;
 use crate::cluster::change::write_desired_state::Written;
 use crate::engine::Context;
+use crate::engine::assumptions;
 use crate::engine::quorum_wait;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -68,6 +69,7 @@ pub(crate) async fn perform(
     {
         return Ok(StepOutcome::Unconfirmed(why));
     }
+    assumptions::check_step(context, seen, step)?;
     match step {
         Step::Seal => quorum_wait::seal(context, seen)
             .await

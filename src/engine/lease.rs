@@ -14,6 +14,7 @@ use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::change::write_desired_state::Written;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
+use crate::engine::assumptions;
 use crate::engine::ensemble_lookup::deleted_error;
 use crate::engine::id_generation;
 use crate::engine::id_generation::change_id;
@@ -175,7 +176,8 @@ fn replaced_claim_uid(goal: &ChangeGoal, seen: &Observed) -> Option<String> {
     Some(claim.uid.clone())
 }
 
-/// Fails if `goal` conflicts with the announced change. Runs before any prompt or write.
+/// Fails if `goal` conflicts with the announced change, or with an edit of the objects that it
+/// deletes. Runs before any prompt or write.
 pub(crate) async fn check_conflict(
     context: &Context<'_>,
     seen: &Observed,
@@ -187,7 +189,7 @@ pub(crate) async fn check_conflict(
             let refusal = busy_refusal(context, seen, why);
             Err(refusal_error(context, seen, &refusal, attempt).await)
         }
-        _ => Ok(()),
+        _ => assumptions::check_goal(context, seen, goal, attempt.action).await,
     }
 }
 

@@ -15,6 +15,7 @@ pub(crate) mod inheritance;
 pub mod inspection;
 pub(crate) mod known_or_hidden;
 pub(crate) mod launch;
+pub(crate) mod live_objects;
 pub(crate) mod loaded_users;
 pub(crate) mod manual_peer_service;
 mod pod;
@@ -56,6 +57,7 @@ use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Volumes;
 use crate::ensemble::observed::inspection::Znodes;
 pub(crate) use crate::ensemble::observed::known_or_hidden::Fact;
+use crate::ensemble::observed::live_objects::LiveObjects;
 pub use crate::ensemble::observed::pod::ContainerExit;
 pub use crate::ensemble::observed::pod::FailingContainer;
 pub use crate::ensemble::observed::pod::Pod;
@@ -271,6 +273,16 @@ impl Observed {
 
     pub(crate) fn extension_mut(&mut self) -> &mut ObservedExtension {
         self.security.get_or_insert_default()
+    }
+
+    pub(crate) fn live_objects(&self) -> Option<&LiveObjects> {
+        Some(&self.extension()?.objects)
+    }
+
+    /// The name of a server's disk: the claim that its pod mounts, or will mount.
+    pub(crate) fn disk_name(&self, id: ServerId) -> String {
+        let mounted = self.live_objects().and_then(|it| it.mounted_claim(id));
+        mounted.unwrap_or_else(|| self.name.claim(id))
     }
 
     /// The record of the last `apply`, if a file manages the ensemble.

@@ -12,6 +12,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::formatting::hex;
 use crate::ensemble::intent::labels;
 use crate::ensemble::java_properties;
+use crate::ensemble::ownership::HASH_DIGITS;
 
 /// The key of the intent.
 pub(crate) const INTENT: &str = "ensemble.json";
@@ -33,9 +34,6 @@ const TLS_SCRIPTS: [(&str, &str); 2] = [
 
 /// The logging configuration, which suppresses probe requests.
 const LOGBACK: &str = include_str!("files/logback.xml");
-
-/// The number of hash digits in a configuration's name.
-const HASH_DIGITS: usize = 10;
 
 /// Builds the ConfigMap with the current intent and, if given, the previous one.
 pub fn intent(ensemble: &Ensemble, before: Option<&Ensemble>) -> ConfigMap {

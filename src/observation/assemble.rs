@@ -24,6 +24,7 @@ use crate::manifest::peer_address_config_map;
 use crate::manifest::scheduled_backup_objects;
 use crate::observation::drift;
 use crate::observation::drift::budget_misses_pods;
+use crate::observation::live_objects;
 use crate::observation::manual_ensembles;
 use crate::observation::object_facts;
 use crate::observation::object_lists::ObjectLists;
@@ -54,10 +55,11 @@ pub(crate) fn assemble_ensemble(
     probes: &BTreeMap<String, Probe>,
     now: i64,
 ) -> Observed {
-    let wanted = name.to_string();
-    let of_it = |about: &Metadata| {
+    let wanted = name.clone();
+    let is_labelled = |about: &Metadata| {
         about.namespace == namespace && about.instance.as_deref() == Some(wanted.as_str())
     };
+    let of_it = |about: &Metadata| is_labelled(about) && wanted.owns(about.kind, &about.name);
     let maps: Option<Vec<&Summary<ConfigMap>>> = listed
         .config_maps
         .as_ref()
@@ -86,7 +88,7 @@ pub(crate) fn assemble_ensemble(
                 object_facts::ids(&map.metadata, labels::LEAVING)
             }),
         updating: named(name.intent()).flatten().is_some_and(is_updating),
-        services: ids_of(&listed.services, &of_it),
+        services: ids_of(&listed.services, &name, &of_it),
         routes: service_routes::for_ensemble(listed, &of_it),
         config_maps: maps.as_ref().map_or(Fact::Unknown, |maps| {
             Fact::Known(maps.iter().map(|map| map.meta.name.clone()).collect())
@@ -113,9 +115,9 @@ pub(crate) fn assemble_ensemble(
         barriers: Fact::Unknown,
         ingress: Fact::Unknown,
         foreign: drift::external_edits(listed, &of_it),
-        strangers: drift::unexpected_pods(listed, &name, &of_it),
+        strangers: drift::unexpected_pods(listed, &name, &is_labelled),
         relabelled: relabelled::objects_of(listed, &of_it),
-        disks: ids_of(&listed.claims, &of_it),
+        disks: ids_of(&listed.claims, &name, &of_it),
         remembered: listed
             .claims
             .iter()
@@ -129,6 +131,7 @@ pub(crate) fn assemble_ensemble(
     }
     add_objects(&mut seen, listed, &of_it);
     if seen.is_managed() {
+        seen.extension_mut().objects = live_objects::collect(listed, &wanted, &is_labelled);
         add_launches(&mut seen, listed, &of_it);
         let retired = named(seen.name.intent()).flatten().map(retired_services);
         seen.extension_mut().retired_services = retired.unwrap_or_default();
@@ -136,7 +139,8 @@ pub(crate) fn assemble_ensemble(
     } else {
         add_manual_members(&mut seen, listed);
     }
-    add_pods(&mut seen, listed, &of_it, probes);
+    add_pods(&mut seen, listed, &is_labelled, probes);
+    add_claims(&mut seen, listed);
     add_config_members(&mut seen);
     seen
 }
@@ -173,15 +177,20 @@ pub(crate) fn change(intent: &ConfigMap) -> Option<Announcement> {
 }
 
 /// Returns the ids of the servers that have one of these objects.
-fn ids_of<T>(objects: &[Summary<T>], of_it: &dyn Fn(&Metadata) -> bool) -> BTreeSet<ServerId> {
+fn ids_of<T>(
+    objects: &[Summary<T>],
+    name: &EnsembleName,
+    of_it: &dyn Fn(&Metadata) -> bool,
+) -> BTreeSet<ServerId> {
     let ours = objects.iter().filter(|object| of_it(&object.meta));
-    ours.filter_map(|object| object.meta.server).collect()
+    ours.filter_map(|it| name.server_of(it.meta.kind, &it.meta.name))
+        .collect()
 }
 
 fn add_objects(seen: &mut Observed, listed: &ObjectLists, of_it: &dyn Fn(&Metadata) -> bool) {
     for set in listed.stateful_sets.iter().filter(|set| of_it(&set.meta)) {
         record_creation_time(seen, &set.meta);
-        if let Some(id) = set.meta.server {
+        if let Some(id) = seen.name.server_of(set.meta.kind, &set.meta.name) {
             member(seen, id).workload = Some(set.fact.clone());
             if let Some(users) = &set.meta.template_users
                 && seen.ensemble().is_some_and(|it| it.security.has_sasl())
@@ -192,19 +201,22 @@ fn add_objects(seen: &mut Observed, listed: &ObjectLists, of_it: &dyn Fn(&Metada
             }
         }
     }
-    for claim in listed.claims.iter().filter(|claim| of_it(&claim.meta)) {
-        // A claim alone does not imply a server: it may be retained from a deleted ensemble.
-        let member = claim.meta.server.and_then(|id| seen.members.get_mut(&id));
-        if let Some(member) = member {
-            member.claim = Some(claim.fact.facts.clone());
-        }
-    }
     for service in listed.services.iter().filter(|it| of_it(&it.meta)) {
         let peer = service.fact.peer.as_ref();
         let peer = peer.filter(|(prefix, _)| prefix == seen.name.as_str());
         if let Some(member) = peer.and_then(|(_, id)| seen.members.get_mut(id)) {
             member.address.clone_from(&service.fact.address);
         }
+    }
+}
+
+/// A claim alone does not imply a server: it may be retained from a deleted ensemble.
+fn add_claims(seen: &mut Observed, listed: &ObjectLists) {
+    for id in seen.members.keys().copied().collect::<Vec<_>>() {
+        let name = seen.disk_name(id);
+        let mut claims = listed.claims.iter();
+        let claim = claims.find(|it| it.meta.name == name && it.meta.namespace == seen.namespace);
+        member(seen, id).claim = claim.map(|it| it.fact.facts.clone());
     }
 }
 
@@ -257,7 +269,7 @@ fn add_pods(
         };
         let facts = &pod.fact.facts;
         // Skip pods such as a `kubectl debug` copy. A finding reports them.
-        if seen.is_managed() && !facts.name.starts_with(&format!("{prefix}server-")) {
+        if (seen.is_managed() || pod.meta.is_managed) && facts.name != seen.name.pod(id) {
             continue;
         }
         record_creation_time(seen, &pod.meta);

@@ -32,10 +32,14 @@ pub(crate) fn unexpected_pods(
     name: &EnsembleName,
     of_it: &dyn Fn(&Metadata) -> bool,
 ) -> Vec<StrayPod> {
-    let prefix = format!("{name}-server-");
+    let is_replica = |pod: &str| {
+        pod.rsplit_once('-').is_some_and(|(set, ordinal)| {
+            name.owns("StatefulSet", set) && ordinal.parse::<u32>().is_ok()
+        })
+    };
     let pods = listed.pods.iter().filter(|pod| of_it(&pod.meta));
     let pods = pods.map(|pod| &pod.fact.facts);
-    let strange = pods.filter(|pod| !pod.name.starts_with(&prefix) && !pod.is_terminated());
+    let strange = pods.filter(|pod| !is_replica(&pod.name) && !pod.is_terminated());
     let stranger = |pod: &observed::Pod| StrayPod {
         pod: pod.name.clone(),
         owner: pod.owner.clone(),

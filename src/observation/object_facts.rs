@@ -2,6 +2,7 @@
 
 pub(crate) mod apply_preview;
 pub(crate) mod container_ports_and_failures;
+pub(crate) mod controller_spec;
 pub(crate) mod externally_edited_fields;
 pub(crate) mod launch;
 pub(crate) mod scheduling;

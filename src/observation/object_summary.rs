@@ -27,6 +27,8 @@ use crate::ensemble::observed::EditScope;
 use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::launch::Launch;
+use crate::ensemble::observed::live_objects::DataMount;
+use crate::ensemble::observed::live_objects::SetSpec;
 use crate::ensemble::observed::user_logins::Revisions;
 use crate::ensemble::security;
 use crate::manifest::config_maps;
@@ -34,6 +36,8 @@ use crate::manifest::credential_secrets;
 use crate::manifest::peer_address_config_map;
 use crate::manifest::scheduled_backup_objects;
 use crate::observation::object_facts;
+use crate::observation::object_facts::controller_spec::data_mount;
+use crate::observation::object_facts::controller_spec::set_spec;
 use crate::observation::object_facts::externally_edited_fields::editor;
 use crate::observation::object_facts::externally_edited_fields::external_fields;
 use crate::observation::object_facts::launch::launch;
@@ -61,8 +65,11 @@ pub(crate) struct Summary<T> {
 /// The metadata common to all summaries.
 #[derive(Clone, Debug)]
 pub(crate) struct Metadata {
+    pub kind: &'static str,
     pub namespace: String,
     pub name: String,
+    /// Whether the managed-by label names the plugin.
+    pub is_managed: bool,
     /// The ensemble named by the instance label; `None` for a manually created object.
     pub instance: Option<String>,
     /// The instance label's actual value if it was edited; empty if it was removed.
@@ -77,6 +84,7 @@ pub(crate) struct Metadata {
     pub template_users: Option<Revisions>,
     /// What a pod or a StatefulSet passes to its server.
     pub launch: Option<Box<Launch>>,
+    pub set_spec: Option<Box<SetSpec>>,
 }
 
 /// The kind-specific part of a summary.
@@ -97,6 +105,10 @@ pub(crate) trait Fact: Clone + Debug {
         None
     }
 
+    fn set_spec(_: &Self::Object) -> Option<SetSpec> {
+        None
+    }
+
     fn pod_spec(_: &Self::Object) -> Option<&v1::PodSpec> {
         None
     }
@@ -107,6 +119,7 @@ pub(crate) struct Pod {
     /// Needed to evaluate Service selectors.
     pub labels: Labels,
     pub requests_cpu: bool,
+    pub mount: DataMount,
     pub facts: observed::Pod,
 }
 
@@ -115,6 +128,8 @@ pub(crate) struct Pod {
 pub(crate) struct Claim {
     /// Whether the claim is annotated with its ensemble's desired state.
     pub has_intent: bool,
+    /// The kind and name of each owner.
+    pub owners: Vec<(String, String)>,
     pub facts: observed::Claim,
 }
 
@@ -150,6 +165,7 @@ impl<'de, T: Fact> Deserialize<'de> for Summary<T> {
         about.external_edits.extend(T::edited(&object));
         about.template_users = T::template_users(&object);
         about.launch = T::pod_spec(&object).and_then(launch).map(Box::new);
+        about.set_spec = T::set_spec(&object).map(Box::new);
         Ok(Self { meta: about, fact })
     }
 }
@@ -165,6 +181,8 @@ impl Metadata {
         Self {
             namespace: metadata.namespace.clone().unwrap_or_default(),
             name: object_name(metadata),
+            kind: K::KIND,
+            is_managed: object_facts::label(metadata, labels::MANAGED_BY) == Some(labels::MANAGER),
             instance: object_facts::label(metadata, labels::INSTANCE).map(str::to_owned),
             relabelled: None,
             server,
@@ -172,6 +190,7 @@ impl Metadata {
             external_edits: foreign.collect(),
             template_users: None,
             launch: None,
+            set_spec: None,
         }
     }
 }
@@ -183,6 +202,11 @@ impl Fact for Pod {
         Self {
             labels: pod.metadata.labels.clone().unwrap_or_default(),
             requests_cpu: requests_cpu(pod),
+            mount: pod
+                .spec
+                .as_ref()
+                .map(|it| data_mount(it, |_| None))
+                .unwrap_or_default(),
             facts: object_facts::pod(pod),
         }
     }
@@ -203,6 +227,10 @@ impl Fact for Workload {
         template_users(set)
     }
 
+    fn set_spec(set: &StatefulSet) -> Option<SetSpec> {
+        set_spec(set)
+    }
+
     fn pod_spec(set: &StatefulSet) -> Option<&v1::PodSpec> {
         set.spec.as_ref()?.template.spec.as_ref()
     }
@@ -214,7 +242,11 @@ impl Fact for Claim {
     fn of(claim: &PersistentVolumeClaim) -> Self {
         let annotations = claim.metadata.annotations.as_ref();
         let intent = annotations.and_then(|it| it.get(labels::INTENT));
+        let owners = claim.metadata.owner_references.iter().flatten();
         Self {
+            owners: owners
+                .map(|it| (it.kind.clone(), it.name.clone()))
+                .collect(),
             has_intent: intent.is_some_and(|it| serde_json::from_str::<Ensemble>(it).is_ok()),
             facts: object_facts::claim(claim),
         }

@@ -226,6 +226,38 @@ impl Step {
         }
     }
 
+    /// Returns the objects that the step deletes, in the format of `-o name`. A restart's pod does
+    /// not count.
+    pub(crate) fn deleted_objects(&self, seen: &Observed) -> Vec<String> {
+        let name = &seen.name;
+        let claim = |id: &ServerId| format!("persistentvolumeclaim/{}", name.claim(*id));
+        match self {
+            Self::Empty { server, .. } => {
+                let has_disk = !seen.ensemble().is_some_and(Ensemble::is_ephemeral);
+                let disk = has_disk.then(|| claim(server)).into_iter();
+                disk.chain([format!("pod/{}", name.pod(*server))]).collect()
+            }
+            Self::Stop { servers } => {
+                let sets = servers.iter().map(|id| name.stateful_set(*id));
+                sets.map(|it| format!("statefulset.apps/{it}")).collect()
+            }
+            Self::Remove { services, disks } => {
+                let both = |id: &ServerId| [name.peer_service(*id), name.election_service(*id)];
+                let services = services
+                    .iter()
+                    .flat_map(both)
+                    .map(|it| format!("service/{it}"));
+                services.chain(disks.iter().map(claim)).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Describes the step in a plan that the user is to confirm.
+    pub(crate) fn describe(&self, seen: &Observed) -> String {
+        with_deleted_objects(&self.to_string(), &self.deleted_objects(seen))
+    }
+
     /// Returns whether the step removes votes or data, and so needs confirmation.
     pub(crate) fn is_destructive(&self, seen: &Observed) -> bool {
         let votes = |id: &ServerId| {
@@ -298,6 +330,15 @@ impl fmt::Display for Step {
             }
             Self::Remove { services, disks } => f.write_str(&removals(services, disks)),
         }
+    }
+}
+
+/// `stop server 4 (deletes statefulset.apps/zk-server-4)`
+pub(crate) fn with_deleted_objects(step: &str, objects: &[String]) -> String {
+    if objects.is_empty() {
+        step.to_owned()
+    } else {
+        format!("{step} (deletes {})", objects.join(", "))
     }
 }
 

@@ -1,4 +1,4 @@
-//! `delete`: deletes the objects with the ensemble's labels. Retains the data by default.
+//! `delete`: deletes the ensemble's objects. Retains the data by default.
 
 mod stages;
 
@@ -161,6 +161,8 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
         require_data_retained(context, seen, args.delete_data, &attempt).await?;
         warn_of_recreation(context, seen);
     }
+    let live = seen.as_ref().and_then(Observed::live_objects);
+    let lookalikes = live.map(|it| it.lookalikes.join(", ")).unwrap_or_default();
     let has_schedule = seen.as_ref().is_some_and(Observed::has_backup_schedule);
     let has_monitoring = seen
         .as_ref()
@@ -182,6 +184,11 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
     }
     if !staying.is_empty() && args.dry_run == DryRun::None {
         report_retained(context, name, &staying).await;
+    }
+    if !lookalikes.is_empty() {
+        context.ui.hint(&format!(
+            "these only have the ensemble's labels, and are not deleted: {lookalikes}"
+        ));
     }
     if has_monitoring {
         let remove = context.in_namespace(&format!(

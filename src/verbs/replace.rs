@@ -162,7 +162,7 @@ fn confirm(
     let ReplaceArgs { id, name, .. } = args;
     context.ui.status(&describe_server(seen, *id));
     for step in steps {
-        context.ui.status(&format!("  {step}"));
+        context.ui.status(&format!("  {}", step.describe(seen)));
     }
     let question = format!(
         "Replace server {id} of ensemble {name} in namespace {}, context {}? ALL DATA ON ITS DISK {} WILL BE DELETED.",

@@ -11,6 +11,7 @@ use crate::plan::certificates::CertificateStep;
 use crate::plan::certificates::ClientStep;
 use crate::plan::restore::step::RestoreStep;
 use crate::plan::step::Step;
+use crate::plan::step::with_deleted_objects;
 use crate::ui::Cell;
 use crate::ui::Table;
 use crate::ui::TextOptions;
@@ -50,6 +51,9 @@ pub(crate) struct StepView {
     action: Action,
     /// A human-readable description of the step.
     what: String,
+    /// The objects that the step deletes, in the format of `-o name`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    deletes: Vec<String>,
 }
 
 /// What a step does.
@@ -82,6 +86,7 @@ impl From<Change> for StepView {
     fn from(change: Change) -> Self {
         Self {
             what: change.to_string(),
+            deletes: Vec::new(),
             action: Action::Apply(ApplyStep::Configure {
                 change: change.action.as_str(),
                 subject: change.subject,
@@ -94,6 +99,7 @@ impl From<CertificateStep> for StepView {
     fn from(step: CertificateStep) -> Self {
         Self {
             what: step.to_string(),
+            deletes: Vec::new(),
             action: Action::Certificate(step),
         }
     }
@@ -103,6 +109,7 @@ impl From<ClientStep> for StepView {
     fn from(step: ClientStep) -> Self {
         Self {
             what: step.to_string(),
+            deletes: Vec::new(),
             action: Action::Client(step),
         }
     }
@@ -112,6 +119,7 @@ impl From<AdoptStep> for StepView {
     fn from(step: AdoptStep) -> Self {
         Self {
             what: step.to_string(),
+            deletes: Vec::new(),
             action: Action::Adopt(step),
         }
     }
@@ -121,6 +129,7 @@ impl From<Step> for StepView {
     fn from(step: Step) -> Self {
         Self {
             what: step.to_string(),
+            deletes: Vec::new(),
             action: Action::Change(step),
         }
     }
@@ -130,6 +139,7 @@ impl From<RestoreStep> for StepView {
     fn from(step: RestoreStep) -> Self {
         Self {
             what: step.to_string(),
+            deletes: Vec::new(),
             action: Action::Restore(step),
         }
     }
@@ -137,6 +147,11 @@ impl From<RestoreStep> for StepView {
 
 impl StepsView {
     pub(crate) fn new(seen: &Observed, steps: Vec<Step>, dry_run: bool) -> Self {
+        let view = |step: Step| StepView {
+            deletes: step.deleted_objects(seen),
+            ..step.into()
+        };
+        let steps: Vec<StepView> = steps.into_iter().map(view).collect();
         Self {
             dry_run,
             ..Self::done(&seen.name, &seen.namespace, steps, None)
@@ -150,13 +165,22 @@ impl StepsView {
         steps: Vec<impl Into<StepView>>,
         error: Option<String>,
     ) -> Self {
+        let mut steps: Vec<StepView> = steps.into_iter().map(Into::into).collect();
+        for step in &mut steps {
+            if let Action::Restore(RestoreStep::DeleteDisks { servers }) = &step.action {
+                let claims = servers.iter().map(|id| name.claim(*id));
+                step.deletes = claims
+                    .map(|it| format!("persistentvolumeclaim/{it}"))
+                    .collect();
+            }
+        }
         Self {
             api_version: API_VERSION,
             kind: "Steps",
             name: name.to_string(),
             namespace: namespace.to_owned(),
             dry_run: false,
-            steps: steps.into_iter().map(Into::into).collect(),
+            steps,
             error,
         }
     }
@@ -179,7 +203,7 @@ impl View for StepsView {
         let lines = self
             .steps
             .iter()
-            .map(|step| escape::line(&step.what) + "\n");
+            .map(|step| escape::line(&with_deleted_objects(&step.what, &step.deletes)) + "\n");
         lines.collect()
     }
 }

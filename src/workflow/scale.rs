@@ -117,7 +117,7 @@ pub(crate) async fn run_without_output(
             .map(|()| None);
     }
     if plan.steps.iter().any(|step| step.is_destructive(&seen)) {
-        confirm(context, options, &plan.steps)?;
+        confirm(context, options, &seen, &plan.steps)?;
     }
     // New servers need valid certificates that have their names.
     if let Some(current) = seen.ensemble() {
@@ -275,10 +275,15 @@ async fn validate_on_server(
 }
 
 /// Prints the steps and prompts for confirmation.
-fn confirm(context: &Context<'_>, options: &ScaleOptions, steps: &[Step]) -> Result<(), Error> {
+fn confirm(
+    context: &Context<'_>,
+    options: &ScaleOptions,
+    seen: &Observed,
+    steps: &[Step],
+) -> Result<(), Error> {
     context.ui.status("planned steps:");
     for step in steps {
-        context.ui.status(&format!("  {step}"));
+        context.ui.status(&format!("  {}", step.describe(seen)));
     }
     let disks = if options.goal.delete_data {
         "THE DISKS of removed servers WILL BE DELETED"

@@ -10,9 +10,11 @@ pub(crate) mod controllers;
 pub(crate) mod deletion;
 pub(crate) mod ensemble;
 pub(crate) mod faults;
+pub(crate) mod field_ownership;
 pub(crate) mod helper_pod;
 #[cfg(unix)]
 pub(crate) mod http;
+pub(crate) mod kubectl;
 pub(crate) mod leader_sync;
 pub(crate) mod load;
 pub(crate) mod manual_ensemble;

@@ -32,6 +32,7 @@ mod manual_ensemble;
 mod member_names;
 mod monitoring;
 mod network_policy;
+mod outside_edits;
 mod preflight;
 mod rbac;
 mod report;

@@ -101,8 +101,8 @@ async fn down() {
       set the goal: 3 voters
       reconfigure: servers 4 and 5 leave
       commit a write under the new member list
-      stop servers 4 and 5
-      remove the Services of 4 and 5
+      stop servers 4 and 5 (deletes statefulset.apps/zk-server-4, statefulset.apps/zk-server-5)
+      remove the Services of 4 and 5 (deletes service/zk-peer-4, service/zk-election-4, service/zk-peer-5, service/zk-election-5)
       set the disruption budget: 2 of 3 servers must be there
     (1 of 6) set the goal: 3 voters
     (2 of 6) reconfigure: servers 4 and 5 leave

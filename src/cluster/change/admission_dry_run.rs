@@ -58,12 +58,15 @@ impl Cluster {
         Ok(self.api::<K>().create(&dry, object).await?)
     }
 
-    /// Lists the objects of one kind that have the ensemble's instance label.
+    /// Lists the ensemble's objects of one kind by their instance label.
     pub(crate) async fn list_of_ensemble<K: Object>(
         &self,
         name: &EnsembleName,
     ) -> Result<Vec<K>, Fault> {
         let selector = format!("{}={name}", labels::INSTANCE);
-        lists::list(&self.api(), &ListParams::default().labels(&selector)).await
+        let mut objects: Vec<K> =
+            lists::list(&self.api(), &ListParams::default().labels(&selector)).await?;
+        objects.retain(|it| name.owns(K::KIND, it.meta().name.as_deref().unwrap_or_default()));
+        Ok(objects)
     }
 }

@@ -17,10 +17,8 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
-use crate::cluster::change::delete::ensemble_selector;
 use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::lists;
 use crate::ensemble::Ensemble;
 use crate::ensemble::diff::Difference;
 use crate::ensemble::diff::differences;
@@ -88,10 +86,9 @@ impl Cluster {
         with_secret: bool,
     ) -> Result<Vec<CreateOnceObject>, Fault> {
         let name = &desired.name;
-        let mut maps: Vec<ConfigMap> = lists::list(&self.api(), &ensemble_selector(name)).await?;
+        let mut maps: Vec<ConfigMap> = self.list_own(name).await?;
         maps.retain(|map| [name.intent(), name.seal()].contains(&map.name_any()));
-        let disks: Vec<PersistentVolumeClaim> =
-            lists::list(&self.api(), &ensemble_selector(name)).await?;
+        let disks: Vec<PersistentVolumeClaim> = self.list_own(name).await?;
         let mut all: Vec<_> = maps.iter().map(|it| self.as_create_once(it)).collect();
         all.extend(disks.iter().map(|it| self.as_create_once(it)));
         if with_secret {

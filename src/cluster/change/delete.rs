@@ -3,6 +3,7 @@
 //! Deletions are conditional on UID and resource version, so they spare a replacement of the same
 //! name and an object that another change has fenced.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::fmt::Debug;
 
@@ -25,6 +26,7 @@ use crate::cluster::Object;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::manifest::identity_secret;
 use crate::observation::object_facts;
@@ -81,7 +83,7 @@ impl OwnedObject {
 }
 
 impl Cluster {
-    /// Returns all objects with the ensemble's labels, in deletion order.
+    /// Returns the ensemble's objects, in deletion order.
     pub async fn owned_objects(&self, name: &EnsembleName) -> Result<Vec<OwnedObject>, Fault> {
         let mut objects = self
             .owned_of_kind::<StatefulSet>(name, Kind::StatefulSet)
@@ -159,7 +161,8 @@ impl Cluster {
             labels::INSTANCE
         );
         let pods = lists::list(&api, &ListParams::default().labels(&selector)).await?;
-        Ok(pods.iter().map(qualified_name).collect())
+        let own = pods.iter().filter(|it| name.owns("Pod", &it.name_any()));
+        Ok(own.map(qualified_name).collect())
     }
 
     /// Finds a StatefulSet of this ensemble that is labelled as another's, and returns its name and
@@ -180,13 +183,51 @@ impl Cluster {
         Ok(sets.iter().find_map(other))
     }
 
-    /// Returns the objects of one kind that have the ensemble's labels.
+    /// Lists the ensemble's objects of one kind, without others that have its labels.
+    pub(crate) async fn list_own<K: Object>(&self, name: &EnsembleName) -> Result<Vec<K>, Fault> {
+        let mut objects = lists::list(&self.api::<K>(), &ensemble_selector(name)).await?;
+        objects.retain(|it| name.owns(K::KIND, &it.name_any()));
+        Ok(objects)
+    }
+
+    /// Returns the pods, other than the plugin's, that keep each server's claim from being deleted.
+    pub(crate) async fn claim_users(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<BTreeMap<ServerId, Vec<String>>, Fault> {
+        let mut users: BTreeMap<ServerId, Vec<String>> = BTreeMap::new();
+        for pod in self.list_all::<Pod>().await? {
+            let user = pod.name_any();
+            if name.owns("Pod", &user)
+                || user == name.restore_pod()
+                || pod.metadata.deletion_timestamp.is_some()
+            {
+                continue;
+            }
+            let volumes = pod
+                .spec
+                .filter(|it| it.node_name.is_some())
+                .and_then(|it| it.volumes);
+            let claims = volumes
+                .into_iter()
+                .flatten()
+                .filter_map(|it| it.persistent_volume_claim);
+            for id in
+                claims.filter_map(|it| name.server_of("PersistentVolumeClaim", &it.claim_name))
+            {
+                users.entry(id).or_default().push(user.clone());
+            }
+        }
+        Ok(users)
+    }
+
+    /// Like `list_own`, but returns what a deletion needs.
     pub(crate) async fn owned_of_kind<K: Object>(
         &self,
         name: &EnsembleName,
         kind: Kind,
     ) -> Result<Vec<OwnedObject>, Fault> {
-        let objects = lists::list(&self.api::<K>(), &ensemble_selector(name)).await?;
+        let objects = self.list_own::<K>(name).await?;
         Ok(objects
             .iter()
             .map(|object| owned_object(object, kind))
@@ -212,7 +253,7 @@ impl Cluster {
 }
 
 /// Selects an ensemble's objects by label.
-pub(crate) fn ensemble_selector(name: &EnsembleName) -> ListParams {
+fn ensemble_selector(name: &EnsembleName) -> ListParams {
     let (by, manager, instance) = (labels::MANAGED_BY, labels::MANAGER, labels::INSTANCE);
     ListParams::default().labels(&format!("{by}={manager},{instance}={name}"))
 }

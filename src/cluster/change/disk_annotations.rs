@@ -6,14 +6,12 @@ use std::collections::BTreeSet;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Secret;
 use kube::ResourceExt as _;
-use kube::api::ListParams;
 use kube::api::Patch;
 use kube::api::PatchParams;
 use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::lists;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
@@ -85,7 +83,7 @@ impl Cluster {
         name: &EnsembleName,
         disk_mark: &DiskMark<'_>,
     ) -> Result<(), Fault> {
-        let claims = self.disks(name).await?;
+        let claims = self.list_own::<PersistentVolumeClaim>(name).await?;
         if claims.iter().any(|it| disk_mark.is_outdated_by(it)) {
             return Ok(());
         }
@@ -147,19 +145,9 @@ impl Cluster {
 
     /// The UUID on any of the ensemble's disks.
     async fn uuid_on_disks(&self, name: &EnsembleName) -> Result<Option<String>, Fault> {
-        let claims = self.disks(name).await?;
+        let claims = self.list_own::<PersistentVolumeClaim>(name).await?;
         let mark =
             |claim: &PersistentVolumeClaim| claim.annotations().get(labels::FOUNDED).cloned();
         Ok(claims.iter().find_map(mark))
-    }
-
-    async fn disks(&self, name: &EnsembleName) -> Result<Vec<PersistentVolumeClaim>, Fault> {
-        let selector = format!(
-            "{}={},{}={name}",
-            labels::MANAGED_BY,
-            labels::MANAGER,
-            labels::INSTANCE
-        );
-        lists::list(&self.api(), &ListParams::default().labels(&selector)).await
     }
 }

@@ -81,7 +81,7 @@ impl Cluster {
         };
         for claim in others
             .filter_map(|it| it.claim.as_ref())
-            .filter(|it| !it.marked)
+            .filter(|it| !it.marked && seen.name.owns("PersistentVolumeClaim", &it.name))
         {
             let Some(source) = self.get::<PersistentVolumeClaim>(&marked.name).await? else {
                 break;
@@ -151,7 +151,7 @@ impl Cluster {
         &self,
         ensemble: &Ensemble,
     ) -> Result<Vec<(ServerId, PersistentVolumeClaim)>, Fault> {
-        let all: Vec<PersistentVolumeClaim> = self.list_of_ensemble(&ensemble.name).await?;
+        let all: Vec<PersistentVolumeClaim> = self.list_all().await?;
         let of = |id| {
             let claim = all
                 .iter()

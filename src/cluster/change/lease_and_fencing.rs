@@ -12,7 +12,6 @@ use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Service;
 use kube::Api;
 use kube::ResourceExt as _;
-use kube::api::ListParams;
 use kube::api::Patch;
 use kube::api::PatchParams;
 use kube::api::PostParams;
@@ -25,7 +24,6 @@ use crate::cluster::Object;
 use crate::cluster::api_client::env;
 use crate::cluster::change::write_desired_state::Written;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::lists;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::intent::labels;
@@ -167,14 +165,7 @@ impl Cluster {
 
     async fn fence_kind<K: Object>(&self, fence: Fence<'_>) -> Result<(), Fault> {
         let api = self.api::<K>();
-        let selector = format!(
-            "{}={},{}={}",
-            labels::MANAGED_BY,
-            labels::MANAGER,
-            labels::INSTANCE,
-            fence.name
-        );
-        let objects = lists::list(&api, &ListParams::default().labels(&selector)).await?;
+        let objects = self.list_own::<K>(fence.name).await?;
         let is_marked = |object: &K| {
             object.annotations().get(labels::CHANGE).map(String::as_str) == Some(fence.id)
         };

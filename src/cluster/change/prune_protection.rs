@@ -19,9 +19,7 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
-use crate::cluster::change::delete::ensemble_selector;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::lists;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::manifest::identity_secret;
@@ -52,7 +50,7 @@ impl Cluster {
     }
 
     async fn protect_kind<K: Object>(&self, name: &EnsembleName) -> Result<(), Fault> {
-        for object in lists::list(&self.api::<K>(), &ensemble_selector(name)).await? {
+        for object in self.list_own::<K>(name).await? {
             self.protect_object(&object).await?;
         }
         Ok(())

@@ -9,9 +9,7 @@ use crate::cluster::Cluster;
 use crate::cluster::change::apply::options::AppliedObject;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::apply::options::ApplyResult;
-use crate::cluster::change::delete::ensemble_selector;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::lists;
 use crate::cluster::observe::preflight::belongs_to_other_ensemble;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels::user_metadata_record;
@@ -77,7 +75,7 @@ impl Cluster {
             );
             return Err(Fault::Answer(why));
         }
-        let services: Vec<Service> = lists::list(&self.api(), &ensemble_selector(name)).await?;
+        let services: Vec<Service> = self.list_own(name).await?;
         let address = |service: &Service| {
             let (prefix, id) = object_facts::peer_service(service)?;
             let host = object_facts::cluster_ip(service)?;

@@ -42,13 +42,14 @@ impl Cluster {
     pub(crate) async fn explain(&self, seen: &mut Observed) {
         let namespace = seen.namespace.clone();
         let has_disks = !seen.ensemble().is_none_or(Ensemble::is_ephemeral);
-        for member in seen.members.values_mut() {
-            // The pod keeps its volume between container restarts.
-            let runs = |pod: &Pod| pod.phase == "Running" && !pod.deleting;
-            if has_disks && member.claim.is_none() && member.pod.as_ref().is_some_and(runs) {
-                member.claim = self
-                    .deleted_claim(&namespace, seen.name.claim(member.id))
-                    .await;
+        let disks: Vec<String> = seen.members.keys().map(|id| seen.disk_name(*id)).collect();
+        for (member, disk) in seen.members.values_mut().zip(disks) {
+            if let Some(pod) = member
+                .pod
+                .as_ref()
+                .filter(|_| has_disks && member.claim.is_none())
+            {
+                member.claim = self.unlisted_claim(&namespace, disk, pod).await;
             }
             if let (None, Some(workload)) = (&member.pod, &mut member.workload) {
                 self.explain_workload(&namespace, workload).await;
@@ -93,13 +94,14 @@ impl Cluster {
         found.iter().filter(|it| stays(it)).any(|pod| !has(pod))
     }
 
-    /// Looks up by name a claim that was not found by its labels. Returns a placeholder if it does
-    /// not exist.
-    async fn deleted_claim(&self, namespace: &str, name: String) -> Option<Claim> {
+    /// Looks up by name a claim that was not found by its labels. Returns a placeholder if it was
+    /// deleted under the pod, which keeps its volume between container restarts.
+    async fn unlisted_claim(&self, namespace: &str, name: String, pod: &Pod) -> Option<Claim> {
         let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
         let named = ListParams::default().fields(&format!("metadata.name={name}"));
         let found = lists::list(&claims, &named).await.ok()?;
-        found.is_empty().then(|| Claim::deleted(name))
+        let deleted = (pod.phase == "Running" && !pod.deleting).then(|| Claim::deleted(name));
+        found.first().map(object_facts::claim).or(deleted)
     }
 
     /// Records the latest warning about a pending claim. Any later event shows that a missing

@@ -75,7 +75,7 @@ impl Cluster {
         let claims: Vec<PersistentVolumeClaim> = self.list_all().await?;
         let claims: Vec<&PersistentVolumeClaim> = claims
             .iter()
-            .filter(|claim| is_disk_of(claim, name))
+            .filter(|claim| server_of_disk(claim, name).is_some())
             .collect();
         let ensemble = match retained_intent(&claims).filter(|_| ours.is_none()) {
             Some(kept) => desired(&Intent::Known(Box::new(kept))),
@@ -124,12 +124,7 @@ impl Cluster {
             identity: secret.as_ref().map(known_identity),
             claims: claims
                 .iter()
-                .filter_map(|claim| {
-                    Some((
-                        object_facts::server_id(&claim.metadata)?,
-                        retained_disk(claim),
-                    ))
-                })
+                .filter_map(|claim| Some((server_of_disk(claim, name)?, retained_disk(claim))))
                 .collect(),
             rivals: conflicting_services(&all_services, others, &objects, &finder),
             strangers: finder.strangers,
@@ -218,12 +213,11 @@ pub(crate) fn belongs_to_other_ensemble(map: &ConfigMap, name: &EnsembleName) ->
     intent || of.is_some_and(|of| of != name.as_str())
 }
 
-fn is_disk_of(claim: &PersistentVolumeClaim, name: &EnsembleName) -> bool {
-    let id = claim
-        .name_any()
-        .strip_prefix(&format!("data-{name}-server-"))
-        .and_then(|rest| rest.strip_suffix("-0")?.parse::<ServerId>().ok());
-    id.is_some()
+pub(crate) fn server_of_disk(
+    claim: &PersistentVolumeClaim,
+    name: &EnsembleName,
+) -> Option<ServerId> {
+    name.server_of(&PersistentVolumeClaim::kind(&()), &claim.name_any())
 }
 
 /// Returns the unrelated Services that would select our pods. Selecting by instance label counts as

@@ -7,6 +7,7 @@ use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::diff::format_diff_value;
+use crate::ensemble::intent::labels;
 use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::error::Error;
 use crate::error::Kind;
@@ -50,11 +51,36 @@ pub(crate) fn create_refusal_error(
             "or start over with create --discard-data: all data is lost permanently".to_owned()
         });
     }
-    let may_be_ours = exists && matches!(refusal, Refusal::Strangers(_));
-    let update = context.in_namespace(&format!("kubectl zk update {name} --force-conflicts"));
-    let hint = may_be_ours.then(|| format!("or, if it only lost the ensemble's labels: {update}"));
+    let hint = lost_labels_hint(context, name, exists, &refusal);
     hint.into_iter()
         .fold(with_hints(context, error, name, refusal), Error::hint)
+}
+
+/// Says how the ensemble gets its own objects back. No update applies claims or Secrets, and only
+/// they outlive an ensemble.
+fn lost_labels_hint(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    exists: bool,
+    refusal: &Refusal,
+) -> Option<String> {
+    let Refusal::Strangers(objects) = refusal else {
+        return None;
+    };
+    let is_data =
+        |it: &String| it.starts_with("PersistentVolumeClaim ") || it.starts_with("Secret ");
+    let command = if objects.iter().all(is_data) {
+        let labels = labels::query(&labels::common(name)).replace(',', " ");
+        format!(
+            "kubectl label --overwrite {} {labels}",
+            kubectl_references(objects)
+        )
+    } else {
+        exists.then(|| format!("kubectl zk update {name} --force-conflicts"))?
+    };
+    Some(context.in_namespace(&format!(
+        "or, if it only lost the ensemble's labels: {command}"
+    )))
 }
 
 /// Returns the recovery hint that loses no data.
@@ -96,7 +122,9 @@ pub(crate) fn conflicting_objects_error(
         Kind::Refused,
         format!("cannot {verb} ensemble {name}: {refusal}"),
     );
-    with_hints(context, error, name, refusal)
+    let hint = lost_labels_hint(context, name, true, &refusal);
+    hint.into_iter()
+        .fold(with_hints(context, error, name, refusal), Error::hint)
 }
 
 fn with_hints(context: &Context<'_>, error: Error, name: &EnsembleName, refusal: Refusal) -> Error {

@@ -14,6 +14,7 @@ use crate::ensemble::observed::hard_quotas::HardQuotas;
 use crate::ensemble::observed::incident::Incident;
 use crate::ensemble::observed::inheritance::Inheritance;
 use crate::ensemble::observed::launch::Launches;
+use crate::ensemble::observed::live_objects::LiveObjects;
 use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::security_state::SecurityState;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
@@ -32,6 +33,8 @@ pub struct ObservedExtension {
     pub(crate) template_users: BTreeMap<ServerId, Revisions>,
     /// What the pods and pod templates of a managed ensemble pass to their servers.
     pub(crate) launches: Launches,
+    /// What the steps of a change rely on in the objects of a managed ensemble.
+    pub(crate) objects: LiveObjects,
     /// Why pods have not loaded a TLS Secret, by its name, for each server whose log was read.
     pub(crate) rejected_secrets: BTreeMap<ServerId, BTreeMap<String, String>>,
     /// The names of the pods whose server requests no CPU.

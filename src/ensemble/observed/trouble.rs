@@ -17,6 +17,7 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
+use crate::ensemble::observed::live_objects::reset_ordinals_command;
 use crate::ensemble::observed::trouble::error_cause_extraction::DataLoadError;
 
 /// Seconds for which a pod may normally lack a node or a container. The scheduler also reports
@@ -94,7 +95,15 @@ impl Member {
     }
 
     fn diagnose_missing_pod(&self, seen: &Observed) -> Trouble {
+        let spec = seen.live_objects().and_then(|it| it.sets.get(&self.id));
         match &self.workload {
+            Some(workload) if spec.is_some_and(|it| it.first_ordinal != 0) => Trouble::lasting(
+                format!(
+                    "StatefulSet {} does not create its pod, because spec.ordinals.start is not 0",
+                    workload.name
+                ),
+                reset_ordinals_command(&workload.name),
+            ),
             Some(workload) if workload.unlabelled => self.diagnose_missing_labels(workload, seen),
             Some(workload) if workload.replicas == 0 => Trouble::lasting(
                 format!("StatefulSet {} was scaled to 0", workload.name),

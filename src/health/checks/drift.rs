@@ -1,5 +1,5 @@
 //! Rules for external edits to an ensemble's objects, which may only take effect at the next
-//! restart, and for unrelated pods that have its labels.
+//! restart, and for unrelated objects that have its labels.
 
 pub(crate) mod config;
 pub(super) mod image;
@@ -13,6 +13,8 @@ use jiff::Timestamp;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::assumptions::Action;
+use crate::ensemble::assumptions::violations;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::EditScope;
 use crate::ensemble::observed::ExternalEdit;
@@ -62,7 +64,31 @@ fn foreign_field(seen: &Observed) -> Vec<Case> {
     });
     cases
         .map(|case| case.with_fix(reconcile_command(seen)))
+        .chain(harmful_edits(seen))
         .collect()
+}
+
+/// Says what an edit will do when the servers are next restarted or stopped. A missing StatefulSet
+/// or pod has a finding of its own.
+fn harmful_edits(seen: &Observed) -> Vec<Case> {
+    let Some(objects) = seen.live_objects() else {
+        return Vec::new();
+    };
+    let members = seen
+        .members
+        .values()
+        .filter(|it| it.workload.is_some() && it.pod.is_some());
+    let actions = members
+        .flat_map(|member| [Action::Mark, Action::Restart, Action::Stop].map(|it| (member.id, it)));
+    let cases = violations(seen, objects, &actions.collect())
+        .into_iter()
+        .map(|it| {
+            let cures: Vec<String> = it.cures.iter().map(|it| in_namespace(seen, it)).collect();
+            Case::new(it.what)
+                .about(it.servers)
+                .with_fix(cures.join(" && "))
+        });
+    cases.collect()
 }
 
 /// Escalates an edit of a peer or election Service to critical if all servers are looking for a
@@ -122,7 +148,18 @@ fn unrelated_pods(seen: &Observed) -> Vec<Case> {
         };
         Case::new(what).with_fix(in_namespace(seen, &fix))
     };
-    ours.map(case).collect()
+    ours.map(case).chain(lookalikes(seen)).collect()
+}
+
+/// Lists the other objects with the ensemble's labels, which do no harm by themselves.
+fn lookalikes(seen: &Observed) -> Option<Case> {
+    let objects = Some(&seen.live_objects()?.lookalikes).filter(|it| !it.is_empty())?;
+    let what = format!(
+        "copies or leftovers have the ensemble's labels, and no command changes or deletes them: {}",
+        objects.join(", ")
+    );
+    let fix = in_namespace(seen, &format!("kubectl get {}", objects.join(" ")));
+    Some(Case::new(what).with_fix(fix).with_severity(Severity::Info))
 }
 
 pub(super) const RELABELLED: Rule = Rule {

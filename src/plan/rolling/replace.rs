@@ -33,7 +33,8 @@ pub struct Goal {
     pub id: ServerId,
     /// Whether deleting the disk was confirmed beforehand. If not, the disk is left alone.
     pub may_empty: bool,
-    /// Whether the disk was created after the change was announced. If so, it is left alone.
+    /// Whether the disk was created after the change was announced. If so, it is left alone while
+    /// its server can start.
     pub made_since: bool,
 }
 
@@ -131,16 +132,19 @@ fn seal(seen: &Observed) -> Option<Next> {
     (seen.sealed != Fact::Known(true)).then_some(Next::Do(Step::Seal))
 }
 
-/// Deletes the disk. An unmarked disk is already new and syncing, so it is deleted only if its
-/// server is stuck.
+/// Deletes the disk. One that is unmarked or newer than the announcement is already syncing, so it
+/// is deleted only if its server is stuck.
 fn delete_disk(goal: Goal, seen: &Observed, run: &Run) -> Option<Next> {
     let (id, may_empty) = (goal.id, goal.may_empty);
     let member = seen.members.get(&id)?;
     let claim = member.claim.as_ref();
-    if goal.made_since && claim.is_some_and(|claim| claim.marked && claim.lasts()) {
-        return None;
-    }
-    let is_new = claim.is_some_and(|claim| !claim.marked && !claim.deleting);
+    let is_new = claim.is_some_and(|it| {
+        if it.marked {
+            goal.made_since && it.lasts()
+        } else {
+            !it.deleting
+        }
+    });
     if run.emptied.is_some() || is_new && !member.is_stuck(seen) || !may_empty {
         return None;
     }

@@ -106,28 +106,87 @@ impl Controllers {
         if store.controllers.leaves_pods_of == Some(set.as_str()) {
             return;
         }
-        let there = |store: &Store, resource: &str, name: &str| {
-            let key = (resource.to_owned(), namespace.clone(), name.to_owned());
-            store.objects.contains_key(&key)
-        };
-        let has_disk = object["spec"]["volumeClaimTemplates"].is_array();
-        if has_disk && !there(store, "persistentvolumeclaims", &format!("data-{set}-0")) {
-            store.controllers.made.push(format!("data-{set}-0"));
-            let claim = store.admit("persistentvolumeclaims", claim(set, &object));
-            store.put("persistentvolumeclaims", namespace, claim.unwrap());
-        }
-        if there(store, "pods", &format!("{set}-0")) {
-            return;
-        }
-        let object = store.objects[key].clone();
-        match store.controllers.fate(set, &object) {
-            PodOutcome::Denied(why) => store.put("events", namespace, event(set, why)),
-            fate => {
-                store.controllers.made.push(format!("{set}-0"));
-                store.put("pods", namespace, pod(set, &object, &fate));
+        let spec = &object["spec"];
+        let first = spec["ordinals"]["start"].as_u64().unwrap_or(0);
+        let is_managed = set.contains("-server-");
+        let replicas = spec["replicas"]
+            .as_u64()
+            .filter(|_| is_managed)
+            .unwrap_or(1);
+        for ordinal in 0..3 {
+            let pod = (
+                "pods".to_owned(),
+                namespace.clone(),
+                format!("{set}-{ordinal}"),
+            );
+            if (first..first + replicas).contains(&ordinal) {
+                sync_claim(store, &object, &pod);
+                sync_pod(store, key, &pod);
+            } else if is_managed {
+                store.objects.remove(&pod);
             }
         }
     }
+}
+
+/// Creates the claim of a pod, and makes the StatefulSet its owner if the retention policy says so.
+fn sync_claim(store: &mut Store, set: &Value, (_, namespace, pod): &Key) {
+    if !set["spec"]["volumeClaimTemplates"].is_array() {
+        return;
+    }
+    let key = (
+        "persistentvolumeclaims".to_owned(),
+        namespace.clone(),
+        format!("data-{pod}"),
+    );
+    if !store.objects.contains_key(&key) {
+        store.controllers.made.push(key.2.clone());
+        let claim = store.admit(&key.0, claim(&key.2, set));
+        store.put(&key.0, namespace, claim.unwrap());
+    }
+    let owners = json!([{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": set["metadata"]["name"], "uid": set["metadata"]["uid"]}]);
+    let metadata = &mut store.objects.get_mut(&key).unwrap()["metadata"];
+    if set["spec"]["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] == "Delete" {
+        metadata["ownerReferences"] = owners;
+    } else if metadata["ownerReferences"] == owners {
+        metadata["ownerReferences"] = json!([]);
+    }
+}
+
+/// Creates a missing pod, or replaces an outdated one if the strategy is `RollingUpdate`.
+fn sync_pod(store: &mut Store, set_key: &Key, key: &Key) {
+    let ((_, namespace, set), mut object) = (set_key, store.objects[set_key].clone());
+    let strategy = &object["spec"]["updateStrategy"];
+    let is_held = Some(0) < strategy["rollingUpdate"]["partition"].as_u64();
+    if let Some(pod) = store.objects.get(key) {
+        let is_outdated = pod["metadata"]["labels"]["controller-revision-hash"]
+            != object["status"]["updateRevision"];
+        if strategy["type"] == "RollingUpdate"
+            && is_outdated
+            && !is_held
+            && set.contains("-server-")
+        {
+            store.remove_pod(key);
+        }
+        return;
+    }
+    if is_held {
+        object["spec"]["template"] = store.controllers.revisions[set][0].clone();
+        object["status"]["updateRevision"] = format!("{set}-r1").into();
+    }
+    let fate = if key.2.ends_with("-0") {
+        store.controllers.fate(set, &object)
+    } else {
+        PodOutcome::Ended(
+            78,
+            "two servers of one id: scale this StatefulSet back to 1",
+        )
+    };
+    if let PodOutcome::Denied(why) = fate {
+        return store.put("events", namespace, event(set, why));
+    }
+    store.controllers.made.push(key.2.clone());
+    store.put("pods", namespace, pod(&key.2, &object, &fate));
 }
 
 /// Recreates a deleted pod.
@@ -159,15 +218,23 @@ fn start_server(store: &mut Store, key: &Key) {
 
 fn gone(store: &mut Store, namespace: &str, set: &str) {
     let key = ("pods".to_owned(), namespace.to_owned(), format!("{set}-0"));
+    let is_released =
+        |pod: &Value| set.contains("-server-") && pod["metadata"]["labels"]["server"].is_null();
+    if store.objects.get(&key).is_some_and(is_released) {
+        return;
+    }
     if store.controllers.pods_stay {
         let pod = store.objects.get_mut(&key).unwrap();
         pod["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z".into();
     } else {
         store.remove_pod(&key);
+        if set.contains("-server-") {
+            store.objects.remove(&(key.0, key.1, format!("{set}-1")));
+        }
     }
 }
 
-fn claim(set: &str, object: &Value) -> Value {
+fn claim(name: &str, object: &Value) -> Value {
     let template = &object["spec"]["volumeClaimTemplates"][0];
     let mut labels = template["metadata"]["labels"].clone();
     for (key, value) in object["spec"]["selector"]["matchLabels"]
@@ -178,7 +245,7 @@ fn claim(set: &str, object: &Value) -> Value {
     }
     json!({
         "apiVersion": "v1", "kind": "PersistentVolumeClaim",
-        "metadata": {"name": format!("data-{set}-0"), "labels": labels},
+        "metadata": {"name": name, "labels": labels},
         "spec": template["spec"],
         "status": {"phase": "Bound", "capacity": template["spec"]["resources"]["requests"]},
     })
@@ -192,7 +259,7 @@ fn event(set: &str, why: &str) -> Value {
     })
 }
 
-fn pod(set: &str, object: &Value, fate: &PodOutcome) -> Value {
+fn pod(name: &str, object: &Value, fate: &PodOutcome) -> Value {
     let template = &object["spec"]["template"];
     let mut labels = template["metadata"]["labels"].clone();
     labels["controller-revision-hash"] = object["status"]["updateRevision"].clone();
@@ -200,11 +267,18 @@ fn pod(set: &str, object: &Value, fate: &PodOutcome) -> Value {
     if !matches!(fate, PodOutcome::Unschedulable(_)) {
         spec["nodeName"] = format!("node-{}", labels["server"].as_str().unwrap_or("1")).into();
     }
-    let name = &spec["containers"][0]["name"];
-    let status = status(name, fate);
+    if let Some(volumes) = spec.get_mut("volumes").and_then(Value::as_array_mut)
+        && object["spec"]["volumeClaimTemplates"].is_array()
+    {
+        volumes.insert(
+            0,
+            json!({"name": "data", "persistentVolumeClaim": {"claimName": format!("data-{name}")}}),
+        );
+    }
+    let status = status(&spec["containers"][0]["name"], fate);
     json!({
         "apiVersion": "v1", "kind": "Pod", "spec": spec,
-        "metadata": {"name": format!("{set}-0"), "labels": labels, "annotations": template["metadata"]["annotations"]},
+        "metadata": {"name": name, "labels": labels, "annotations": template["metadata"]["annotations"]},
         "status": status,
     })
 }

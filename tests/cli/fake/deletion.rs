@@ -29,7 +29,15 @@ impl Store {
                 "pods" => self.end(key, forced),
                 "persistentvolumeclaims" if self.is_used(key) => self.mark(key),
                 "statefulsets" if asked.body["propagationPolicy"] == "Orphan" => {
-                    drop(self.objects.remove(key));
+                    self.objects.remove(key);
+                    for dependent in self.objects.values_mut() {
+                        let metadata = &mut dependent["metadata"];
+                        if metadata.pointer("/ownerReferences/0/uid")
+                            == Some(&gone["metadata"]["uid"])
+                        {
+                            metadata["ownerReferences"] = json!([]);
+                        }
+                    }
                 }
                 _ => {
                     self.objects.remove(key);
@@ -48,6 +56,17 @@ impl Store {
         };
         if let Some(field) = differs(&asked.body["deleteOptions"]["preconditions"], pod) {
             return conflict(field);
+        }
+        if 1 < self
+            .of("poddisruptionbudgets")
+            .filter(|it| covers(it, pod))
+            .count()
+        {
+            return status(
+                500,
+                "",
+                "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.",
+            );
         }
         if let Some(told) = self.forbidding(pod) {
             return held_back(&told);
@@ -123,7 +142,7 @@ impl Store {
         })
     }
 
-    fn of(&self, resource: &str) -> impl Iterator<Item = &Value> {
+    pub(crate) fn of(&self, resource: &str) -> impl Iterator<Item = &Value> {
         let found = self
             .objects
             .iter()
@@ -134,7 +153,8 @@ impl Store {
 
 /// The claim that a pod names, or else the one that its StatefulSet gives it.
 fn claim_of((_, namespace, name): &Key, pod: &Value) -> Key {
-    let named = pod["spec"]["volumes"][0]["persistentVolumeClaim"]["claimName"].as_str();
+    let mut volumes = pod["spec"]["volumes"].as_array().into_iter().flatten();
+    let named = volumes.find_map(|it| it["persistentVolumeClaim"]["claimName"].as_str());
     let claim = named.map_or_else(|| format!("data-{name}"), str::to_owned);
     (
         "persistentvolumeclaims".to_owned(),

@@ -34,3 +34,22 @@ pub(super) fn merge(object: &mut Value, patch: &Value) {
         fields.retain(|_, value| !value.is_null());
     }
 }
+
+/// The operations `add`, `replace` and `remove` of a JSON patch (RFC 6902).
+pub(super) fn json_patch(object: &mut Value, operations: &[Value]) {
+    for operation in operations {
+        let (parent, key) = operation["path"]
+            .as_str()
+            .unwrap()
+            .rsplit_once('/')
+            .unwrap();
+        let value = operation.get("value").cloned();
+        match (object.pointer_mut(parent).unwrap(), value) {
+            (Value::Array(items), Some(value)) if key == "-" => items.push(value),
+            (Value::Array(items), Some(value)) => items[key.parse::<usize>().unwrap()] = value,
+            (Value::Array(items), None) => drop(items.remove(key.parse().unwrap())),
+            (fields, Some(value)) => fields[key] = value,
+            (fields, None) => drop(fields.as_object_mut().unwrap().remove(key)),
+        }
+    }
+}

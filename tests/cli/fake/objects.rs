@@ -12,13 +12,16 @@ use crate::fake::admission::Admission;
 use crate::fake::api_request::ApiRequest;
 use crate::fake::controllers::Controllers;
 use crate::fake::faults::status;
+use crate::fake::field_ownership::keep_foreign_fields;
 use crate::fake::helper_pod::seen;
+use crate::fake::merge_patch::json_patch;
 use crate::fake::merge_patch::merge;
 use crate::fake::merge_patch::take_away;
 use crate::fake::preconditions::precondition_error;
 use crate::fake::preconditions::self_subject_review;
 use crate::fake::preconditions::uid;
 use crate::fake::preconditions::without_preconditions;
+use crate::outside_edits::pair::is_running_server;
 
 /// Resource, namespace, name.
 pub(crate) type Key = (String, String, String);
@@ -46,7 +49,9 @@ pub(crate) struct Store {
     /// The API groups that discovery lists.
     pub(crate) groups: Vec<&'static str>,
     /// The last applied body of each object. Fields that the next apply omits are removed.
-    applied: BTreeMap<Key, Value>,
+    pub(super) applied: BTreeMap<Key, Value>,
+    /// The smallest number of running servers that a request has met, while a test counts them.
+    pub(crate) fewest_running: Option<usize>,
     /// How often each object has been created.
     made: BTreeMap<Key, u64>,
     last: u64,
@@ -55,6 +60,8 @@ pub(crate) struct Store {
 impl Store {
     /// Carries out a request.
     pub(crate) fn answer(&mut self, asked: &ApiRequest) -> (u16, Value) {
+        let running = self.of("pods").filter(|it| is_running_server(it));
+        self.fewest_running = self.fewest_running.map(|it| it.min(running.count()));
         match asked.verb {
             "list" => self.list(asked),
             "get" if key(asked).2.ends_with("/log") => (200, self.log(&key(asked).2).into()),
@@ -163,6 +170,9 @@ impl Store {
         let mut after = before.clone();
         take_away(&mut after, &last.unwrap_or_default(), &asked.body);
         merge(&mut after, &asked.body);
+        if let Some(conflict) = keep_foreign_fields(asked, &before, &mut after) {
+            return conflict;
+        }
         if after == before {
             return (200, before);
         }
@@ -187,7 +197,10 @@ impl Store {
             return not_resized(asked, &key.2);
         }
         let mut after = before;
-        merge(&mut after, &asked.body);
+        match &asked.body {
+            Value::Array(operations) => json_patch(&mut after, operations),
+            patch => merge(&mut after, patch),
+        }
         (200, self.keep(asked, &key, &after))
     }
 
@@ -248,8 +261,8 @@ impl Store {
 /// Server N's peer Service gets 10.96.0.N, to match the fake member lists.
 fn address(name: &str, number: u64) -> String {
     match name.split_once("-peer-") {
-        Some((_, id)) => format!("10.96.0.{id}"),
-        None => format!("10.96.1.{number}"),
+        Some((_, id)) if !id.contains('-') => format!("10.96.0.{id}"),
+        _ => format!("10.96.1.{number}"),
     }
 }
 

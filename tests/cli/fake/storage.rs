@@ -46,7 +46,8 @@ impl Store {
         }
     }
 
-    /// Removes the objects whose owner was a ConfigMap that no longer exists.
+    /// Removes the objects whose owner was a ConfigMap, and the claims whose owner was any object,
+    /// that no longer exists.
     pub(crate) fn collect_garbage(&mut self) {
         while let Some(key) = self
             .objects
@@ -57,10 +58,17 @@ impl Store {
         }
     }
 
-    fn is_orphan(&self, (_, namespace, _): &Key, object: &Value) -> bool {
+    fn is_orphan(&self, (resource, namespace, _): &Key, object: &Value) -> bool {
         let owner = &object["metadata"]["ownerReferences"][0];
-        owner["kind"] == "ConfigMap" && {
-            let key = ["configmaps", namespace, owner["name"].as_str().unwrap()].map(str::to_owned);
+        let is_owned_claim = resource == "persistentvolumeclaims" && owner.is_object();
+        (owner["kind"] == "ConfigMap" || is_owned_claim) && {
+            let resource = owner["kind"].as_str().unwrap().to_lowercase() + "s";
+            let key = [
+                resource.as_str(),
+                namespace,
+                owner["name"].as_str().unwrap(),
+            ]
+            .map(str::to_owned);
             let found = self.objects.get(&key.into());
             found.is_none_or(|it| it["metadata"]["uid"] != owner["uid"])
         }

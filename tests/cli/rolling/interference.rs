@@ -103,9 +103,9 @@ async fn others_have_taken_the_names() {
         .api
         .fault(Trigger::Once(delete), ApiFault::Meanwhile(another));
     let outcome = world.zk("replace zk --id 2 --yes --timeout 20s").await;
-    insta::assert_snapshot!(outcome.stderr, @"
+    insta::assert_snapshot!(outcome.stderr, @r"
     server 2 (node node-2): connection refused; in sync, with all data: 1 and 3
-      delete the disk and the pod of server 2
+      delete the disk and the pod of server 2 (deletes persistentvolumeclaim/data-zk-server-2-0, pod/zk-server-2-0)
     delete the disk and the pod of server 2
       looking again: Error from server (Conflict): Precondition failed: UID in precondition
     waiting: server 2 is not in sync with the leader yet: connection refused

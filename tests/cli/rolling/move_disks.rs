@@ -78,15 +78,15 @@ fn commands(said: &str) -> Vec<String> {
 async fn every_server_moves_once_and_the_leader_last() {
     let world = created(3, 1).await;
     world.api.reset();
-    insta::assert_snapshot!(world.zk(&format!("{MOVE} --dry-run=server")).await, @"
+    insta::assert_snapshot!(world.zk(&format!("{MOVE} --dry-run=server")).await, @r"
     exit 0
     --- stdout
     save the settings: storage.claim.class: <none> -> fast
     apply 4 statefulsets
-    delete the disk and the pod of server 2
-    delete the disk and the pod of server 3
-    delete the disk and the pod of server 4
-    delete the disk and the pod of server 1
+    delete the disk and the pod of server 2 (deletes persistentvolumeclaim/data-zk-server-2-0, pod/zk-server-2-0)
+    delete the disk and the pod of server 3 (deletes persistentvolumeclaim/data-zk-server-3-0, pod/zk-server-3-0)
+    delete the disk and the pod of server 4 (deletes persistentvolumeclaim/data-zk-server-4-0, pod/zk-server-4-0)
+    delete the disk and the pod of server 1 (deletes persistentvolumeclaim/data-zk-server-1-0, pod/zk-server-1-0)
     --- stderr
     before these steps, a temporary claim and pod try a new disk
     ensemble/zk updated (server dry run)

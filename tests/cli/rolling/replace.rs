@@ -51,7 +51,7 @@ async fn asks_and_does_it() {
     --- stderr
     server 2 (node node-2): its data is damaged: The current epoch, 1, is older than the last zxid, 17179869184; in sync,
       with all data: 1 and 3
-      delete the disk and the pod of server 2
+      delete the disk and the pod of server 2 (deletes persistentvolumeclaim/data-zk-server-2-0, pod/zk-server-2-0)
     Replace server 2 of ensemble zk in namespace default, context test? ALL DATA ON ITS DISK data-zk-server-2-0 WILL BE
       DELETED. (y/N): delete the disk and the pod of server 2
     ensemble/zk server 2 replaced
@@ -79,12 +79,12 @@ async fn a_declined_prompt_changes_nothing() {
         let end = "(y/N): error: nothing was changed\n";
         assert!(outcome.failed().stderr.ends_with(end), "{outcome}");
     }
-    insta::assert_snapshot!(world.zk("replace zk --id 2").await.failed(), @"
+    insta::assert_snapshot!(world.zk("replace zk --id 2").await.failed(), @r"
     exit 1
     --- stdout
     --- stderr
     server 2 (node node-2): connection refused; in sync, with all data: 1 and 3
-      delete the disk and the pod of server 2
+      delete the disk and the pod of server 2 (deletes persistentvolumeclaim/data-zk-server-2-0, pod/zk-server-2-0)
     error: cannot ask for confirmation without a terminal; pass --yes to go ahead
     ");
     assert_eq!(world.api.changes(), "");
@@ -94,15 +94,15 @@ async fn a_declined_prompt_changes_nothing() {
 #[tokio::test(start_paused = true)]
 async fn a_healthy_server_can_be_replaced() {
     let world = ensemble(3, 0).await;
-    insta::assert_snapshot!(world.zk("replace zk --id 1").await.failed().stderr, @"
+    insta::assert_snapshot!(world.zk("replace zk --id 1").await.failed().stderr, @r"
     server 1 (node node-1): it is serving as leader, with no known problem; in sync, with all data: 2 and 3
-      delete the disk and the pod of server 1
+      delete the disk and the pod of server 1 (deletes persistentvolumeclaim/data-zk-server-1-0, pod/zk-server-1-0)
     error: cannot ask for confirmation without a terminal; pass --yes to go ahead
     ");
     let before = pods(&world);
-    insta::assert_snapshot!(world.zk("replace zk --id 1 --yes").await.succeeded().stderr, @"
+    insta::assert_snapshot!(world.zk("replace zk --id 1 --yes").await.succeeded().stderr, @r"
     server 1 (node node-1): it is serving as leader, with no known problem; in sync, with all data: 2 and 3
-      delete the disk and the pod of server 1
+      delete the disk and the pod of server 1 (deletes persistentvolumeclaim/data-zk-server-1-0, pod/zk-server-1-0)
     delete the disk and the pod of server 1
     ensemble/zk server 1 replaced
     ");
@@ -112,10 +112,10 @@ async fn a_healthy_server_can_be_replaced() {
 #[tokio::test(start_paused = true)]
 async fn dry_run() {
     let world = broken().await;
-    insta::assert_snapshot!(world.zk("replace zk --id 2 --dry-run").await, @"
+    insta::assert_snapshot!(world.zk("replace zk --id 2 --dry-run").await, @r"
     exit 0
     --- stdout
-    delete the disk and the pod of server 2
+    delete the disk and the pod of server 2 (deletes persistentvolumeclaim/data-zk-server-2-0, pod/zk-server-2-0)
     --- stderr
     ensemble/zk server 2 replaced (dry run)
     ");
@@ -134,7 +134,11 @@ async fn dry_run() {
                 "action": "empty",
                 "server": 3,
                 "force": false,
-                "what": "delete the disk and the pod of server 3"
+                "what": "delete the disk and the pod of server 3",
+                "deletes": [
+                    "persistentvolumeclaim/data-zk-server-3-0",
+                    "pod/zk-server-3-0"
+                ]
             }
         ]
     }
@@ -147,9 +151,9 @@ async fn a_node_that_is_gone() {
     let world = ensemble(3, 0).await;
     world.servers.set_behaviour(3, Behaviour::Hangs);
     world.api.store(|store| store.lose_node("node-3"));
-    insta::assert_snapshot!(world.zk("replace zk --id 3 --yes").await.succeeded().stderr, @"
+    insta::assert_snapshot!(world.zk("replace zk --id 3 --yes").await.succeeded().stderr, @r"
     server 3 (node node-3): no answer within 3s; node node-3 is not ready: Kubelet stopped posting node status; in sync, with all data: 1 and 2
-      delete the disk and the pod of server 3, without waiting for its node
+      delete the disk and the pod of server 3, without waiting for its node (deletes persistentvolumeclaim/data-zk-server-3-0, pod/zk-server-3-0)
     delete the disk and the pod of server 3, without waiting for its node
     ensemble/zk server 3 replaced
     ");
@@ -185,9 +189,9 @@ async fn a_pod_that_does_not_end() {
             seeing: 0,
         };
     });
-    insta::assert_snapshot!(world.zk("replace zk --id 2 --yes -v 1").await.succeeded().stderr, @"
+    insta::assert_snapshot!(world.zk("replace zk --id 2 --yes -v 1").await.succeeded().stderr, @r"
     server 2 (node node-2): connection refused; in sync, with all data: 1 and 3
-      delete the disk and the pod of server 2
+      delete the disk and the pod of server 2 (deletes persistentvolumeclaim/data-zk-server-2-0, pod/zk-server-2-0)
     delete the disk and the pod of server 2
     server 1: leader
     server 2: stopping
@@ -208,12 +212,12 @@ async fn a_second_run_resumes() {
         .api
         .store(|store| store.controllers.pace.starting = usize::MAX);
     let late = world.zk("replace zk --id 2 --yes --timeout 20s").await;
-    insta::assert_snapshot!(late, @"
+    insta::assert_snapshot!(late, @r"
     exit 124
     --- stdout
     --- stderr
     server 2 (node node-2): connection refused; in sync, with all data: 1 and 3
-      delete the disk and the pod of server 2
+      delete the disk and the pod of server 2 (deletes persistentvolumeclaim/data-zk-server-2-0, pod/zk-server-2-0)
     delete the disk and the pod of server 2
     waiting: server 2 is not in sync with the leader yet: node node-2 has not created its container yet
     error: could not replace server 2 of ensemble zk in time: server 2 is not in sync with the leader yet: node node-2 has not created its container yet (timed out after 20s)
@@ -246,12 +250,12 @@ async fn it_does_not_come_back() {
     world
         .api
         .store(|store| store.controllers.set_outcome("zk-server-2", fate));
-    insta::assert_snapshot!(world.zk("replace zk --id 2 --yes").await.failed(), @"
+    insta::assert_snapshot!(world.zk("replace zk --id 2 --yes").await.failed(), @r"
     exit 1
     --- stdout
     --- stderr
     server 2 (node node-2): connection refused; in sync, with all data: 1 and 3
-      delete the disk and the pod of server 2
+      delete the disk and the pod of server 2 (deletes persistentvolumeclaim/data-zk-server-2-0, pod/zk-server-2-0)
     delete the disk and the pod of server 2
     server 2: preparing: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
     waiting: server 2: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
@@ -271,9 +275,9 @@ async fn without_disks() {
         .set_members(crate::fake::members::Members::new(3, 0, 1));
     world.zk("create zk --ephemeral -q").await.succeeded();
     world.api.reset();
-    insta::assert_snapshot!(world.zk("replace zk --id 2 --yes").await.succeeded().stderr, @"
+    insta::assert_snapshot!(world.zk("replace zk --id 2 --yes").await.succeeded().stderr, @r"
     server 2 (node node-2): it is serving as follower, with no known problem; in sync, with all data: 1 and 3
-      delete the disk and the pod of server 2
+      delete the disk and the pod of server 2 (deletes pod/zk-server-2-0)
     delete the disk and the pod of server 2
     ensemble/zk server 2 replaced
     ");

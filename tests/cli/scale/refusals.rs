@@ -73,6 +73,7 @@ async fn a_missing_ensemble_or_a_conflicting_object() {
     insta::assert_snapshot!(refused(&world, "--replicas 5").await, @"
     error: cannot scale ensemble zk: Service zk-peer-4 already exists, but is not part of this ensemble
     hint: choose another name, or see what it belongs to before you delete it: kubectl get service/zk-peer-4 --show-labels -n default
+    hint: or, if it only lost the ensemble's labels: kubectl zk update zk --force-conflicts -n default
     ");
 }
 
@@ -85,7 +86,7 @@ async fn another_number_than_was_thought() {
 #[tokio::test(start_paused = true)]
 async fn scaling_down_needs_confirmation() {
     let world = ensemble(3, 0).await;
-    insta::assert_snapshot!(world.zk("scale zk --replicas 1").await, @"
+    insta::assert_snapshot!(world.zk("scale zk --replicas 1").await, @r"
     exit 1
     --- stdout
     --- stderr
@@ -93,8 +94,8 @@ async fn scaling_down_needs_confirmation() {
       set the goal: 1 voter
       reconfigure: servers 2 and 3 leave
       commit a write under the new member list
-      stop servers 2 and 3
-      remove the Services of 2 and 3
+      stop servers 2 and 3 (deletes statefulset.apps/zk-server-2, statefulset.apps/zk-server-3)
+      remove the Services of 2 and 3 (deletes service/zk-peer-2, service/zk-election-2, service/zk-peer-3, service/zk-election-3)
       set the disruption budget: 0 of 1 servers must be there
     error: cannot ask for confirmation without a terminal; pass --yes to go ahead
     ");
@@ -106,8 +107,10 @@ async fn scaling_down_needs_confirmation() {
       set the goal: 1 voter
       reconfigure: servers 2 and 3 leave
       commit a write under the new member list
-      stop servers 2 and 3
-      remove the Services of 2 and 3 and the disks of 2 and 3
+      stop servers 2 and 3 (deletes statefulset.apps/zk-server-2, statefulset.apps/zk-server-3)
+      remove the Services of 2 and 3 and the disks of 2 and 3 (deletes service/zk-peer-2, service/zk-election-2,
+      service/zk-peer-3, service/zk-election-3, persistentvolumeclaim/data-zk-server-2-0,
+      persistentvolumeclaim/data-zk-server-3-0)
       set the disruption budget: 0 of 1 servers must be there
     Scale down ensemble zk in namespace default, context test, as listed above? THE DISKS of removed servers WILL BE
       DELETED. (y/N): error: nothing was changed

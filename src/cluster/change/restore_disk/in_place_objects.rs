@@ -17,18 +17,16 @@ use serde_json::json;
 use crate::cluster::Cluster;
 use crate::cluster::change::delete::Kind;
 use crate::cluster::change::delete::OwnedObject;
-use crate::cluster::change::delete::ensemble_selector;
 use crate::cluster::change::delete::owned_object;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::lists;
 use crate::cluster::observe::preflight::known_identity;
+use crate::cluster::observe::preflight::server_of_disk;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::manifest::identity_secret;
 use crate::manifest::restore_pods_and_claims::empty_claim;
-use crate::observation::object_facts;
 use crate::plan::restore::Disk;
 use crate::plan::restore::RestoreState;
 
@@ -77,14 +75,10 @@ impl Cluster {
             .owned_of_kind::<StatefulSet>(name, Kind::StatefulSet)
             .await?;
         let pods = self.remaining_pods(name).await?;
-        let claims: Vec<PersistentVolumeClaim> =
-            lists::list(&self.api(), &ensemble_selector(name)).await?;
+        let claims: Vec<PersistentVolumeClaim> = self.list_own(name).await?;
         let claims = claims
             .into_iter()
-            .filter_map(|it| Some((object_facts::server_id(&it.metadata)?, it)));
-        // Check the name too, because a copy of a claim has the same labels.
-        let claims = claims
-            .filter(|(id, it)| it.name_any() == name.claim(*id))
+            .filter_map(|it| Some((server_of_disk(&it, name)?, it)))
             .collect();
         Ok(RestoreObjects {
             sets,

@@ -1,0 +1,338 @@
+//! What each action on a server assumes about the live objects, which people and controllers may
+//! have edited. Changing verbs check their own actions, and `status` checks those that may come.
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::intent::voter_count::quorum;
+use crate::ensemble::observed::live_objects::DataMount;
+use crate::ensemble::observed::live_objects::LiveObjects;
+use crate::ensemble::observed::live_objects::SetSpec;
+use crate::ensemble::observed::live_objects::patch_command;
+use crate::ensemble::observed::live_objects::reset_ordinals_command;
+
+/// What a step does to one server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Action {
+    /// Changes the pod template, and expects the pod to stay.
+    Mark,
+    /// Deletes the pod, and expects the next one to serve.
+    Restart,
+    /// Asks the disruption budget first.
+    Evict,
+    /// Expects the next pod to copy the data to a new disk.
+    Refill,
+    /// Deletes the StatefulSet, and waits until the pod is gone.
+    Stop,
+    /// Deletes the ensemble's other objects too.
+    Dismantle,
+    /// Takes the server's own claim for its data, without its pod.
+    ReuseDisk,
+    /// Gives the data up, with the user's consent.
+    DiscardDisk,
+    /// Waits until the deleted claim is gone.
+    AwaitDiskDeletion,
+}
+
+pub(crate) type Actions = BTreeSet<(ServerId, Action)>;
+
+/// A description, in which `SERVERS` stands for the affected servers, and the command that cures it.
+type Broken = Option<(String, String)>;
+
+/// The actions that make an assumption, and its test.
+type Assumption = (&'static [Action], fn(&Server<'_>) -> Broken);
+
+const ASSUMPTIONS: &[Assumption] = &[
+    (&[Action::Mark], strategy_is_on_delete),
+    (&[Action::Restart], has_a_replica),
+    (&[Action::Restart], ordinals_start_at_zero),
+    (&[Action::Restart], next_pod_keeps_the_data),
+    (&[Action::Restart], services_select_the_next_pod),
+    (&[Action::Evict], has_one_budget),
+    (&[Action::Refill], peers_are_reachable),
+    (&[Action::Refill, Action::ReuseDisk], mounts_its_own_claim),
+    (&[Action::AwaitDiskDeletion], no_other_pod_uses_the_claim),
+    (&[Action::Stop, Action::Refill], pod_has_its_labels),
+    (&[Action::Stop], pod_has_its_stateful_set),
+    (&[Action::Stop], policy_retains_the_claim),
+    (
+        &[Action::Restart, Action::Stop],
+        no_claim_is_garbage_collected,
+    ),
+];
+
+/// An assumption that does not hold.
+#[derive(Debug, Default)]
+pub(crate) struct Violation {
+    pub(crate) what: String,
+    pub(crate) servers: BTreeSet<ServerId>,
+    /// The commands that make it hold, without a namespace.
+    pub(crate) cures: BTreeSet<String>,
+}
+
+/// Returns what these actions would wrongly assume if the ensemble had these objects.
+pub(crate) fn violations(
+    seen: &Observed,
+    objects: &LiveObjects,
+    actions: &Actions,
+) -> Vec<Violation> {
+    // An adoption shapes the objects differently, and has checks of its own.
+    if seen.ensemble().is_none() || seen.unfinished_adoption().is_some() {
+        return Vec::new();
+    }
+    let mut found: BTreeMap<(usize, String), Violation> = BTreeMap::new();
+    for (&id, member) in &seen.members {
+        let server = Server {
+            id,
+            member,
+            set: objects.sets.get(&id),
+            seen,
+            objects,
+            actions,
+        };
+        for (row, (made_by, test)) in ASSUMPTIONS.iter().enumerate() {
+            if made_by.iter().any(|it| server.undergoes(*it))
+                && let Some((what, cure)) = test(&server)
+            {
+                let violation = found.entry((row, what)).or_default();
+                violation.servers.insert(id);
+                violation.cures.insert(cure);
+            }
+        }
+    }
+    let worded = found.into_iter().map(|((_, what), it)| Violation {
+        what: what.replace("SERVERS", &servers(it.servers.iter().copied())),
+        ..it
+    });
+    worded.collect()
+}
+
+struct Server<'a> {
+    id: ServerId,
+    member: &'a Member,
+    set: Option<&'a SetSpec>,
+    seen: &'a Observed,
+    objects: &'a LiveObjects,
+    actions: &'a Actions,
+}
+
+impl Server<'_> {
+    fn undergoes(&self, action: Action) -> bool {
+        self.actions.contains(&(self.id, action))
+    }
+
+    fn serves(&self) -> bool {
+        self.member.answer().is_some()
+    }
+
+    fn voters(&self) -> BTreeSet<ServerId> {
+        let list = self.seen.committed().into_iter();
+        list.flat_map(|it| it.voters().map(|(id, _)| id)).collect()
+    }
+
+    /// Returns `None` for ephemeral storage.
+    fn own_mount(&self) -> Option<DataMount> {
+        (!self.seen.ensemble()?.is_ephemeral()).then(|| DataMount {
+            claim: Some(self.seen.name.claim(self.id)),
+            sub_path: None,
+        })
+    }
+
+    fn revert_command(&self) -> String {
+        format!("kubectl zk update {} --force-conflicts", self.seen.name)
+    }
+}
+
+fn strategy_is_on_delete(server: &Server<'_>) -> Broken {
+    let partition = server.set?.rolling_partition?;
+    let is_marked = |id: ServerId| server.actions.contains(&(id, Action::Mark));
+    let rolls = |id: ServerId| {
+        server
+            .objects
+            .sets
+            .get(&id)
+            .is_some_and(|it| it.rolling_partition == Some(0))
+    };
+    let mut others = server.seen.members.values().filter(|it| it.id != server.id);
+    let voters = server.voters();
+    let staying = voters.iter().filter(|id| !is_marked(**id) || !rolls(**id));
+    let effect = if 0 < partition {
+        "its partition keeps a new pod on the old template"
+    } else if !server.serves() || others.all(|it| !is_marked(it.id) && it.answer().is_some()) {
+        return None;
+    } else if staying.count() < quorum(voters.len()) {
+        "the next change of the pod templates stops those pods at once, which ends the quorum"
+    } else {
+        "the next change of a pod template stops its pod at once, even while another server is down"
+    };
+    let what =
+        format!("the update strategy of SERVERS is RollingUpdate instead of OnDelete: {effect}");
+    Some((what, server.revert_command()))
+}
+
+fn has_a_replica(server: &Server<'_>) -> Broken {
+    server.set.filter(|it| it.is_scaled_to_zero)?;
+    let set = server.seen.name.stateful_set(server.id);
+    Some((
+        format!("StatefulSet {set} was scaled to 0, so it creates no pod"),
+        format!("kubectl scale statefulset {set} --replicas 1"),
+    ))
+}
+
+fn ordinals_start_at_zero(server: &Server<'_>) -> Broken {
+    server.set.filter(|it| it.first_ordinal != 0)?;
+    let what = "spec.ordinals.start is not 0 for SERVERS: a pod with another ordinal gets another disk, and refuses to start";
+    Some((
+        what.to_owned(),
+        reset_ordinals_command(&server.member.workload.as_ref()?.name),
+    ))
+}
+
+/// A server may move to another claim if the other voters are a majority, from which it then copies.
+fn next_pod_keeps_the_data(server: &Server<'_>) -> Broken {
+    let (own, next) = (server.own_mount()?, &server.set?.mount);
+    if next.claim.is_none() {
+        let what = "the next pod of SERVERS mounts no writable claim at /data, so its data would not be on a disk";
+        return Some((what.to_owned(), server.revert_command()));
+    }
+    let current = server.objects.mounts.get(&server.id)?;
+    let voters = server.voters();
+    if current == next || !server.serves() || !voters.contains(&server.id) || 3 <= voters.len() {
+        return None;
+    }
+    let what = "the next pod of SERVERS mounts other storage at /data than the current one, and no majority of other servers has the data";
+    let cure = if *current == own {
+        server.revert_command()
+    } else {
+        format!("kubectl zk scale {} --replicas 3", server.seen.name)
+    };
+    Some((what.to_owned(), cure))
+}
+
+fn services_select_the_next_pod(server: &Server<'_>) -> Broken {
+    let service = server.objects.deselecting_services.get(&server.id)?;
+    let what = format!("Service {service} would not select the next pod of SERVERS");
+    Some((what, server.revert_command()))
+}
+
+fn has_one_budget(server: &Server<'_>) -> Broken {
+    let budget = server.objects.second_budgets.get(&server.id)?;
+    Some((
+        format!(
+            "PodDisruptionBudget {budget} also selects SERVERS, and Kubernetes evicts no pod that has two budgets"
+        ),
+        format!("kubectl delete poddisruptionbudget {budget}"),
+    ))
+}
+
+/// A follower copies from the leader. The leader's successor can be any voter.
+fn peers_are_reachable(server: &Server<'_>) -> Broken {
+    let leader = server.seen.leader().filter(|_| server.serves())?.0.id;
+    let mut misrouted = server.seen.misrouted_voters().into_iter();
+    let peer = misrouted.find(|it| leader == server.id || [leader, server.id].contains(it))?;
+    let service = server.seen.name.peer_service(peer);
+    let what = format!(
+        "Service {service} is missing or does not always lead to its server, so SERVERS may not be able to rejoin"
+    );
+    Some((what, server.revert_command()))
+}
+
+fn mounts_its_own_claim(server: &Server<'_>) -> Broken {
+    let (own, id) = (server.own_mount()?, server.id);
+    let (current, next) = (
+        server.objects.mounts.get(&id),
+        server.set.map(|it| &it.mount),
+    );
+    let next = next.filter(|_| current.is_none() || server.undergoes(Action::Refill));
+    let other = current.into_iter().chain(next).find(|it| **it != own)?;
+    let place = match (&other.claim, &other.sub_path) {
+        (Some(claim), Some(path)) => format!("the folder {path} of claim {claim}"),
+        (Some(claim), None) => format!("claim {claim}"),
+        (None, _) => "no claim".to_owned(),
+    };
+    let what = format!(
+        "server {id} mounts {place} at /data, instead of its disk {}",
+        own.claim?
+    );
+    Some((what, server.revert_command()))
+}
+
+fn no_other_pod_uses_the_claim(server: &Server<'_>) -> Broken {
+    let pods = server.objects.claim_users.get(&server.id)?;
+    let (claim, first) = (server.seen.name.claim(server.id), pods.first()?);
+    Some((
+        format!(
+            "pod {first} also uses claim {claim}, so the deletion of that disk would not finish"
+        ),
+        format!("kubectl delete pod {}", pods.join(" ")),
+    ))
+}
+
+/// A StatefulSet releases a pod that it no longer selects.
+fn pod_has_its_labels(server: &Server<'_>) -> Broken {
+    server.member.workload.as_ref().filter(|it| it.unlabelled)?;
+    let what = "the pod of SERVERS has lost its labels, so it would keep running on its disk";
+    Some((what.to_owned(), server.member.trouble(server.seen)?.fix?))
+}
+
+/// During a change, a pod briefly outlives the StatefulSet that the change has deleted.
+fn pod_has_its_stateful_set(server: &Server<'_>) -> Broken {
+    let is_orphan = server.member.workload.is_none() && server.seen.change.is_none();
+    let pod = server
+        .member
+        .pod
+        .as_ref()
+        .filter(|it| is_orphan && !it.deleting)?;
+    let what =
+        "the StatefulSet of SERVERS is missing or has other labels, so nothing would stop the pod";
+    let is_wanted = server.seen.ensemble()?.roles().contains_key(&server.id);
+    let cure = if is_wanted {
+        server.revert_command()
+    } else {
+        format!("kubectl delete pod {}", pod.name)
+    };
+    Some((what.to_owned(), cure))
+}
+
+fn policy_retains_the_claim(server: &Server<'_>) -> Broken {
+    server.own_mount()?;
+    server
+        .set
+        .filter(|it| it.deletes_claim && !server.undergoes(Action::DiscardDisk))?;
+    let what = "the claim retention policy of SERVERS is Delete: Kubernetes deletes the disk together with the StatefulSet";
+    let retain = r#"{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain"}}"#;
+    Some((
+        what.to_owned(),
+        patch_command(&server.member.workload.as_ref()?.name, retain),
+    ))
+}
+
+/// This covers a user's copy, which may have kept the owner references of its original.
+fn no_claim_is_garbage_collected(server: &Server<'_>) -> Broken {
+    let name = &server.seen.name;
+    let is_deleted = |(kind, owner): &(String, String)| match name.server_of(kind, owner) {
+        Some(id) => id == server.id && (kind == "Pod" || server.undergoes(Action::Stop)),
+        None => server.undergoes(Action::Dismantle) && name.owns(kind, owner),
+    };
+    let is_covered = |id| {
+        let is_by_policy = id == server.id && server.set.is_some_and(|it| it.deletes_claim);
+        is_by_policy || server.actions.contains(&(id, Action::DiscardDisk))
+    };
+    let (claim, owners) = server.objects.claim_owners.iter().find(|(claim, owners)| {
+        owners.iter().all(is_deleted)
+            && !name
+                .server_of("PersistentVolumeClaim", claim)
+                .is_some_and(is_covered)
+    })?;
+    let (kind, owner) = owners.first()?;
+    Some((
+        format!("{kind} {owner} owns claim {claim}, so Kubernetes deletes them together"),
+        format!(
+            r#"kubectl patch persistentvolumeclaim {claim} --type=merge -p '{{"metadata":{{"ownerReferences":null}}}}'"#
+        ),
+    ))
+}

@@ -1,0 +1,66 @@
+//! The fields of a managed ensemble's objects that decide how Kubernetes reacts to a step.
+
+use std::collections::BTreeMap;
+
+use crate::ensemble::ServerId;
+use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::intent::labels::MANAGER;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct LiveObjects {
+    pub(crate) sets: BTreeMap<ServerId, SetSpec>,
+    /// Where each server's current pod keeps its data.
+    pub(crate) mounts: BTreeMap<ServerId, DataMount>,
+    /// A Service that selects a server's pod, but would not select its next one.
+    pub(crate) deselecting_services: BTreeMap<ServerId, String>,
+    /// A disruption budget that selects a server's pod in addition to the ensemble's.
+    pub(crate) second_budgets: BTreeMap<ServerId, String>,
+    /// The kinds and names of the owners of each claim with the ensemble's labels.
+    pub(crate) claim_owners: BTreeMap<String, Vec<(String, String)>>,
+    /// The other pods that use a server's claim. Observed only before a disk is deleted.
+    pub(crate) claim_users: BTreeMap<ServerId, Vec<String>>,
+    /// The objects other than pods that have the ensemble's labels but are not its own.
+    pub(crate) lookalikes: Vec<String>,
+}
+
+/// The spec of a server's StatefulSet.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct SetSpec {
+    /// The partition, if the update strategy is `RollingUpdate`.
+    pub(crate) rolling_partition: Option<i32>,
+    pub(crate) is_scaled_to_zero: bool,
+    pub(crate) first_ordinal: i32,
+    /// Whether the retention policy deletes the claim with the StatefulSet.
+    pub(crate) deletes_claim: bool,
+    /// Where the next pod keeps its data.
+    pub(crate) mount: DataMount,
+    pub(crate) pod_labels: Labels,
+}
+
+/// What a server's container mounts at `/data`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct DataMount {
+    /// `None` for any other volume, and if nothing is mounted for writing.
+    pub(crate) claim: Option<String>,
+    pub(crate) sub_path: Option<String>,
+}
+
+impl LiveObjects {
+    /// Returns the claim that the server's pod mounts or, without a pod, will mount.
+    pub(crate) fn mounted_claim(&self, id: ServerId) -> Option<String> {
+        let next = || Some(&self.sets.get(&id)?.mount);
+        self.mounts.get(&id).or_else(next)?.claim.clone()
+    }
+}
+
+/// Returns the command that patches the spec of a StatefulSet. Unlike `update`, it needs no quorum.
+/// The field manager keeps it from counting as drift.
+pub(crate) fn patch_command(set: &str, spec: &str) -> String {
+    format!(
+        r#"kubectl patch statefulset {set} --type=merge --field-manager={MANAGER} -p '{{"spec":{spec}}}'"#
+    )
+}
+
+pub(crate) fn reset_ordinals_command(set: &str) -> String {
+    patch_command(set, r#"{"ordinals":null}"#)
+}

@@ -1,0 +1,89 @@
+//! Collects the facts that `ensemble::assumptions` tests, and the objects that only look like the
+//! ensemble's.
+
+use crate::ensemble::EnsembleName;
+use crate::ensemble::ObjectRef;
+use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::observed::live_objects::LiveObjects;
+use crate::manifest::services::selects;
+use crate::observation::object_lists::ObjectLists;
+use crate::observation::object_summary::Metadata;
+
+/// The labels that the StatefulSet controller gives to every pod of a server.
+const CONTROLLER_LABELS: [&str; 2] = [
+    "statefulset.kubernetes.io/pod-name",
+    "apps.kubernetes.io/pod-index",
+];
+
+pub(crate) fn collect(
+    listed: &ObjectLists,
+    name: &EnsembleName,
+    is_labelled: &dyn Fn(&Metadata) -> bool,
+) -> LiveObjects {
+    let server = |it: &Metadata| {
+        name.server_of(it.kind, &it.name)
+            .filter(|_| is_labelled(it))
+    };
+    let sets = listed.stateful_sets.iter().map(|it| &it.meta);
+    let claims = listed.claims.iter().filter(|it| is_labelled(&it.meta));
+    let owned = claims.filter(|it| !it.fact.owners.is_empty());
+    let mut objects = LiveObjects {
+        sets: sets
+            .filter_map(|it| Some((server(it)?, it.set_spec.as_deref()?.clone())))
+            .collect(),
+        claim_owners: owned
+            .map(|it| (it.meta.name.clone(), it.fact.owners.clone()))
+            .collect(),
+        lookalikes: lookalikes(listed, name, is_labelled),
+        ..LiveObjects::default()
+    };
+    for (id, pod) in listed
+        .pods
+        .iter()
+        .filter_map(|it| Some((server(&it.meta)?, &it.fact)))
+    {
+        objects.mounts.insert(id, pod.mount.clone());
+        let selects_pod = |selector: &Labels| selects(selector, &pod.labels);
+        let budgets = listed.budgets.iter().flatten();
+        let budgets = budgets.filter(|it| it.fact.selector.as_ref().is_some_and(selects_pod));
+        let budgets: Vec<&String> = budgets.map(|it| &it.meta.name).collect();
+        let second = budgets
+            .iter()
+            .find(|it| 1 < budgets.len() && it.as_str() != name.as_str());
+        objects
+            .second_budgets
+            .extend(second.map(|it| (id, (*it).clone())));
+        let Some(set) = objects.sets.get(&id) else {
+            continue;
+        };
+        let mut next = pod.labels.clone();
+        next.retain(|key, _| CONTROLLER_LABELS.contains(&key.as_str()));
+        next.extend(set.pod_labels.clone());
+        let needed = [name.client_service(), name.peer_service(id)];
+        let mut services = listed
+            .services
+            .iter()
+            .filter(|it| needed.contains(&it.meta.name));
+        let lost = services
+            .find(|it| selects_pod(&it.fact.selector) && !selects(&it.fact.selector, &next));
+        objects
+            .deselecting_services
+            .extend(lost.map(|it| (id, it.meta.name.clone())));
+    }
+    objects
+}
+
+fn lookalikes(
+    listed: &ObjectLists,
+    name: &EnsembleName,
+    is_labelled: &dyn Fn(&Metadata) -> bool,
+) -> Vec<String> {
+    (listed.stateful_sets.iter().map(|it| &it.meta))
+        .chain(listed.claims.iter().map(|it| &it.meta))
+        .chain(listed.services.iter().map(|it| &it.meta))
+        .chain(listed.budgets.iter().flatten().map(|it| &it.meta))
+        .chain(listed.config_maps.iter().flatten().map(|it| &it.meta))
+        .filter(|it| it.is_managed && is_labelled(it) && !name.owns(it.kind, &it.name))
+        .map(|it| ObjectRef::new(&it.kind.to_lowercase(), &it.name).to_string())
+        .collect()
+}

@@ -1,0 +1,186 @@
+//! What the matrix does not cover: single servers, messages, and edits during a command.
+
+use serde_json::Value;
+use serde_json::json;
+
+use crate::fake::World;
+use crate::fake::controllers::PodOutcome;
+use crate::fake::controllers::status;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
+use crate::fake::objects::Store;
+use crate::outside_edits::pair::run_commands;
+use crate::outside_edits::table::EDITS;
+use crate::scale::ensemble;
+
+async fn edited(name: &str) -> World {
+    let world = ensemble(3, 0).await;
+    run_commands(
+        &world,
+        EDITS.iter().find(|it| it.name == name).unwrap().commands,
+    );
+    world
+}
+
+/// Returns the diagnostics of a command that must fail before its first write.
+async fn refused(world: &World, line: &str) -> String {
+    world.api.reset();
+    let outcome = world.zk(line).await;
+    assert_eq!(world.api.applied_changes(), "", "{outcome}");
+    outcome.failed().stderr.clone()
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_stray_claim_does_not_hide_that_the_only_disk_is_being_deleted() {
+    let world = ensemble(1, 0).await;
+    run_commands(
+        &world,
+        &[
+            "scale statefulset zk-server-1 --replicas 2",
+            "scale statefulset zk-server-1 --replicas 1",
+            "delete persistentvolumeclaim data-zk-server-1-0",
+        ],
+    );
+    let said = refused(&world, "restart zk --yes").await;
+    assert!(
+        said.contains("the disk of server 1 is being deleted"),
+        "{said}"
+    );
+}
+
+/// An earlier release could announce the UID of a copy as that of the disk to delete.
+#[tokio::test(start_paused = true)]
+async fn replace_deletes_a_damaged_disk_whichever_claim_was_announced() {
+    let world = ensemble(3, 0).await;
+    world.servers.set_behaviour(2, Behaviour::Refuses);
+    world.api.fault(
+        Trigger::Always("delete persistentvolumeclaims"),
+        ApiFault::Forbidden,
+    );
+    world.zk("replace zk --id 2 --yes").await.failed();
+    world.api.reset();
+    world.api.store(|store| {
+        store.change("persistentvolumeclaims", "data-zk-server-2-0", |it| {
+            it["metadata"]["uid"] = "damaged".into()
+        });
+        store.change("pods", "zk-server-2-0", |it| {
+            it["status"] = status(
+                &json!("zookeeper-server-2"),
+                &PodOutcome::Ended(78, "its data is damaged"),
+            );
+        });
+    });
+    world.zk("replace zk --id 2 --yes").await.succeeded();
+    assert!(
+        world
+            .api
+            .changes()
+            .contains("data-zk-server-2-0 uid=damaged")
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn rolling_update_blocks_only_the_restart_of_several_servers() {
+    let world = edited("statefulset/rolling-update").await;
+    for line in ["restart zk", "restart zk --dry-run"] {
+        let said = refused(&world, line).await;
+        assert!(said.contains("RollingUpdate"), "{said}");
+    }
+    for line in ["restart zk --id 2", "replace zk --id 3 --yes"] {
+        world.zk(line).await.succeeded();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_retention_policy_is_no_obstacle_to_deleting_the_data() {
+    let world = edited("statefulset/deletes-claims").await;
+    for line in ["scale zk --replicas 1 --yes", "delete zk --yes"] {
+        refused(&world, line).await;
+        world.zk(&format!("{line} --delete-data")).await.succeeded();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_only_server_does_not_restart_on_another_disk() {
+    let world = ensemble(1, 0).await;
+    run_commands(
+        &world,
+        &[
+            r#"patch statefulset zk-server-1 -p '[{"op":"add","path":"/spec/template/spec/containers/0/volumeMounts/0/subPath","value":"zk"}]'"#,
+        ],
+    );
+    for line in ["restart zk --yes", "update zk --memory 2Gi --yes"] {
+        let said = refused(&world, line).await;
+        assert!(
+            said.contains("kubectl zk update zk --force-conflicts"),
+            "{said}"
+        );
+    }
+    // Once the server has written there, it is the way back that loses data.
+    run_commands(&world, &["delete pod zk-server-1-0"]);
+    let said = refused(&world, "update zk --force-conflicts --yes").await;
+    assert!(said.contains("kubectl zk scale zk --replicas 3"), "{said}");
+    for line in ["scale zk --replicas 3", "update zk --force-conflicts"] {
+        world.zk(line).await.succeeded();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_edit_during_a_command_stops_it_before_the_step() {
+    let world = ensemble(3, 0).await;
+    let edit = |store: &mut Store| {
+        let patch = r#"{"spec":{"updateStrategy":{"type":"RollingUpdate"}}}"#;
+        store.kubectl(&[
+            "patch",
+            "statefulset",
+            "zk-server-1",
+            "zk-server-2",
+            "-p",
+            patch,
+        ]);
+    };
+    world.api.fault(
+        Trigger::Once("patch configmaps/zk"),
+        ApiFault::Meanwhile(edit),
+    );
+    world.zk("restart zk").await.failed();
+    assert!(!world.api.changes().contains("patch statefulsets"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_plan_names_what_it_deletes() {
+    let world = edited("claim/copied").await;
+    let plan = world.zk("replace zk --id 3 --dry-run -o json").await;
+    let plan: Value = serde_json::from_str(&plan.stdout).unwrap();
+    assert_eq!(
+        plan["steps"][0]["deletes"],
+        json!([
+            "persistentvolumeclaim/data-zk-server-3-0",
+            "pod/zk-server-3-0"
+        ])
+    );
+    let said = world.zk("delete zk --delete-data --yes").await.stderr;
+    assert!(
+        said.contains("persistentvolumeclaim/data-zk-server-3-0-copy"),
+        "{said}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn status_names_lookalikes_and_what_an_edit_will_do() {
+    for (edit, text) in [
+        (
+            "claim/copied",
+            "persistentvolumeclaim/data-zk-server-3-0-copy",
+        ),
+        (
+            "pod/copied",
+            "pod zk-server-3-0-copy has the ensemble's labels",
+        ),
+        ("statefulset/rolling-update", "ends the quorum"),
+    ] {
+        let outcome = edited(edit).await.zk("status zk").await;
+        assert!(outcome.stdout.contains(text), "{outcome}");
+    }
+}
