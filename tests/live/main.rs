@@ -55,6 +55,7 @@ mod minimal_ensembles;
 mod model;
 mod monitoring;
 mod move_disks;
+mod outside_edits;
 mod pauses;
 mod production;
 mod rbac;

@@ -1,6 +1,7 @@
 //! Random sequences of all changing verbs on a secured ensemble with TTL, container, large and
 //! protected znodes. After each step, every server has the model's tree, every valid credential
 //! works if `status` says `healthy`, and no revoked credential reads a protected znode.
+//! Some steps edit the objects from outside, or lower a limit on which the data or the clients rely.
 //!
 //! A run takes every step at least once, and continues until `MINUTES` have passed. `LIVE_SEED`
 //! repeats its sequence, and `STEPS=backup,restore` runs exactly these steps instead.

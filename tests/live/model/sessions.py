@@ -59,7 +59,21 @@ def connect(request: dict[str, Any], directory: Path) -> KazooClient:
     return KazooClient(f"{request['host']}:{TLS_PORT}", timeout=TIMEOUT, connection_retry={"max_tries": 0}, **options)
 
 
+def hold(request: dict[str, Any], directory: Path) -> None:
+    """Opens `count` sessions, writes to the file `path`, and waits until that file or the server is gone."""
+    clients, marker = [connect(request, directory) for _ in range(request["count"])], Path(request["path"])
+    for client in clients:
+        client.start(TIMEOUT)
+    marker.write_text("open")
+    while marker.exists() and clients[0].connected:
+        time.sleep(0.2)
+    for client in clients:
+        client.stop()
+
+
 def perform(request: dict[str, Any], directory: Path) -> Any:
+    if request["action"] == "hold":
+        return hold(request, directory)
     client = connect(request, directory)
     try:
         connected, deadline = client.start_async(), time.monotonic() + TIMEOUT

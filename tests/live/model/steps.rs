@@ -13,10 +13,16 @@ use crate::model::expected::protected_path;
 use crate::model::trial::Trial;
 use crate::model::verify::Settings;
 use crate::model::verify::Verifier;
+use crate::outside_edits::table::EDITS;
+use crate::outside_edits::try_edit;
+
+/// The size of the largest znode.
+const LARGE_BYTES: usize = 1_600_000;
 
 pub(super) type Step = (&'static str, fn(&mut Trial<'_>));
 
-/// The cheap steps that prepare the ground for others appear twice.
+/// The cheap steps that prepare the ground for others appear twice, and the one with the most
+/// variants more often.
 pub(super) const STEPS: &[Step] = &[
     ("znode", change_znodes),
     ("znode", change_znodes),
@@ -33,6 +39,15 @@ pub(super) const STEPS: &[Step] = &[
     ("require-auth", change_required_login),
     ("update", update_and_undo),
     ("harmful-update", try_harmful_updates),
+    ("lower-memory", lower_memory),
+    ("lower-max-buffer", lower_max_buffer),
+    ("lower-connections", lower_connection_limit),
+    ("outside-edit", edit_from_outside),
+    ("outside-edit", edit_from_outside),
+    ("outside-edit", edit_from_outside),
+    ("outside-edit", edit_from_outside),
+    ("outside-edit", edit_from_outside),
+    ("outside-edit", edit_from_outside),
     ("restart", |it| it.change("restart zk")),
     ("scale", scale),
     ("replace", replace),
@@ -63,7 +78,7 @@ pub(super) fn populate(trial: &mut Trial<'_>) {
     ] {
         create_znode(trial, path, flags);
     }
-    let large: Vec<u8> = (0..200_000)
+    let large: Vec<u8> = (0..LARGE_BYTES / 8)
         .flat_map(|_| trial.random.below(u64::MAX).to_be_bytes())
         .collect();
     trial.write_file("large", &large);
@@ -269,6 +284,54 @@ fn try_harmful_updates(trial: &mut Trial<'_>) {
             .exits_with(1)
             .stderr_contains(setting);
     }
+}
+
+/// Lowers a setting. A refusal must name `reason` and restart nothing. Otherwise, the ensemble must
+/// still match the model, and the update is undone. Returns whether it was accepted.
+fn try_lowering(trial: &mut Trial<'_>, flag: &str, reason: &str) -> bool {
+    let pods = trial.zk.uids();
+    let run = trial.run(&format!("update zk {flag}"));
+    if run.code != Some(0) {
+        println!("  {}", run.stderr_contains(reason).error());
+        assert_eq!(trial.zk.uids(), pods);
+        return false;
+    }
+    trial.run("status zk --wait=synced").ok();
+    trial.verify(true);
+    trial.change("update zk --undo");
+    true
+}
+
+fn lower_memory(trial: &mut Trial<'_>) {
+    let size = *trial.random.pick(&[64, 128, 256, 320]).unwrap();
+    let is_accepted = try_lowering(trial, &format!("--memory {size}Mi"), "memory");
+    assert!(is_accepted || size < 256);
+}
+
+fn lower_max_buffer(trial: &mut Trial<'_>) {
+    let limit = *trial.random.pick(&[500_000, 1_500_000, 3_500_000]).unwrap();
+    let flag = format!("--jvm-flags=-Djute.maxbuffer={limit}");
+    assert_eq!(
+        try_lowering(trial, &flag, "jute.maxbuffer"),
+        LARGE_BYTES < limit
+    );
+}
+
+fn lower_connection_limit(trial: &mut Trial<'_>) {
+    const SESSIONS: usize = 15;
+    let limit = *trial.random.pick(&[3, 4, 40]).unwrap();
+    let flag = format!("--config maxClientCnxns={limit}");
+    let (marker, clients) = trial.verifier().hold_sessions(SESSIONS);
+    assert_eq!(
+        try_lowering(trial, &flag, "maxClientCnxns"),
+        SESSIONS < limit
+    );
+    drop(marker);
+    clients.join().unwrap();
+}
+
+fn edit_from_outside(trial: &mut Trial<'_>) {
+    try_edit(&trial.zk, trial.random.pick(EDITS).unwrap());
 }
 
 /// Changes the size, checks the ensemble, and returns to three voters.

@@ -1,10 +1,15 @@
 //! Compares an ensemble with the model, through kazoo sessions with each server.
 
+use std::thread;
+use std::thread::JoinHandle;
+
 use serde_json::Value;
 use serde_json::json;
+use tempfile::NamedTempFile;
 
 use crate::harness::ensemble::Ensemble;
 use crate::harness::failure_log::DataCheck;
+use crate::harness::subprocess::await_until;
 use crate::harness::subprocess::run;
 use crate::harness::testbed;
 use crate::model::expected::Credential;
@@ -68,6 +73,18 @@ impl<'a> Verifier<'a> {
         let path = protected_path(user);
         let request = self.as_superuser(&self.hosts[0], "protect", &path);
         assert_eq!(perform(&[request]), [json!(path)]);
+    }
+
+    /// Opens sessions with one server. The thread holds them until the file is dropped or the server stops.
+    pub(super) fn hold_sessions(&self, count: usize) -> (NamedTempFile, JoinHandle<()>) {
+        let marker = NamedTempFile::new().unwrap();
+        let mut request = self.request(&self.hosts[0], "hold", marker.path().to_str().unwrap());
+        request["count"] = count.into();
+        let clients = thread::spawn(move || drop(perform(&[request])));
+        await_until("the sessions are open", || {
+            0 < marker.as_file().metadata().unwrap().len()
+        });
+        (marker, clients)
     }
 
     pub(super) fn assert_trees(&self) {
