@@ -11,6 +11,7 @@ use crate::cluster::change::delete::OwnedObject;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
+use crate::engine::assumptions;
 use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::ensemble_lookup::not_found;
 use crate::engine::ensemble_lookup::unless_deleted;
@@ -34,6 +35,7 @@ use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::duration;
 use crate::plan::durable_majority_checks;
+use crate::plan::step::Step;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
 use crate::rights::requirement::NETWORK_POLICIES;
@@ -158,6 +160,13 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
     if let Some(seen) = &seen {
         lease::check_conflict(context, seen, &goal, &attempt).await?;
         check_adoption(context, seen)?;
+        if args.delete_data && !args.no_wait {
+            let removal = Step::Remove {
+                services: BTreeSet::new(),
+                disks: seen.disks.clone(),
+            };
+            assumptions::check_plan(context, seen, &[removal], false, attempt.action).await?;
+        }
         require_data_retained(context, seen, args.delete_data, &attempt).await?;
         warn_of_recreation(context, seen);
     }

@@ -50,6 +50,11 @@ impl Cluster {
                 .filter(|_| has_disks && member.claim.is_none())
             {
                 member.claim = self.unlisted_claim(&namespace, disk, pod).await;
+                let own = member
+                    .claim
+                    .as_ref()
+                    .filter(|it| !it.is_deleted() && it.name == seen.name.claim(member.id));
+                seen.disks.extend(own.map(|_| member.id));
             }
             if let (None, Some(workload)) = (&member.pod, &mut member.workload) {
                 self.explain_workload(&namespace, workload).await;
