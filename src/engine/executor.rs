@@ -262,7 +262,11 @@ async fn delete_disk_and_pod(
     {
         cluster.mark_new_disks(seen, id).await?;
     }
-    if let Some(claim) = &member.claim {
+    if let Some(claim) = member
+        .claim
+        .as_ref()
+        .filter(|it| it.name == seen.name.claim(id))
+    {
         cluster.delete_claim(claim).await?;
     }
     match &member.pod {

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::observed::live_objects::DataMount;
@@ -138,8 +139,23 @@ impl Server<'_> {
     fn own_mount(&self) -> Option<DataMount> {
         (!self.seen.ensemble()?.is_ephemeral()).then(|| DataMount {
             claim: Some(self.seen.name.claim(self.id)),
-            sub_path: None,
+            ..DataMount::default()
         })
+    }
+
+    /// Returns the way back to the server's own claim if another claim may have writes that no
+    /// quorum can give back.
+    fn copy_back_advice(&self) -> Option<String> {
+        let (own, current) = (self.own_mount()?, self.objects.mounts.get(&self.id)?);
+        let has_run = !self.member.pod.as_ref()?.never_ran();
+        let other = current
+            .claim
+            .as_ref()
+            .filter(|_| *current != own && has_run && self.seen.leader().is_none())?;
+        let (own, set) = (own.claim?, self.seen.name.stateful_set(self.id));
+        Some(format!(
+            "copy any newer data from claim {other} to the root of claim {own}, and only then run: kubectl delete statefulset {set}"
+        ))
     }
 
     fn revert_command(&self) -> String {
@@ -195,20 +211,22 @@ fn ordinals_start_at_zero(server: &Server<'_>) -> Broken {
 /// A server may move to another claim if the other voters are a majority, from which it then copies.
 fn next_pod_keeps_the_data(server: &Server<'_>) -> Broken {
     let (own, next) = (server.own_mount()?, &server.set?.mount);
-    if next.claim.is_none() {
+    if next.claim.is_none() || next.is_read_only {
         let what = "the next pod of SERVERS mounts no writable claim at /data, so its data would not be on a disk";
         return Some((what.to_owned(), server.revert_command()));
     }
     let current = server.objects.mounts.get(&server.id)?;
     let voters = server.voters();
-    if current == next || !server.serves() || !voters.contains(&server.id) || 3 <= voters.len() {
+    let is_needed = server.serves() && voters.contains(&server.id) && voters.len() < 3;
+    let copy_back = server.copy_back_advice();
+    if current == next || !is_needed && copy_back.is_none() {
         return None;
     }
     let what = "the next pod of SERVERS mounts other storage at /data than the current one, and no majority of other servers has the data";
     let cure = if *current == own {
         server.revert_command()
     } else {
-        format!("kubectl zk scale {} --replicas 3", server.seen.name)
+        copy_back.unwrap_or_else(|| format!("kubectl zk scale {} --replicas 3", server.seen.name))
     };
     Some((what.to_owned(), cure))
 }
@@ -258,7 +276,12 @@ fn mounts_its_own_claim(server: &Server<'_>) -> Broken {
         "server {id} mounts {place} at /data, instead of its disk {}",
         own.claim?
     );
-    Some((what, server.revert_command()))
+    Some((
+        what,
+        server
+            .copy_back_advice()
+            .unwrap_or_else(|| server.revert_command()),
+    ))
 }
 
 fn no_other_pod_uses_the_claim(server: &Server<'_>) -> Broken {
@@ -268,7 +291,10 @@ fn no_other_pod_uses_the_claim(server: &Server<'_>) -> Broken {
         format!(
             "pod {first} also uses claim {claim}, so the deletion of that disk would not finish"
         ),
-        format!("kubectl delete pod {}", pods.join(" ")),
+        format!(
+            "stop any controller that would recreate it, and run: kubectl delete pod {}",
+            pods.join(" ")
+        ),
     ))
 }
 
@@ -281,7 +307,10 @@ fn pod_has_its_labels(server: &Server<'_>) -> Broken {
 
 /// During a change, a pod briefly outlives the StatefulSet that the change has deleted.
 fn pod_has_its_stateful_set(server: &Server<'_>) -> Broken {
-    let is_orphan = server.member.workload.is_none() && server.seen.change.is_none();
+    let verb = server.seen.change.as_ref().map(|it| it.aim.verb);
+    let is_stopping = verb
+        .is_some_and(|it| it.reseeds_data() || matches!(it, Operation::Delete | Operation::Scale));
+    let is_orphan = server.member.workload.is_none() && !is_stopping;
     let pod = server
         .member
         .pod

@@ -70,6 +70,15 @@ pub(crate) fn collect(
             .deselecting_services
             .extend(lost.map(|it| (id, it.meta.name.clone())));
     }
+    let mounts = objects
+        .mounts
+        .values()
+        .chain(objects.sets.values().map(|it| &it.mount));
+    for claim in mounts.filter_map(|it| it.claim.as_deref()) {
+        objects
+            .lookalikes
+            .retain(|it| it.strip_prefix("persistentvolumeclaim/") != Some(claim));
+    }
     objects
 }
 

@@ -74,7 +74,11 @@ fn apply(seen: &Observed, objects: &mut LiveObjects, force: bool) {
         (set.rolling_partition, set.is_scaled_to_zero) = (None, false);
         set.mount.claim = Some(seen.name.claim(*id));
         if force {
-            (set.first_ordinal, set.mount.sub_path) = (0, None);
+            (
+                set.first_ordinal,
+                set.mount.sub_path,
+                set.mount.is_read_only,
+            ) = (0, None, false);
         }
     }
 }

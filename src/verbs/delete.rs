@@ -169,6 +169,7 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
         }
         require_data_retained(context, seen, args.delete_data, &attempt).await?;
         warn_of_recreation(context, seen);
+        warn_of_other_disks(context, seen, &objects);
     }
     let live = seen.as_ref().and_then(Observed::live_objects);
     let lookalikes = live.map(|it| it.lookalikes.join(", ")).unwrap_or_default();
@@ -243,6 +244,19 @@ async fn delete(
         stages::run(context, args, Some(&lease), &going).await
     };
     lease.abandon_on_error(Box::pin(work)).await
+}
+
+/// Names the servers' disks that no deletion covers.
+fn warn_of_other_disks(context: &Context<'_>, seen: &Observed, objects: &[OwnedObject]) {
+    let claims = seen.members.values().filter_map(|it| it.claim.as_ref());
+    for claim in
+        claims.filter(|claim| !claim.deleting && objects.iter().all(|it| it.name != claim.name))
+    {
+        context.ui.warning(&format!(
+            "claim {} has a server's data, but another name or other labels: it is not deleted",
+            claim.name
+        ));
+    }
 }
 
 /// Fails if data that should be retained would be lost.

@@ -27,17 +27,17 @@ use crate::outside_edits::pair::is_running_server;
 use crate::outside_edits::table::EDITS;
 use crate::outside_edits::table::Edit;
 
-#[live_test(tier = full, area = rolling, minutes = 12)]
+#[live_test(tier = full, area = rolling, minutes = 6)]
 fn of_stateful_sets() {
     try_edits(&["statefulset/", "template/"], &[]);
 }
 
-#[live_test(tier = full, area = disks, minutes = 10)]
+#[live_test(tier = full, area = disks, minutes = 4)]
 fn of_pods_and_claims() {
     try_edits(&["pod/", "claim/"], &[]);
 }
 
-#[live_test(tier = full, area = rolling, minutes = 7)]
+#[live_test(tier = full, area = rolling, minutes = 4)]
 fn of_services_and_secrets() {
     try_edits(&["service/", "secret/"], &["--tls"]);
 }

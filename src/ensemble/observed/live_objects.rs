@@ -40,9 +40,10 @@ pub(crate) struct SetSpec {
 /// What a server's container mounts at `/data`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct DataMount {
-    /// `None` for any other volume, and if nothing is mounted for writing.
+    /// `None` for any other volume, and if nothing is mounted.
     pub(crate) claim: Option<String>,
     pub(crate) sub_path: Option<String>,
+    pub(crate) is_read_only: bool,
 }
 
 impl LiveObjects {

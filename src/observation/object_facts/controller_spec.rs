@@ -45,8 +45,7 @@ pub(crate) fn data_mount(
     let mut mounts = server(pod)
         .into_iter()
         .flat_map(|it| it.volume_mounts.iter().flatten());
-    let Some(mount) = mounts.find(|it| it.mount_path == "/data" && it.read_only != Some(true))
-    else {
+    let Some(mount) = mounts.find(|it| it.mount_path == "/data") else {
         return DataMount::default();
     };
     let volume = pod
@@ -57,6 +56,7 @@ pub(crate) fn data_mount(
     let declared = || Some(volume?.persistent_volume_claim.as_ref()?.claim_name.clone());
     DataMount {
         claim: from_template(&mount.name).or_else(declared),
+        is_read_only: mount.read_only == Some(true),
         sub_path: mount
             .sub_path
             .clone()

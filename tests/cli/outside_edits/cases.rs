@@ -184,3 +184,31 @@ async fn status_names_lookalikes_and_what_an_edit_will_do() {
         assert!(outcome.stdout.contains(text), "{outcome}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn without_a_quorum_no_server_returns_to_its_stale_claim() {
+    let world = edited("template/data-on-another-claim").await;
+    let outcome = world.zk("status zk").await;
+    assert!(!outcome.stdout.contains("leftovers"), "{outcome}");
+    for id in 1..=3 {
+        world
+            .servers
+            .set_behaviour(id, Behaviour::Electing(usize::MAX));
+    }
+    for line in ["update zk --force-conflicts --yes", "delete zk --yes"] {
+        let said = refused(&world, line).await;
+        assert!(said.contains("copy any newer data"), "{said}");
+    }
+    run_commands(&world, &["delete statefulset zk-server-3"]);
+    world.zk("delete zk --yes").await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn delete_names_the_disk_that_it_leaves() {
+    let world = edited("claim/claimed-by-helm").await;
+    let said = world.zk("delete zk --delete-data --yes").await.stderr;
+    assert!(
+        said.contains("claim data-zk-server-3-0 has a server's data"),
+        "{said}"
+    );
+}

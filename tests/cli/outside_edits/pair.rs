@@ -75,7 +75,7 @@ pub(crate) async fn try_pair(cluster: &impl Cluster, edit: &Edit, verb: Verb) {
         while let Err(error) = run_checked(cluster, &line).await {
             errors.push(error.clone());
             assert!(
-                !edit.is_harmless || verb != edit.verb,
+                !edit.is_harmless || verb != edit.verb && !edit.name.ends_with("/copied"),
                 "{line} must succeed: {error}"
             );
             assert!(

@@ -29,6 +29,7 @@ pub(crate) struct Edit {
     /// The verb that the edit is most likely to mislead.
     pub(crate) verb: Verb,
     /// Whether that verb must succeed at once, because the edit makes no difference to it.
+    /// After a harmless copy, every verb must.
     pub(crate) is_harmless: bool,
 }
 

@@ -47,7 +47,7 @@ async fn in_place() {
     commit to the new data, after which --undo is not possible
     move the old data of server 1 to /data/before
     give the ensemble a new UUID, so that no old disk can join
-    delete the data of servers 2 and 3
+    delete the data of servers 2 and 3 (deletes persistentvolumeclaim/data-zk-server-2-0, persistentvolumeclaim/data-zk-server-3-0)
     start server 1, and let the others join
     "#);
     assert_eq!(folder.path().read_dir().unwrap().count(), 1);
@@ -91,7 +91,7 @@ async fn repair_quorum() {
     commit to the new data, after which --undo is not possible
     move the old data of server 1 to /data/before
     give the ensemble a new UUID, so that no old disk can join
-    delete the data of servers 2 and 3
+    delete the data of servers 2 and 3 (deletes persistentvolumeclaim/data-zk-server-2-0, persistentvolumeclaim/data-zk-server-3-0)
     start server 1, and let the others join
     ");
 }
