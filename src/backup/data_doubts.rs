@@ -14,8 +14,8 @@ use crate::ui::Ui;
 pub(crate) struct DataDoubts {
     /// The findings that forbid destroying a copy of the data.
     pub(crate) findings: Vec<Finding>,
-    /// The reason why some trees were not compared. It forbids nothing.
-    unknown: Option<String>,
+    /// The reason why some trees were not compared.
+    pub(crate) unknown: Option<String>,
 }
 
 impl DataDoubts {

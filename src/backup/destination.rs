@@ -224,6 +224,9 @@ impl<'a> BackupDestination<'a> {
         // Some file systems reject `persist_noclobber` even if the name is free.
         match (self.path.try_exists()?, &self.fallback_name) {
             (true, Some(name)) => self.path.set_file_name(name),
+            (true, None) if !made.is_complete() && File::open(&self.path).is_err() => {
+                return Ok(None);
+            }
             (true, None) if !may_replace(made, &local_prefix(&self.path)) => return Ok(None),
             _ => {}
         }

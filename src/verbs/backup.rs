@@ -146,7 +146,7 @@ async fn back_up(
         }
         None => (capture.copy_leader(args.timeout).await?, None),
     };
-    record_doubts(context, name, args, &mut backup.manifest).await;
+    let is_uncompared = record_doubts(context, name, args, &mut backup.manifest).await;
     let mut earlier = Box::pin(EarlierSecrets::read(&place, &backup.manifest)).await;
     // The next backup must look past this one if it could not be compared with its predecessors.
     place.writes_index = earlier.error.is_none();
@@ -192,6 +192,7 @@ async fn back_up(
         &place,
         &backup.manifest,
         earlier,
+        is_uncompared,
         args.keep,
         DryRun::None,
     )
@@ -207,12 +208,13 @@ async fn back_up(
 }
 
 /// Warns of the findings that put the data in doubt, and records them in the manifest.
+/// Returns whether a tree could not be compared, although the leader could be asked.
 async fn record_doubts(
     context: &Context<'_>,
     name: &EnsembleName,
     args: &BackupArgs,
     manifest: &mut Manifest,
-) {
+) -> bool {
     let (ui, doubts) = (context.ui, Box::pin(DataDoubts::find(context, name)).await);
     if args.keep.flag().is_some() {
         doubts.warn_if_unknown(ui);
@@ -223,6 +225,7 @@ async fn record_doubts(
         ui.hint(&finding.fix.unwrap_or_else(check));
         manifest.findings.insert(finding.id.to_owned());
     }
+    doubts.unknown.is_some() && args.from.is_none()
 }
 
 async fn open_disk(ui: &Ui, path: &Path, args: &BackupArgs) -> Result<BackupSource, Error> {
@@ -250,7 +253,7 @@ async fn preview(
         }
         None => capture.predict().await?,
     };
-    record_doubts(context, capture.name, args, &mut manifest).await;
+    let is_uncompared = record_doubts(context, capture.name, args, &mut manifest).await;
     let mut earlier = Box::pin(EarlierSecrets::read(place, &manifest)).await;
     let mut saved = None;
     if place.is_encrypted() {
@@ -277,7 +280,16 @@ async fn preview(
     };
     ui.status(&format!("would write {target}{}", dry_run.suffix()));
     secrets::print_included(ui, saved.as_ref());
-    prune(ui, place, &manifest, earlier, args.keep, dry_run).await?;
+    prune(
+        ui,
+        place,
+        &manifest,
+        earlier,
+        is_uncompared,
+        args.keep,
+        dry_run,
+    )
+    .await?;
     Ok(Exit::Success)
 }
 

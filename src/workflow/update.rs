@@ -171,15 +171,10 @@ pub(crate) async fn run_without_output(
         }
         // A Service may have a new address.
         required_secrets::ensure_certificates(context, desired).await?;
-        finish(
-            context,
-            options,
-            desired,
-            &lease,
-            DriveResult { seen, steps },
-        )
-        .await
-        .map(Some)
+        let result = DriveResult { seen, steps };
+        finish(context, options, desired, &lease, result)
+            .await
+            .map(Some)
     };
     lease.abandon_on_error(Box::pin(work)).await
 }

@@ -280,7 +280,7 @@ async fn readers_name_the_origin_and_restores_warn_of_another_ensemble() {
     }
     world.api.store(|store| {
         store.change("configmaps", "zk", |it| {
-            it["metadata"]["uid"] = "new".into()
+            it["metadata"]["uid"] = "new".into();
         });
     });
     assert!(warns("restore zk --dry-run --from").await);

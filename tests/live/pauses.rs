@@ -80,7 +80,7 @@ fn check_leads_from_disk_stalls_to_a_sync_limit_that_outlasts_them() {
     .ok();
     on_stall_files(&zk, "touch");
     let stall = zk.assert_stable(Duration::from_secs(95), "100", || {
-        sleep(Duration::from_secs(5))
+        sleep(Duration::from_secs(5));
     });
     assert!(5.0 <= stall, "the stalls did not reach the writer");
 }

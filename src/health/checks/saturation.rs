@@ -163,7 +163,7 @@ fn recent_election(seen: &Observed) -> Vec<Case> {
     } else {
         STARTUP_SECONDS
     };
-    let cause = election_causes::from_logs(seen);
+    let logged = election_causes::from_logs(seen);
     let anew = |(member, monitor): (&Member, &Monitor)| {
         let serves = i64::try_from(monitor.uptime? / 1_000).ok()?;
         let runs = seen.now - member.pod.as_ref()?.running_since?;
@@ -174,7 +174,7 @@ fn recent_election(seen: &Observed) -> Vec<Case> {
         let what = format!(
             "server {id} has served for only {}, but has run for longer: it had no leader before{}{}",
             count(serves / 60, "minute"),
-            cause
+            logged
                 .as_ref()
                 .map(|it| format!("; {}", it.what))
                 .unwrap_or_default(),
@@ -183,7 +183,7 @@ fn recent_election(seen: &Observed) -> Vec<Case> {
                 .unwrap_or_default()
         );
         let logs = format!("kubectl zk logs {} --since 1h --grep ELECTION", seen.name);
-        let cure = cause.as_ref().and_then(|it| it.fix.clone());
+        let cure = logged.as_ref().and_then(|it| it.fix.clone());
         Case::new(what)
             .about([id])
             .with_fix(cure.unwrap_or_else(|| in_namespace(seen, &logs)))

@@ -45,11 +45,18 @@ impl EarlierSecrets {
         place: &BackupDestination<'_>,
         made: &Manifest,
     ) -> Result<(), BucketError> {
+        let mut has_read_complete = false;
         for file in BTreeSet::from_iter(place.list().await?).into_iter().rev() {
             let Some(name) = EncryptedName::parse(&file, made) else {
                 continue;
             };
-            if !self.read_file(place, made, &file).await? {
+            let has_index = match self.read_file(place, made, &file).await {
+                // A bucket may have archived its old objects.
+                Err(_) if has_read_complete => false,
+                read => read?,
+            };
+            has_read_complete |= name.is_complete && name.missing_secrets == 0;
+            if !has_index {
                 self.unindexed
                     .extend(name.taken_at.parse().ok().map(|time| (file, time)));
             } else if name.is_complete && name.missing_secrets == 0 {

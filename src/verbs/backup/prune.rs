@@ -32,6 +32,8 @@ struct Candidate {
     taken_at: String,
     /// Whether it is exact, and lacks neither data nor Secrets.
     is_complete: bool,
+    /// Whether it may have been taken while the trees differed.
+    is_in_doubt: bool,
 }
 
 impl From<&Manifest> for Candidate {
@@ -39,17 +41,20 @@ impl From<&Manifest> for Candidate {
         Self {
             taken_at: manifest.taken_at.clone(),
             is_complete: manifest.is_complete(),
+            is_in_doubt: !manifest.findings.is_empty(),
         }
     }
 }
 
 /// Deletes the backups that `keep` does not retain. `made` is the backup just written to `place`.
-/// A dry run has written none, and only names them.
+/// A dry run has written none, and only names them. `is_uncompared` says that a tree could not be
+/// compared although the Role allows it.
 pub(super) async fn prune(
     ui: &Ui,
     place: &BackupDestination<'_>,
     made: &Manifest,
     mut earlier: EarlierSecrets,
+    is_uncompared: bool,
     keep: RetentionFlags,
     dry_run: DryRun,
 ) -> Result<(), Error> {
@@ -73,6 +78,11 @@ pub(super) async fn prune(
         let mut older = other_backups(ui, place, made).await?;
         // Concurrent backups must not delete each other.
         older.retain(|(name, it)| sort_key(name, it) < sort_key(&own, &made.into()));
+        if is_uncompared && let Some((name, _)) = older.iter().find(|(_, it)| it.is_in_doubt) {
+            let why = format!("the trees may still differ, as they may have for {name}");
+            ui.warning(&format!("no backup is deleted: {why}"));
+            return Ok(());
+        }
         for name in expired_after_verifying(ui, place, older, made, &earlier, keep, is_real).await?
         {
             let path = place.path.with_file_name(&name);
@@ -161,13 +171,17 @@ async fn last_copies_of_secrets(
         if let Some(it) = EncryptedName::parse(name, made)
             && (it.is_complete && it.missing_secrets < fewest
                 || lacking.iter().any(|secret| earlier.has(name, secret)))
-            && damage(ui, place, name, made).await?.is_none()
         {
+            names.push(name.clone());
+            // A file that cannot be read now may still be the last copy.
+            if damage(ui, place, name, made).await?.is_some() {
+                continue;
+            }
+
             if it.is_complete {
                 fewest = fewest.min(it.missing_secrets);
             }
             lacking.retain(|secret| !earlier.has(name, secret));
-            names.push(name.clone());
         }
     }
     Ok(names)
@@ -273,6 +287,7 @@ async fn other_backups(
                 Candidate {
                     taken_at: it.taken_at,
                     is_complete: it.is_complete,
+                    is_in_doubt: !it.is_complete,
                 },
             ));
         } else if is_generated(&name, &made.name) {

@@ -222,7 +222,11 @@ impl DataRepair<'_> {
         let replace = |id: &ServerId| command(format!("replace {name} --id {id}"));
         // A replaced server copies the tree of whichever other server leads.
         let is_leader_stale = stale.contains(&leader.id);
-        if can_replace && !needs_choice && (!is_leader_stale || stale.len() == 1) {
+        if can_replace
+            && !needs_choice
+            && !stale.is_empty()
+            && (!is_leader_stale || stale.len() == 1)
+        {
             let text =
                 format!("the trees of ensemble {name} differ only in stale ephemeral znodes");
             let lines = stale.iter().map(replace).collect::<Vec<_>>().join(" && ");

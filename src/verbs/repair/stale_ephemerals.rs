@@ -48,15 +48,26 @@ impl StaleEphemerals {
         self.by_server.get(&one) != self.by_server.get(&other)
     }
 
+    /// Whether a tree lacks this znode. One that all have, such as a TTL znode of ZooKeeper 3.5.3, is
+    /// no difference.
+    fn is_difference(&self, znode: &(String, i64)) -> bool {
+        self.by_server
+            .values()
+            .any(|znodes| !znodes.contains(znode))
+    }
+
     /// Returns the servers that have any.
     pub(super) fn servers(&self) -> Vec<ServerId> {
-        let affected = self.by_server.iter().filter(|(_, it)| !it.is_empty());
+        let affected = self
+            .by_server
+            .iter()
+            .filter(|(_, znodes)| znodes.iter().any(|it| self.is_difference(it)));
         affected.map(|(id, _)| *id).collect()
     }
 
     pub(super) fn print(&self, ui: &Ui) -> Result<(), Error> {
         for (id, znodes) in &self.by_server {
-            for (path, owner) in znodes {
+            for (path, owner) in znodes.iter().filter(|it| self.is_difference(it)) {
                 let path = escape::name(path);
                 ui.data(&format!(
                     "server {id} still has the ephemeral znode {path} of session {owner:#x}, which has ended\n"

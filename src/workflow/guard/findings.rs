@@ -81,7 +81,8 @@ async fn observe(context: &Context<'_>, mut seen: Observed, change: &Change<'_>)
         Box::pin(cluster.add_rejected_secrets(&mut seen, true)).await;
     }
     if change.stops_or_erases() {
-        let with_digests = change.removes_servers || !change.erased.is_empty();
+        let with_digests =
+            change.removes_servers || !change.erased.is_empty() || change.goal.verb.reseeds_data();
         seen.extension_mut().data = Box::pin(cluster.compare_data(&seen, with_digests)).await;
     }
     seen

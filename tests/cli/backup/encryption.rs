@@ -436,7 +436,7 @@ async fn an_emptied_secret_keeps_its_backup_although_another_has_returned() {
     scratch.run("sha256sum out/* >sums");
     world.api.store(|store| {
         store.change("secrets", "zk-user-late", |it| {
-            it["data"]["password"] = "".into()
+            it["data"]["password"] = "".into();
         });
     });
     for _ in 0..2 {

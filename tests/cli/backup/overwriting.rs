@@ -131,6 +131,11 @@ async fn nothing_is_pruned_or_overwritten_while_trees_differ() {
         let (code, said) = scratch.run("zk backup verify other.tgz --decrypt-with key");
         assert!(code == 0 && said.contains("diverged-data"), "{said}");
 
+        world.servers.set_behaviour(3, Behaviour::Refuses);
+        let unknown = back_up("out --keep 1 --dry-run").await;
+        assert!(unknown.stderr.contains("may still differ"), "{unknown}");
+        world.servers.set_behaviour(3, Behaviour::Serves);
+
         // The backups from that time displace none from before it.
         set_diverged(&world, false);
         back_up("out --keep 3").await.succeeded();

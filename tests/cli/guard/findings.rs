@@ -199,7 +199,7 @@ async fn an_update_says_that_it_loads_a_replaced_password() {
     world.zk("user create zk app --yes").await.succeeded();
     world.api.store(|store| {
         store.change("secrets", "zk-user-app", |it| {
-            it["data"]["password"] = BASE64_STANDARD.encode("other").into()
+            it["data"]["password"] = BASE64_STANDARD.encode("other").into();
         });
     });
     let update = world.zk("update zk --cpu 1 --dry-run").await;
