@@ -106,6 +106,9 @@ async fn makes_an_ensemble() {
     get configmaps/zk
     get configmaps/zk
     patch configmaps/zk fieldManager=kubectl-zk
+    list networkpolicies
+    list services labelSelector=kubectl-zk/adopted-by
+    get secrets/zk-identity
     ");
 }
 

@@ -28,7 +28,8 @@ pub(crate) type OldDisks = BTreeMap<ServerId, String>;
 pub(crate) fn next(changes: &Changes, old: &OldDisks, seen: &Observed, run: &Run) -> Next {
     let of_update = update::next(changes, seen, run);
     let is_old = |member: &&Member| {
-        let claim = member.claim.as_ref();
+        // The update first recreates a StatefulSet that an interrupted move has deleted.
+        let claim = member.workload.as_ref().and(member.claim.as_ref());
         claim.is_some_and(|claim| old.get(&member.id) == Some(&claim.uid))
     };
     let left: BTreeSet<ServerId> = seen

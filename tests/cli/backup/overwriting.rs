@@ -80,6 +80,11 @@ async fn a_report_is_private_and_replaces_no_backup() {
     assert_eq!(world.zk("report zk -o json").await.exit, Exit::Usage);
 }
 
+/// Backups of the same second count as concurrent, and may not delete each other.
+fn await_next_second() {
+    std::thread::sleep(std::time::Duration::from_secs(1));
+}
+
 fn set_diverged(world: &World, is_diverged: bool) {
     world.servers.change("zk-server-3-0", |it| {
         it.mismatches = (7, u64::from(is_diverged));
@@ -132,6 +137,7 @@ async fn nothing_is_pruned_or_overwritten_while_trees_differ() {
         assert!(code == 0 && said.contains("diverged-data"), "{said}");
 
         world.servers.set_behaviour(3, Behaviour::Refuses);
+        await_next_second();
         let unknown = back_up("out --keep 1 --dry-run").await;
         assert!(unknown.stderr.contains("may still differ"), "{unknown}");
         world.servers.set_behaviour(3, Behaviour::Serves);
@@ -149,6 +155,7 @@ async fn trees_that_cannot_be_compared_do_not_stop_pruning() {
     scratch.run("cp in/snapshot.* snapshot");
     let line = format!("backup zk {} --keep 1", scratch.path("out").display());
     let prunes = async |line: &str, reason: &str| {
+        await_next_second();
         let made = world.zk(line).await;
         for text in ["could not be compared", reason, "\ndeleted "] {
             assert!(made.succeeded().stderr.contains(text), "{made}");

@@ -79,7 +79,13 @@ async fn run_again_it_makes_the_same_objects_and_keeps_the_identity() {
         let cut = world.zk("create zk --timeout 10s").await;
         // While it is only observing, it waits for the API server until the deadline.
         let patient = making <= k && cut.exit == Exit::Deadline;
-        assert!(patient || cut.exit == Exit::Failure, "after {k}: {cut}");
+        // The last three requests only complete the printed status.
+        let expected = if k + 3 < requests {
+            Exit::Failure
+        } else {
+            Exit::Success
+        };
+        assert!(patient || cut.exit == expected, "after {k}: {cut}");
         let before = secret(&world);
         world.api.reset();
         world.zk("create zk").await.succeeded();

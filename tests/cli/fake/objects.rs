@@ -21,7 +21,6 @@ use crate::fake::preconditions::precondition_error;
 use crate::fake::preconditions::self_subject_review;
 use crate::fake::preconditions::uid;
 use crate::fake::preconditions::without_preconditions;
-use crate::outside_edits::pair::is_running_server;
 
 /// Resource, namespace, name.
 pub(crate) type Key = (String, String, String);
@@ -60,7 +59,13 @@ pub(crate) struct Store {
 impl Store {
     /// Carries out a request.
     pub(crate) fn answer(&mut self, asked: &ApiRequest) -> (u16, Value) {
-        let running = self.of("pods").filter(|it| is_running_server(it));
+        let running = self.of("pods").filter(|pod| {
+            let name = pod["metadata"]["name"].as_str().unwrap();
+            name.starts_with("zk-server-")
+                && name.ends_with("-0")
+                && pod["status"]["phase"] == "Running"
+                && pod["metadata"]["deletionTimestamp"].is_null()
+        });
         self.fewest_running = self.fewest_running.map(|it| it.min(running.count()));
         match asked.verb {
             "list" => self.list(asked),

@@ -60,8 +60,8 @@ fn changes(view: &Value) -> Vec<(String, Value)> {
             all.push((format!("{place}: {what}"), changed));
         };
         let fields = view.pointer(&place).unwrap().as_object().unwrap();
-        // The keys of `join` are server IDs and so optional, as is the commit.
-        let free = |key: &str| place.ends_with("/join") || key == "gitCommit";
+        // The keys of `join` are server IDs and so optional, as are the commit and the deletions.
+        let free = |key: &str| place.ends_with("/join") || ["gitCommit", "deletes"].contains(&key);
         for key in fields.keys() {
             if !free(key) {
                 change(format!("without {key}"), &|fields| drop(fields.remove(key)));

@@ -135,9 +135,17 @@ fn slim(resource: &str, mut item: Value) -> Value {
         _ if is_old(&item) => {}
         "pods" => {
             let container = &item["spec"]["containers"][0];
-            let container = json!({"name": container["name"], "image": container["image"]});
-            let node = item["spec"]["nodeName"].clone();
-            item["spec"] = json!({"nodeName": node, "containers": [container]});
+            let data = |list: &Value| -> Vec<Value> {
+                let all = list.as_array().into_iter().flatten();
+                all.filter(|it| it["name"] == "data").cloned().collect()
+            };
+            let container = json!({
+                "name": container["name"],
+                "image": container["image"],
+                "volumeMounts": data(&container["volumeMounts"]),
+            });
+            let (node, volumes) = (&item["spec"]["nodeName"], data(&item["spec"]["volumes"]));
+            item["spec"] = json!({"nodeName": node, "containers": [container], "volumes": volumes});
         }
         "statefulsets" => {
             item["spec"]["template"]["spec"] = Value::Null;
