@@ -94,8 +94,8 @@ pub(crate) fn warn_of_drift(
 ) {
     for finding in risky_edits(seen).filter(wanted) {
         let (what, update) = (finding.what, finding.fix.unwrap_or_default());
-        let stays = "it stays, and what is in a StatefulSet counts when its server restarts";
-        let text = format!("{what}: {stays}; to take it back: {update}");
+        let stays = "this command keeps that edit, and a new pod inherits any edit of its template";
+        let text = format!("{what}; {stays}; to take it back: {update}");
         context.ui.warning(&text);
     }
 }

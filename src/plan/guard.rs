@@ -19,6 +19,7 @@ use crate::ensemble::data_profile::DataProfile;
 use crate::health::danger::Mismatch;
 use crate::health::danger::Setting;
 use crate::health::danger::Severity;
+use crate::health::danger::record_limits;
 use crate::health::declaration::Change;
 use crate::health::running;
 use crate::health::sizing;
@@ -111,10 +112,8 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
             {
                 found.is_doubtful |= has_new_source || !lowered.contains(&found.setting);
             }
-            if lowered.contains(&Setting::MaxBuffer)
-                && 0 < data.znodes
-                && review.mismatches.is_empty()
-            {
+            let reads_less = |it: &Ensemble| record_limits(wanted).1 < record_limits(it).1;
+            if running.values().any(reads_less) && 0 < data.znodes && review.mismatches.is_empty() {
                 review.warnings.push("the znodes fit the lower jute.maxbuffer, but a server whose disk still has a larger record will not start until the limit is raised again".to_owned());
             }
         }

@@ -67,7 +67,7 @@ impl Cluster {
     ) -> Option<Vec<i64>> {
         let own = format!("'CN={name} servers'");
         let logins = self.search_log(pod, None, |time, line| {
-            (line.ends_with("for Scheme 'x509'") && !line.contains(&own))
+            (line.contains("Authenticated Id '") && !line.contains(&own))
                 .then(|| time.as_millisecond())
         });
         logins.await

@@ -12,6 +12,7 @@ use crate::ensemble::intent::security_settings::TlsStage;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::health::danger::Mismatch;
+use crate::health::danger::Setting;
 use crate::health::danger::Severity;
 use crate::health::sizing;
 use crate::plan::client_impact::Impact;
@@ -98,7 +99,13 @@ impl Verdict<'_> {
                 self.command("update", &flags)
             )
         } else {
-            format!("the data needs {flags}")
+            let is_about_clients =
+                |it: &Mismatch| matches!(it.setting, Setting::MaxClientCnxns | Setting::MaxCnxns);
+            if all.iter().all(is_about_clients) {
+                format!("the clients need {flags}")
+            } else {
+                format!("the data needs {flags}")
+            }
         });
         Err(if deletes {
             error.hint("or delete those znodes with `znode rm`, stop the clients that create them, and try again")

@@ -84,7 +84,7 @@ async fn the_log_shows_which_tls_clients_have_no_certificate() {
         ("04:21:00", "CN=app", true),
     ] {
         let log =
-            format!("2026-11-23T{time}Z INFO - Authenticated Id '{subject}' for Scheme 'x509'\n");
+            format!("2026-11-23T{time}Z INFO - Authenticated Id '{subject}' for scheme 'x509'\n");
         world.api.store(|it| it.log = log.leak());
         let said = refusal(&world, "update zk --require-auth x509 --yes").await;
         assert_eq!(
