@@ -62,7 +62,7 @@ async fn replace_deletes_a_damaged_disk_whichever_claim_was_announced() {
     world.api.reset();
     world.api.store(|store| {
         store.change("persistentvolumeclaims", "data-zk-server-2-0", |it| {
-            it["metadata"]["uid"] = "damaged".into()
+            it["metadata"]["uid"] = "damaged".into();
         });
         store.change("pods", "zk-server-2-0", |it| {
             it["status"] = status(

@@ -229,7 +229,7 @@ fn copy(kind: &str, mut object: Value) -> Value {
     let remove = |from: &mut Value, keys: &[&str]| {
         from.as_object_mut()
             .unwrap()
-            .retain(|key, _| !keys.contains(&key.as_str()))
+            .retain(|key, _| !keys.contains(&key.as_str()));
     };
     object["metadata"] = json!({"name": format!("{}-copy", name(&object)), "labels": object["metadata"]["labels"], "annotations": marks(&object)});
     remove(&mut object, &["status"]);
