@@ -1,12 +1,5 @@
 //! A server whose tree differs from the leader's is reported, and either tree can be kept.
 
-use std::io::Read as _;
-use std::io::Write as _;
-use std::net::TcpStream;
-use std::time::Duration;
-
-use kubectl_zk::zookeeper::jute::Encoder;
-
 use crate::backup_schedule::run_job;
 use crate::create_failures::run_hint;
 use crate::harness::ensemble::Ensemble;
@@ -14,7 +7,9 @@ use crate::harness::ensemble::Writing;
 use crate::harness::namespace::Namespace;
 use crate::harness::s3::KEYS;
 use crate::harness::s3::S3;
+use crate::harness::subprocess::Running;
 use crate::harness::subprocess::await_some;
+use crate::harness::subprocess::await_until;
 use crate::harness::subprocess::run;
 use crate::harness::testbed;
 use crate::security::fixture::plugin;
@@ -95,7 +90,7 @@ fn scheduled_jobs_keep_the_last_good_backup() {
         .exits_with(1)
         .stderr_contains("repair zk --data");
     let repair = plugin(&zk, &format!("repair zk --data --save-to {folder}")).exits_with(1);
-    let stale = format!("server {follower} still has the ephemeral znode /lock of session 0x");
+    let stale = format!("server {follower} still has the ephemeral znode /lock/1 of session 0x");
     assert!(
         repair.stdout.starts_with(&stale) && repair.hinted().len() == 1,
         "{repair:?}"
@@ -120,40 +115,16 @@ fn scheduled_jobs_keep_the_last_good_backup() {
         .stderr_contains(&format!("zk in namespace {}, taken at", namespace.name));
 }
 
-/// Creates the ephemeral znode `/lock`, and returns a function that closes its session.
+/// Creates the ephemeral znode `/lock/1`, and returns a function that closes its session.
 fn hold_lock(zk: &Ensemble<'_>, id: u8) -> impl FnOnce() {
-    let mut stream = TcpStream::connect((zk.address(id), 2181)).unwrap();
-    stream
-        .set_read_timeout(Some(Duration::from_secs(30)))
-        .unwrap();
-    let mut send = move |request: &Encoder| {
-        stream
-            .write_all(Encoder::default().buffer(Some(request.bytes())).bytes())
-            .unwrap();
-        let mut size = [0; 4];
-        stream.read_exact(&mut size).unwrap();
-        stream
-            .read_exact(&mut vec![0; u32::from_be_bytes(size) as usize])
-            .unwrap();
-    };
-    let [mut connect, mut create, mut close] = <[Encoder; 3]>::default();
-    connect
-        .int(0)
-        .long(0)
-        .int(40_000)
-        .long(0)
-        .buffer(Some(&[0; 16]));
-    create.int(1).int(1).ustring(Some("/lock")).buffer(None);
-    create
-        .int(1)
-        .int(31)
-        .ustring(Some("world"))
-        .ustring(Some("anyone"))
-        .int(1);
-    close.int(2).int(-11);
-    send(&connect);
-    send(&create);
-    move || send(&close)
+    let mut writer = testbed::writer();
+    writer.args(["hold", "1", "1", "--path", "/lock", "--servers"]);
+    writer.arg(format!("{}:2181", zk.address(id)));
+    let session = Running::start(writer);
+    await_until("the lock is held", || {
+        plugin(zk, "znode stat zk /lock/1").code == Some(0)
+    });
+    move || drop(session.stop().ok())
 }
 
 /// Writes, and then makes one server load a snapshot from before that.

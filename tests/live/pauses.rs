@@ -39,8 +39,7 @@ fn check_leads_from_disk_stalls_to_a_sync_limit_that_outlasts_them() {
     let namespace = Namespace::new("disk-stalls");
     let zk = create_with_stall_library(&namespace);
     let writing = zk.start_writing(&["--pause", "100"]);
-    // `check` takes an election soon after a server's start for a part of that start.
-    sleep(Duration::from_secs(125));
+    writing.await_more(2);
     let epoch = zk.epoch();
     on_stall_files(&zk, "touch");
     await_until("the stalls cause an election", || epoch < zk.epoch());
@@ -48,6 +47,10 @@ fn check_leads_from_disk_stalls_to_a_sync_limit_that_outlasts_them() {
     writing.await_more(50);
     zk.await_healthy();
     zk.verify(&writing.stop());
+    // The next writer creates the same znodes.
+    namespace
+        .zk(&["znode", "rm", "zk", "/writer", "-r", "--yes"])
+        .ok();
 
     let output = namespace.zk(&["check", "zk", "-o=json"]).stdout;
     let report: Value = serde_json::from_str(&output).unwrap();
