@@ -224,7 +224,7 @@ impl<'a> BackupDestination<'a> {
         // Some file systems reject `persist_noclobber` even if the name is free.
         match (self.path.try_exists()?, &self.fallback_name) {
             (true, Some(name)) => self.path.set_file_name(name),
-            (true, None) if !made.is_complete() && File::open(&self.path).is_err() => {
+            (true, None) if may_lack_something(made) && File::open(&self.path).is_err() => {
                 return Ok(None);
             }
             (true, None) if !may_replace(made, &local_prefix(&self.path)) => return Ok(None),
@@ -239,7 +239,17 @@ impl<'a> BackupDestination<'a> {
         self.fallback_name.is_some()
     }
 
-    /// Lists the files in that folder.
+    /// Returns the modification time of the file that the backup would replace, if there is one.
+    pub(crate) async fn replaced_file_time(&self) -> Option<Timestamp> {
+        match &self.sink {
+            _ if self.is_folder() => None,
+            Sink::Stdout | Sink::Stream => None,
+            Sink::File => self.path.metadata().ok()?.modified().ok()?.try_into().ok(),
+            Sink::Bucket { bucket, file, .. } => bucket.modified(&file.key).await,
+        }
+    }
+
+    /// Lists the files in the folder.
     pub(crate) async fn list(&self) -> Result<Vec<String>, BucketError> {
         if let Sink::Bucket { bucket, named, .. } = &self.sink {
             return bucket.list(&named.key).await;
@@ -318,7 +328,7 @@ impl<'a> BackupDestination<'a> {
         made: &Manifest,
     ) -> Result<Option<u64>, Error> {
         let failed = |why| open_bucket::to_error("write", to, why);
-        if !self.is_folder() && (!made.is_complete() || !made.missing_secrets.is_empty()) {
+        if !self.is_folder() && may_lack_something(made) {
             let begins = bucket
                 .read_prefix(&to.key, archive_writer::MANIFEST_PREFIX_SIZE)
                 .await;
@@ -353,16 +363,21 @@ impl<'a> BackupDestination<'a> {
     }
 }
 
+fn may_lack_something(made: &Manifest) -> bool {
+    !made.is_complete() || !made.missing_secrets.is_empty()
+}
+
 /// Returns true if the new backup may overwrite an existing file. One that may lack data overwrites
 /// nothing. One that is inexact or lacks Secrets overwrites neither a good backup nor an encrypted one.
-/// One whose data is in doubt overwrites no backup.
+/// One whose data is in doubt overwrites no backup. Missing Secrets do not count if the file has none.
 fn may_replace(made: &Manifest, existing: &[u8]) -> bool {
     let may_be_good = || {
         Format::of(existing) == Format::Age
             || archive_writer::read_manifest(existing)
                 .is_some_and(|it| it.is_good() || !made.findings.is_empty())
     };
-    made.is_complete() && made.missing_secrets.is_empty()
+    let has_no_secrets = || secret_index::open(made, existing).is_some_and(|it| it.is_empty());
+    made.is_complete() && (made.missing_secrets.is_empty() || has_no_secrets())
         || made.verified != Some(false) && !may_be_good()
 }
 

@@ -16,6 +16,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use http::Uri;
+use jiff::Timestamp;
 use object_store::MultipartUpload;
 use object_store::ObjectStore as _;
 use object_store::ObjectStoreExt as _;
@@ -175,6 +176,11 @@ impl Bucket {
             Err(object_store::Error::NotFound { .. }) => Ok(None),
             bytes => Ok(Some(bytes?)),
         }
+    }
+
+    /// Returns the time at which an object was written, if it exists and can be read.
+    pub(crate) async fn modified(&self, key: &Path) -> Option<Timestamp> {
+        Timestamp::from_second(self.store.head(key).await.ok()?.last_modified.timestamp()).ok()
     }
 
     /// Lists the names of the non-empty objects in a folder.

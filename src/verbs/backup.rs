@@ -146,10 +146,15 @@ async fn back_up(
         }
         None => (capture.copy_leader(args.timeout).await?, None),
     };
-    let is_uncompared = record_doubts(context, name, args, &mut backup.manifest).await;
+    let is_uncompared = record_doubts(context, name, args, &place, &mut backup.manifest).await;
     let mut earlier = Box::pin(EarlierSecrets::read(&place, &backup.manifest)).await;
     // The next backup must look past this one if it could not be compared with its predecessors.
     place.writes_index = earlier.error.is_none();
+    if let Some(why) = earlier.error.as_ref().filter(|_| !place.is_folder()) {
+        ui.warning(&format!(
+            "it is unknown whether the file has Secrets that the new backup lacks: {why}"
+        ));
+    }
     let secrets_error = if place.is_encrypted() {
         secrets::include(
             context,
@@ -213,10 +218,13 @@ async fn record_doubts(
     context: &Context<'_>,
     name: &EnsembleName,
     args: &BackupArgs,
+    place: &BackupDestination<'_>,
     manifest: &mut Manifest,
 ) -> bool {
     let (ui, doubts) = (context.ui, Box::pin(DataDoubts::find(context, name)).await);
-    if args.keep.flag().is_some() {
+    if doubts.unknown.is_some()
+        && (args.keep.flag().is_some() || place.replaced_file_time().await.is_some())
+    {
         doubts.warn_if_unknown(ui);
     }
     for finding in doubts.findings {
@@ -253,7 +261,7 @@ async fn preview(
         }
         None => capture.predict().await?,
     };
-    let is_uncompared = record_doubts(context, capture.name, args, &mut manifest).await;
+    let is_uncompared = record_doubts(context, capture.name, args, place, &mut manifest).await;
     let mut earlier = Box::pin(EarlierSecrets::read(place, &manifest)).await;
     let mut saved = None;
     if place.is_encrypted() {

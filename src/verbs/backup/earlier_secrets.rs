@@ -8,6 +8,7 @@ use k8s_openapi::api::core::v1::Secret;
 
 use crate::backup::destination::BackupDestination;
 use crate::backup::file_name::EncryptedName;
+use crate::backup::format_detection::Format;
 use crate::backup::manifest::Manifest;
 use crate::backup::secret_index;
 use crate::cluster::bucket::BucketError;
@@ -31,12 +32,27 @@ impl EarlierSecrets {
             let read = if place.is_folder() {
                 found.read_folder(place, made).await
             } else {
-                let file = place.path.file_name().unwrap_or_default().to_string_lossy();
-                found.read_file(place, made, &file).await.map(drop)
+                found.read_replaced(place, made).await
             };
             found.error = read.err();
         }
         found
+    }
+
+    async fn read_replaced(
+        &mut self,
+        place: &BackupDestination<'_>,
+        made: &Manifest,
+    ) -> Result<(), BucketError> {
+        let file = place.path.file_name().unwrap_or_default().to_string_lossy();
+        if !self.read_file(place, made, &file).await?
+            && Format::of(&place.read_prefix(&file).await?) == Format::Age
+        {
+            let written = place.replaced_file_time().await;
+            self.unindexed
+                .extend(written.map(|time| (file.into_owned(), time)));
+        }
+        Ok(())
     }
 
     /// Reads back to the newest backup that lacked nothing of its own predecessors.

@@ -444,3 +444,28 @@ async fn an_emptied_secret_keeps_its_backup_although_another_has_returned() {
     }
     assert_eq!(scratch.run("sha256sum -c sums").0, 0);
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_file_without_an_index_is_not_replaced_if_the_identity_is_newer() {
+    let (world, (scratch, flag)) = (with_user().await, keys());
+    let line = format!("backup zk {flag} -o {}", scratch.path("b.age").display());
+    scratch.run("age -e -i key original >b.age; touch -d 2020-01-01 b.age");
+    for (created, code) in [(2021, 1), (2019, 0)] {
+        world.api.store(|store| {
+            store.change("secrets", "zk-identity", |it| {
+                it["metadata"]["creationTimestamp"] = format!("{created}-01-01T00:00:00Z").into();
+            });
+        });
+        let made = world.zk(&line).await;
+        assert_eq!(made.exit as u8, code, "{made}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_file_without_secrets_is_replaced_although_the_identity_is_missing() {
+    let (world, (scratch, flag)) = (World::with_zk().await, keys());
+    let line = format!("backup zk {flag} -o {}", scratch.path("b.age").display());
+    world.zk(&line).await.succeeded();
+    world.api.store(|it| it.remove("secrets", "zk-identity"));
+    world.zk(&line).await.succeeded();
+}

@@ -168,3 +168,18 @@ async fn trees_that_cannot_be_compared_do_not_stop_pruning() {
     let from = scratch.path("snapshot");
     prunes(&format!("{line} --from {}", from.display()), "pods").await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn replacing_a_file_warns_of_trees_that_cannot_be_compared() {
+    let (world, (scratch, _)) = (World::with_zk().await, keys());
+    let line = format!("backup zk -o {}", scratch.path("b.tgz").display());
+    world.servers.set_behaviour(3, Behaviour::Refuses);
+    for exists in [false, true] {
+        let made = world.zk(&line).await;
+        assert_eq!(
+            made.succeeded().stderr.contains("could not be compared"),
+            exists,
+            "{made}"
+        );
+    }
+}
