@@ -12,7 +12,6 @@ pub(crate) mod certificates;
 pub(crate) mod client_impact;
 pub mod conflict;
 pub mod create;
-pub(crate) mod disk_fit;
 pub mod durable_majority_checks;
 pub(crate) mod guard;
 pub mod members;

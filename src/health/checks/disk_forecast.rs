@@ -7,6 +7,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::count;
+use crate::ensemble::observed::ProbeResponse;
 use crate::health::danger::WARN_PERCENT;
 use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
@@ -59,6 +60,11 @@ struct Retention {
 impl Retention {
     /// Returns `None` if the ensemble has no disks or never purges them.
     fn of(ensemble: &Ensemble) -> Option<Self> {
+        Some(Self::configured(ensemble))
+            .filter(|it| 0 < it.purge_seconds && !ensemble.is_ephemeral())
+    }
+
+    fn configured(ensemble: &Ensemble) -> Self {
         let config = ensemble.effective_config();
         let number = |key: &str, default: u128| {
             let text = config
@@ -71,7 +77,7 @@ impl Retention {
             })
         };
         // A server picks a random threshold between half of each limit and all of it.
-        let retention = Self {
+        Self {
             purge_seconds: number("autopurge.purgeInterval", 0) * 3600,
             snapshots: number("autopurge.snapRetainCount", 3).max(3),
             log_transactions: number("snapCount", 100_000).max(2) * 3 / 4,
@@ -80,8 +86,7 @@ impl Retention {
                 limit => (limit << 10) * 3 / 4,
             },
             preallocated_bytes: number("preAllocSize", 64 << 10) << 10,
-        };
-        (0 < retention.purge_seconds && !ensemble.is_ephemeral()).then_some(retention)
+        }
     }
 }
 
@@ -127,7 +132,7 @@ impl Forecast {
         Some(Self {
             // Even an idle server writes a snapshot when it starts or becomes the leader.
             snapshots: retention.snapshots + new_logs.div_ceil(log_size).max(1),
-            snapshot_size: u128::from(monitor.data_size?) + u128::from(answer.znodes) * ZNODE_BYTES,
+            snapshot_size: snapshot_size(answer)?,
             logs: retained_logs + new_logs + retention.preallocated_bytes,
         })
     }
@@ -147,6 +152,41 @@ impl Forecast {
     fn fills_a_claim(&self, seen: &Observed) -> bool {
         seen.members.values().any(|it| self.fills(claim_size(it)))
     }
+}
+
+fn snapshot_size(answer: &ProbeResponse) -> Option<u128> {
+    Some(u128::from(answer.monitor.as_ref()?.data_size?) + u128::from(answer.znodes) * ZNODE_BYTES)
+}
+
+/// Returns the smallest new disk in MiB, and the reason as a clause: the size below which this rule
+/// reports even an idle ensemble, or the present use if that is more. Returns `None` if no server
+/// reports the size of the data.
+pub(crate) fn smallest_disk(seen: &Observed, wanted: &Ensemble) -> Option<(i128, String)> {
+    let (answers, retention) = (
+        || seen.serving().map(|(_, it)| it),
+        Retention::configured(wanted),
+    );
+    let idle = Forecast {
+        snapshots: retention.snapshots + 1,
+        snapshot_size: answers().filter_map(snapshot_size).max()?,
+        logs: retention.preallocated_bytes,
+    };
+    let used = answers().filter_map(|it| it.monitor.as_ref()?.disk).max();
+    let [predicted, snapshot, used] = [
+        idle.peak() * 100 / WARN_PERCENT,
+        idle.snapshot_size,
+        used.unwrap_or(0).into(),
+    ]
+    .map(|bytes| bytes.div_ceil(1 << 20));
+    let why = if predicted < used + snapshot {
+        format!("its present files of {used}Mi and the next snapshot")
+    } else {
+        format!(
+            "{} snapshots of {snapshot}Mi, a transaction log and headroom",
+            idle.snapshots
+        )
+    };
+    Some((predicted.max(used + snapshot).try_into().ok()?, why))
 }
 
 fn disk_peak(seen: &Observed) -> Vec<Case> {
@@ -274,6 +314,8 @@ mod tests {
     use super::*;
     use crate::ensemble::Zxid;
     use crate::ensemble::observed::Claim;
+    use crate::ensemble::observed::Monitor;
+    use crate::ensemble::observed::Probe;
     use crate::ensemble::observed::fixture;
     use crate::ensemble::observed::inspection::Volume;
     use crate::ensemble::observed::server_metrics::ServerMetrics;
@@ -412,6 +454,33 @@ mod tests {
                 let said = finding_lines(&DISK_PEAK, &seen).concat();
                 assert_eq!(said.contains("--replace-disks"), replaces, "{said}");
             }
+        }
+    }
+
+    #[test]
+    fn snapshots_znodes_and_present_files_count() {
+        for (data, znodes, used, retained, expected) in [
+            (Some(100), 0, None, "3", Some(580)),
+            (Some(100), 0, Some(400), "0", Some(580)),
+            (Some(100), 0, Some(400), "10", Some(1455)),
+            (Some(100), 0, Some(4000), "3", Some(4100)),
+            (Some(24), 1 << 20, None, "3", Some(580)),
+            (None, 0, Some(400), "3", None),
+        ] {
+            let mut seen = fixture::ensemble(3, 3);
+            for member in seen.members.values_mut() {
+                if let Probe::Answered(answer) = &mut member.probe {
+                    answer.znodes = znodes;
+                    answer.monitor = Some(Monitor {
+                        data_size: data.map(|it: u64| it << 20),
+                        disk: used.map(|it: u64| it << 20),
+                        ..Monitor::default()
+                    });
+                }
+            }
+            let mut desired = Ensemble::new(seen.name.clone());
+            desired.config = [("autopurge.snapRetainCount".into(), retained.into())].into();
+            assert_eq!(smallest_disk(&seen, &desired).map(|it| it.0), expected);
         }
     }
 }

@@ -21,8 +21,8 @@ use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::Storage;
 use crate::error::Error;
 use crate::flags::apply_to_intent::disk_size;
+use crate::health::checks::disk_forecast::smallest_disk;
 use crate::manifest;
-use crate::plan::disk_fit;
 use crate::plan::rolling::move_disks::OldDisks;
 use crate::plan::step::Step;
 use crate::poll;
@@ -359,13 +359,12 @@ impl<'a> DiskMove<'a> {
             ..ProbeOptions::default()
         };
         let measured = Box::pin(context.cluster.observe(name, probes)).await?;
-        match measured.and_then(|it| disk_fit::needed(&it, desired)) {
-            Some(needed) if size.mebibytes() < needed.mebibytes => {
+        match measured.and_then(|it| smallest_disk(&it, desired)) {
+            Some((needed, files)) if size.mebibytes() < needed => {
                 let why = format!(
-                    "the data does not fit into {size}: a server needs {}Mi for {}",
-                    needed.mebibytes, needed.why
+                    "the data does not fit into {size}: a server needs {needed}Mi for {files}"
                 );
-                let roomy = Quantity::from_mebibytes((2 * needed.mebibytes + 1023) / 1024 * 1024);
+                let roomy = Quantity::from_mebibytes((2 * needed + 1023) / 1024 * 1024);
                 let instead = if self.options.undo {
                     ", replace --undo with --storage-class and"
                 } else {
