@@ -15,6 +15,7 @@ use crate::ensemble::observed::live_objects::LiveObjects;
 use crate::ensemble::observed::live_objects::SetSpec;
 use crate::ensemble::observed::live_objects::patch_command;
 use crate::ensemble::observed::live_objects::reset_ordinals_command;
+use crate::ensemble::selectors::selects;
 
 /// What a step does to one server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -143,15 +144,26 @@ impl Server<'_> {
         })
     }
 
+    /// Returns the mount of the pod or, without one, of the template before any step changes it.
+    fn last_mount(&self) -> Option<&DataMount> {
+        let live = self.seen.live_objects()?;
+        let set = live.sets.get(&self.id).filter(|it| it.first_ordinal == 0);
+        live.mounts.get(&self.id).or(set.map(|it| &it.mount))
+    }
+
     /// Returns the way back to the server's own claim if another claim may have writes that no
     /// quorum can give back.
     fn copy_back_advice(&self) -> Option<String> {
-        let (own, current) = (self.own_mount()?, self.objects.mounts.get(&self.id)?);
-        let has_run = !self.member.pod.as_ref()?.never_ran();
-        let other = current
+        let (own, current) = (self.own_mount()?, self.last_mount()?);
+        let is_bound = self
+            .member
             .claim
             .as_ref()
-            .filter(|_| *current != own && has_run && self.seen.leader().is_none())?;
+            .is_some_and(|it| it.phase == "Bound");
+        let may_have_run = is_bound || self.member.pod.as_ref().is_none_or(|it| !it.never_ran());
+        let other = current.claim.as_ref().filter(|_| {
+            !current.is_same_place(&own) && may_have_run && self.seen.leader().is_none()
+        })?;
         let (own, set) = (own.claim?, self.seen.name.stateful_set(self.id));
         Some(format!(
             "copy any newer data from claim {other} to the root of claim {own}, and only then run: kubectl delete statefulset {set}"
@@ -215,15 +227,15 @@ fn next_pod_keeps_the_data(server: &Server<'_>) -> Broken {
         let what = "the next pod of SERVERS mounts no writable claim at /data, so its data would not be on a disk";
         return Some((what.to_owned(), server.revert_command()));
     }
-    let current = server.objects.mounts.get(&server.id)?;
+    let current = server.last_mount()?;
     let voters = server.voters();
     let is_needed = server.serves() && voters.contains(&server.id) && voters.len() < 3;
     let copy_back = server.copy_back_advice();
-    if current == next || !is_needed && copy_back.is_none() {
+    if current.is_same_place(next) || !is_needed && copy_back.is_none() {
         return None;
     }
     let what = "the next pod of SERVERS mounts other storage at /data than the current one, and no majority of other servers has the data";
-    let cure = if *current == own {
+    let cure = if current.is_same_place(&own) {
         server.revert_command()
     } else {
         copy_back.unwrap_or_else(|| format!("kubectl zk scale {} --replicas 3", server.seen.name))
@@ -238,7 +250,14 @@ fn services_select_the_next_pod(server: &Server<'_>) -> Broken {
 }
 
 fn has_one_budget(server: &Server<'_>) -> Broken {
-    let budget = server.objects.second_budgets.get(&server.id)?;
+    let labels = server.objects.pod_labels.get(&server.id)?;
+    let all = server.objects.budgets.iter();
+    let selecting: Vec<&String> = all
+        .filter_map(|(name, selector)| selects(Some(selector), labels).then_some(name))
+        .collect();
+    let budget = selecting
+        .iter()
+        .find(|it| 1 < selecting.len() && it.as_str() != server.seen.name.as_str())?;
     Some((
         format!(
             "PodDisruptionBudget {budget} also selects SERVERS, and Kubernetes evicts no pod that has two budgets"
@@ -266,7 +285,10 @@ fn mounts_its_own_claim(server: &Server<'_>) -> Broken {
         server.set.map(|it| &it.mount),
     );
     let next = next.filter(|_| current.is_none() || server.undergoes(Action::Refill));
-    let other = current.into_iter().chain(next).find(|it| **it != own)?;
+    let other = current
+        .into_iter()
+        .chain(next)
+        .find(|it| !it.is_same_place(&own))?;
     let place = match (&other.claim, &other.sub_path) {
         (Some(claim), Some(path)) => format!("the folder {path} of claim {claim}"),
         (Some(claim), None) => format!("claim {claim}"),

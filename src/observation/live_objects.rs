@@ -43,16 +43,8 @@ pub(crate) fn collect(
         .filter_map(|it| Some((server(&it.meta)?, &it.fact)))
     {
         objects.mounts.insert(id, pod.mount.clone());
+        objects.pod_labels.insert(id, pod.labels.clone());
         let selects_pod = |selector: &Labels| selects(selector, &pod.labels);
-        let budgets = listed.budgets.iter().flatten();
-        let budgets = budgets.filter(|it| it.fact.selector.as_ref().is_some_and(selects_pod));
-        let budgets: Vec<&String> = budgets.map(|it| &it.meta.name).collect();
-        let second = budgets
-            .iter()
-            .find(|it| 1 < budgets.len() && it.as_str() != name.as_str());
-        objects
-            .second_budgets
-            .extend(second.map(|it| (id, (*it).clone())));
         let Some(set) = objects.sets.get(&id) else {
             continue;
         };

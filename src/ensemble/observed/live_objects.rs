@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
+
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::labels::MANAGER;
@@ -11,10 +13,12 @@ pub(crate) struct LiveObjects {
     pub(crate) sets: BTreeMap<ServerId, SetSpec>,
     /// Where each server's current pod keeps its data.
     pub(crate) mounts: BTreeMap<ServerId, DataMount>,
+    /// The labels of each server's current pod.
+    pub(crate) pod_labels: BTreeMap<ServerId, Labels>,
     /// A Service that selects a server's pod, but would not select its next one.
     pub(crate) deselecting_services: BTreeMap<ServerId, String>,
-    /// A disruption budget that selects a server's pod in addition to the ensemble's.
-    pub(crate) second_budgets: BTreeMap<ServerId, String>,
+    /// The selector of each disruption budget in the namespace. Observed only before an eviction.
+    pub(crate) budgets: BTreeMap<String, LabelSelector>,
     /// The kinds and names of the owners of each claim with the ensemble's labels.
     pub(crate) claim_owners: BTreeMap<String, Vec<(String, String)>>,
     /// The other pods that use a server's claim. Observed only before a disk is deleted.
@@ -44,6 +48,12 @@ pub(crate) struct DataMount {
     pub(crate) claim: Option<String>,
     pub(crate) sub_path: Option<String>,
     pub(crate) is_read_only: bool,
+}
+
+impl DataMount {
+    pub(crate) fn is_same_place(&self, other: &Self) -> bool {
+        self.claim == other.claim && self.sub_path == other.sub_path
+    }
 }
 
 impl LiveObjects {

@@ -212,3 +212,46 @@ async fn delete_names_the_disk_that_it_leaves() {
         "{said}"
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_stopped_server_does_not_return_to_its_stale_claim() {
+    let world = edited("template/data-on-another-claim").await;
+    for id in 1..=3 {
+        run_commands(
+            &world,
+            &[&format!("scale statefulset zk-server-{id} --replicas 0")],
+        );
+    }
+    refused(&world, "update zk --force-conflicts --yes").await;
+    let said = refused(&world, "delete zk --yes").await;
+    assert!(said.contains("copy any newer data"), "{said}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_read_only_mount_does_not_block_its_cure() {
+    let world = ensemble(1, 0).await;
+    let path = "/spec/template/spec/containers/0/volumeMounts/0/readOnly";
+    let patch = json!([{"op": "add", "path": path, "value": true}]);
+    run_commands(
+        &world,
+        &[
+            &format!("patch statefulset zk-server-1 -p '{patch}'"),
+            "delete pod zk-server-1-0",
+        ],
+    );
+    for line in ["delete zk --dry-run", "update zk --force-conflicts"] {
+        world.zk(line).await.succeeded();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_second_budget_counts_without_the_labels_of_the_ensemble() {
+    let world = ensemble(3, 0).await;
+    let selector = json!({"matchExpressions": [{"key": "server", "operator": "Exists"}]});
+    let budget = json!({"metadata": {"name": "mine"}, "spec": {"selector": selector}});
+    world
+        .api
+        .store(|it| it.put("poddisruptionbudgets", "default", budget));
+    let said = refused(&world, "update zk --memory 2Gi").await;
+    assert!(said.contains("delete poddisruptionbudget mine"), "{said}");
+}
