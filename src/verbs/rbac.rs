@@ -52,7 +52,7 @@ const KINDS: [&str; 3] = ["user", "group", "serviceaccount"];
 /// Without VERB, covers all verbs except adopt and apply. docs/rbac.md explains each permission.
 #[derive(Args, Debug)]
 pub struct RbacArgs {
-    /// Verbs to grant permissions for [default: all]
+    /// Verbs to grant permissions for [default: all except adopt and apply]
     #[arg(value_name = "VERB")]
     verbs: Vec<String>,
     /// Subject of the binding: `user NAME`, `group NAME`, `serviceaccount NAME` or `serviceaccount

@@ -156,7 +156,7 @@ fn of_rbac() {
     Usage: kubectl zk rbac [OPTIONS] [VERB]...
 
     Arguments:
-      [VERB]...  Verbs to grant permissions for [default: all]
+      [VERB]...  Verbs to grant permissions for [default: all except adopt and apply]
 
     Options:
           --for <KIND> [NAME]  Subject of the binding: `user NAME`, `group NAME`, `serviceaccount NAME`
