@@ -241,12 +241,17 @@ pub(super) fn exhausted_heap(data: &DataProfile, ensemble: &Ensemble) -> Option<
     (heap < full).then(|| Mismatch::new(Setting::Memory, Severity::Tight, problem))
 }
 
+/// Both sizes are in bytes.
+pub(super) fn metrics_fill_heap(metrics: u64, heap: i128) -> bool {
+    heap * i128::from(METRICS_PERCENT) <= 100 * i128::from(metrics)
+}
+
 pub(super) fn growing_metrics(data: &DataProfile, ensemble: &Ensemble) -> Option<Mismatch> {
     let (size, heap) = (
         data.metrics_bytes >> 20,
         ensemble.effective_heap_mebibytes(),
     );
-    let is_high = heap * i128::from(METRICS_PERCENT) <= 100 * i128::from(size);
+    let is_high = metrics_fill_heap(data.metrics_bytes, heap << 20);
     let problem = format!("the Prometheus metrics take about {size}Mi of a heap of {heap}Mi");
     (is_high && ensemble.exports_metrics())
         .then(|| Mismatch::new(Setting::Memory, Severity::Near, problem))
@@ -350,4 +355,25 @@ fn deletion(setting: Setting, znodes: &str, examples: &[String]) -> Mismatch {
 
 fn mebibytes(bytes: u64) -> i128 {
     bytes.div_ceil(1 << 20).into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn watched_paths_are_a_certain_danger_only_above_the_limit() {
+        let mut ensemble = Ensemble::new("zk".parse().unwrap());
+        ensemble.jvm_flags = "-Djute.maxbuffer=1000".to_owned();
+        for (watch_bytes, is_doubtful) in [(799, None), (1000, Some(true)), (1001, Some(false))] {
+            let data = DataProfile {
+                watch_bytes,
+                ..DataProfile::default()
+            };
+            assert_eq!(
+                many_watches(&data, &ensemble).map(|it| it.is_doubtful),
+                is_doubtful
+            );
+        }
+    }
 }

@@ -1,5 +1,7 @@
 //! Judges a change by what the registered findings declare about it.
 
+use std::collections::BTreeMap;
+
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -17,6 +19,8 @@ use crate::health::declaration::Restart;
 use crate::health::finding::Finding;
 use crate::health::finding::Severity;
 use crate::health::rule::Case;
+use crate::health::rule::Source;
+use crate::health::rule_outcomes::unavailable_reason;
 
 /// What the present findings say against a change.
 #[derive(Default)]
@@ -49,10 +53,9 @@ pub(crate) fn objections(mut seen: Observed, change: &Change<'_>) -> Objections 
         }
     }
     if !change.erased.is_empty() {
-        let checks = CHECKS.iter().filter(|check| check.copies == Copies::Keep);
         found
             .warnings
-            .extend(checks.filter_map(|check| skipped(check, &seen)));
+            .extend(skipped(&seen, |check| check.copies == Copies::Keep));
     }
     // Many rules keep silent during a change, which may be the one that this command continues.
     (seen.change, seen.updating) = (None, false);
@@ -67,20 +70,40 @@ pub(crate) fn objections(mut seen: Observed, change: &Change<'_>) -> Objections 
                 Severity::Warning | Severity::Info => found.warnings.push(case),
             }
         }
-        found.warnings.extend(skipped(check, &seen));
     }
+    found.warnings.extend(skipped(&seen, |check| {
+        change.starts_pods() && matches!(check.restart, Restart::Harmful(_))
+    }));
     found
 }
 
-fn skipped(check: &Check, seen: &Observed) -> Option<Case> {
-    let conditions = check
-        .preconditions
-        .filter(|it| (it.applies)(check.rule, seen))?;
-    let why = (conditions.unknown_reason)(check.rule, seen)?;
-    Some(Case::new(format!(
-        "the check {} is skipped: {why}",
-        check.rule.id
-    )))
+/// Names the checks that lack an input, in one warning for each reason.
+fn skipped(seen: &Observed, applies: impl Fn(&Check) -> bool) -> Vec<Case> {
+    let mut by_reason: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    for Check {
+        rule,
+        preconditions,
+        ..
+    } in CHECKS.iter().filter(|it| applies(it))
+    {
+        let conditions = preconditions.filter(|it| (it.applies)(rule, seen));
+        let mut optional = rule
+            .sees
+            .iter()
+            .filter(|it| matches!(it, Source::Identity | Source::Policies));
+        let reason = conditions.and_then(|it| (it.unknown_reason)(rule, seen));
+        if let Some(why) = reason.or_else(|| optional.find_map(|it| unavailable_reason(*it, seen)))
+        {
+            by_reason.entry(why).or_default().push(rule.id);
+        }
+    }
+    let case = |(why, ids): (String, Vec<&str>)| {
+        Case::new(match ids[..] {
+            [id] => format!("the check {id} is skipped: {why}"),
+            _ => format!("the checks {} are skipped: {why}", ids.join(" and ")),
+        })
+    };
+    by_reason.into_iter().map(case).collect()
 }
 
 /// `replace` is the cure for a follower, and for a leader with which no other server agrees. A move

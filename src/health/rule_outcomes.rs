@@ -118,7 +118,7 @@ fn unknown_reason(rule: &Rule, seen: &Observed) -> Option<String> {
         .find_map(|source| unavailable_reason(*source, seen))
 }
 
-fn unavailable_reason(source: Source, seen: &Observed) -> Option<String> {
+pub(super) fn unavailable_reason(source: Source, seen: &Observed) -> Option<String> {
     let report = |it: &Member| match &seen.admins {
         Fact::Known(all) => all.get(&it.id),
         Fact::Unknown => None,
@@ -176,7 +176,7 @@ fn unavailable_reason(source: Source, seen: &Observed) -> Option<String> {
             Some("the nodes could not be looked at (get nodes)".to_owned())
         }
         Source::Policies if seen.barriers == Fact::Unknown => {
-            Some("they could not be looked at (list networkpolicies)".to_owned())
+            Some("the policies could not be read (list networkpolicies)".to_owned())
         }
         Source::TheirServices if seen.maker.as_ref()?.reach.is_none() => {
             Some("the Services could not be listed, or there is no pod".to_owned())

@@ -14,6 +14,8 @@ pub(crate) struct ClientFacts {
     pub(crate) has_sasl_login: Option<bool>,
     /// Whether its server's log was read, and has no certificate that can be this client's.
     pub(crate) lacks_certificate: bool,
+    /// Whether it logged in with the digest scheme, or `None` if the log was not read.
+    pub(crate) has_digest_login: Option<bool>,
 }
 
 /// The reason why a client is, or may be, cut off.
@@ -32,6 +34,7 @@ pub(crate) enum Restriction {
     NoTls,
     NoSasl,
     Require(AuthScheme),
+    RequireDigest,
 }
 
 impl Restriction {
@@ -77,6 +80,11 @@ impl Restriction {
             (Self::NoSasl | Self::Require(AuthScheme::Sasl), _, None) => {
                 Impact::Unknown("may use SASL or not, because its server's log could not be read")
             }
+            (Self::RequireDigest, ..) => match client.has_digest_login {
+                Some(true) => return None,
+                Some(false) => Impact::CutOff("has no digest login in its server's log"),
+                None => Impact::Possible("needs a digest login, which was not checked"),
+            },
             _ => return None,
         })
     }

@@ -36,6 +36,8 @@ pub(crate) struct Transition {
     /// The settings of each server that has the data.
     pub(crate) running: BTreeMap<ServerId, Ensemble>,
     pub(crate) wanted: Ensemble,
+    /// Whether it reverts an external edit that may set system properties.
+    pub(crate) drops_foreign_source: bool,
 }
 
 /// What was found out about the servers. `Transition` says what is worth finding out.
@@ -77,7 +79,9 @@ pub(crate) struct Review {
 }
 
 pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
-    let Transition { running, wanted } = transition;
+    let Transition {
+        running, wanted, ..
+    } = transition;
     let mut review = Review {
         obstacle: running
             .values()
@@ -221,6 +225,7 @@ impl Transition {
         Self {
             running: [(ServerId::any(1), running.clone())].into(),
             wanted: wanted.clone(),
+            drops_foreign_source: false,
         }
     }
 
@@ -250,7 +255,11 @@ impl Transition {
                 .find(|it| Some(&it.wanted) == wanted.as_ref())
             {
                 Some(same) => same.running.extend(running),
-                None => all.extend(wanted.map(|wanted| Self { running, wanted })),
+                None => all.extend(wanted.map(|wanted| Self {
+                    running,
+                    wanted,
+                    drops_foreign_source: false,
+                })),
             }
         }
         all
@@ -274,14 +283,22 @@ impl Transition {
     }
 
     fn drops_hidden_source(&self) -> bool {
-        self.running
-            .values()
-            .any(|it| data::drops_hidden_source(it, &self.wanted))
+        self.drops_foreign_source
+            || self
+                .running
+                .values()
+                .any(|it| data::drops_hidden_source(it, &self.wanted))
     }
 
     /// Returns what a server will demand of its clients, and does not demand now.
     pub(crate) fn restrictions(&self, id: ServerId) -> Vec<Restriction> {
-        let added = |it: &Ensemble| Restriction::added(&it.security, &self.wanted.security);
+        let added = |running: &Ensemble| {
+            let mut all = Restriction::added(&running.security, &self.wanted.security);
+            let is_new =
+                security::requires_digest(&self.wanted) && !security::requires_digest(running);
+            all.extend(is_new.then_some(Restriction::RequireDigest));
+            all
+        };
         self.running.get(&id).map(added).unwrap_or_default()
     }
 

@@ -2,6 +2,7 @@
 
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
+use crate::rights::requirement::NETWORK_POLICIES;
 use crate::rights::requirement::Need;
 use crate::rights::requirement::PORT_FORWARD;
 use crate::rights::requirement::REMOVE_FROM_ENDPOINTS;
@@ -43,6 +44,13 @@ pub(crate) const AWAIT_RESTART: &[Need] = &[
     optional("events", "list", "why a server does not come up"),
     REMOVE_FROM_ENDPOINTS,
 ];
+
+/// What the guard reads before a verb starts a pod.
+pub(crate) const READ_POLICIES: Need = optional(
+    NETWORK_POLICIES,
+    "list",
+    "whether a new pod can reach the other servers",
+);
 
 /// Declares several required permissions on one resource.
 pub(crate) const fn each<const N: usize>(

@@ -37,13 +37,15 @@ use crate::rights::groups::AWAIT_RESTART;
 use crate::rights::groups::HOLD_LEASE;
 use crate::rights::groups::LIST_OBJECTS;
 use crate::rights::groups::PROBE_SERVERS;
+use crate::rights::groups::READ_POLICIES;
 use crate::rights::groups::needs;
 use crate::rights::requirement::DISKS;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
-use crate::workflow::guard;
+use crate::workflow::guard::Guard;
+use crate::workflow::guard::verdict::Route;
 use crate::workflow::pod_admission;
 use crate::workflow::security::required_secrets;
 
@@ -72,6 +74,7 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
             )
         ],
         AWAIT_RESTART,
+        &[READ_POLICIES],
     ],
     formats: STEP_FORMATS,
 };
@@ -124,7 +127,8 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
         output: &args.how.output,
     };
     let (seen, plan) = drive.preview(&aim, &first).await?;
-    guard::check_steps(context, &seen, &plan.steps, &aim, &what).await?;
+    let guard = Guard::new(context, &what, Route::Pending);
+    guard.check_steps(&seen, &plan.steps, &aim).await?;
     pod_admission::check_unchanged(context, &seen, &plan.steps, &args.how).await?;
     if args.how.is_dry_run() {
         return args
@@ -137,7 +141,7 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
     }
     let lease = drive.acquire_lease(&aim, FenceScope::Disks).await?;
     let work = async {
-        let result = Box::pin(drive.run(&lease)).await?;
+        let result = Box::pin(guard.run(&drive, &lease)).await?;
         finish(context, &args, &lease, result).await
     };
     lease.abandon_on_error(Box::pin(work)).await

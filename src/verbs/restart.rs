@@ -32,6 +32,7 @@ use crate::rights::groups::AWAIT_RESTART;
 use crate::rights::groups::HOLD_LEASE;
 use crate::rights::groups::LIST_OBJECTS;
 use crate::rights::groups::PROBE_SERVERS;
+use crate::rights::groups::READ_POLICIES;
 use crate::rights::groups::RESTART_PODS;
 use crate::rights::groups::needs;
 use crate::rights::requirement::DISKS;
@@ -79,6 +80,7 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
         ],
         RESTART_PODS,
         AWAIT_RESTART,
+        &[READ_POLICIES],
     ],
     formats: STEP_FORMATS,
 };

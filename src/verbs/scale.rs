@@ -17,6 +17,7 @@ use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::duration;
 use crate::plan::members::scale::Goal;
+use crate::rights::groups::READ_POLICIES;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
 use crate::rights::requirement::NETWORK_POLICIES;
@@ -111,6 +112,7 @@ pub const VERB: VerbSpec = VerbSpec {
         ),
         optional("events", "list", "why a server does not come up"),
         REMOVE_FROM_ENDPOINTS,
+        READ_POLICIES,
     ],
     formats: STEP_FORMATS,
 };

@@ -34,6 +34,7 @@ use crate::health::checks::users;
 use crate::rights::groups::AWAIT_RESTART;
 use crate::rights::groups::HOLD_LEASE;
 use crate::rights::groups::LIST_OBJECTS;
+use crate::rights::groups::READ_POLICIES;
 use crate::rights::groups::needs;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
@@ -88,6 +89,7 @@ const NEEDS: &[Need] = needs![
         required("pods", "delete", WHY_ROLL)
     ],
     AWAIT_RESTART,
+    &[READ_POLICIES],
 ];
 
 pub(crate) const VERB: VerbSpec = VerbSpec {

@@ -145,12 +145,18 @@ impl From<RestoreStep> for StepView {
     }
 }
 
+impl StepView {
+    pub(crate) fn deleting(step: impl Into<Self>, deletes: Vec<String>) -> Self {
+        Self {
+            deletes,
+            ..step.into()
+        }
+    }
+}
+
 impl StepsView {
     pub(crate) fn new(seen: &Observed, steps: Vec<Step>, dry_run: bool) -> Self {
-        let view = |step: Step| StepView {
-            deletes: step.deleted_objects(seen),
-            ..step.into()
-        };
+        let view = |step: Step| StepView::deleting(step.clone(), step.deleted_objects(seen));
         let steps: Vec<StepView> = steps.into_iter().map(view).collect();
         Self {
             dry_run,
@@ -165,22 +171,13 @@ impl StepsView {
         steps: Vec<impl Into<StepView>>,
         error: Option<String>,
     ) -> Self {
-        let mut steps: Vec<StepView> = steps.into_iter().map(Into::into).collect();
-        for step in &mut steps {
-            if let Action::Restore(RestoreStep::DeleteDisks { servers }) = &step.action {
-                let claims = servers.iter().map(|id| name.claim(*id));
-                step.deletes = claims
-                    .map(|it| format!("persistentvolumeclaim/{it}"))
-                    .collect();
-            }
-        }
         Self {
             api_version: API_VERSION,
             kind: "Steps",
             name: name.to_string(),
             namespace: namespace.to_owned(),
             dry_run: false,
-            steps,
+            steps: steps.into_iter().map(Into::into).collect(),
             error,
         }
     }

@@ -16,6 +16,7 @@ use tokio::time::Instant;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::driver::DriveResult;
+use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::lease::ChangeLease;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -54,20 +55,8 @@ pub(crate) struct Guard<'a> {
     wanted: Option<&'a Ensemble>,
     /// The warnings that were printed, which a later check does not repeat.
     warned: RefCell<BTreeSet<String>>,
-}
-
-/// Checks the steps of a verb that changes no setting itself.
-/// `action` completes "cannot ACTION ensemble zk".
-pub(crate) async fn check_steps(
-    context: &Context<'_>,
-    seen: &Observed,
-    steps: &[Step],
-    goal: &ChangeGoal,
-    action: &str,
-) -> Result<(), Error> {
-    Guard::new(context, action, Route::Pending)
-        .check_steps(seen, steps, goal)
-        .await
+    /// The damaged certificate Secrets that the command replaces before it starts a pod.
+    reissued: RefCell<BTreeSet<String>>,
 }
 
 /// Checks the findings for a restore, which recreates all servers from the intent.
@@ -75,8 +64,9 @@ pub(crate) async fn check_restore(
     context: &Context<'_>,
     seen: &Observed,
     goal: &ChangeGoal,
+    action: &str,
 ) -> Result<(), Error> {
-    let guard = Guard::new(context, "restore", Route::Pending).updating_to(seen.ensemble());
+    let guard = Guard::new(context, action, Route::Pending).updating_to(seen.ensemble());
     guard
         .check_findings(seen, &restarts(seen.members.keys()), goal)
         .await
@@ -113,13 +103,7 @@ pub(crate) async fn check_adoption(
     wanted: &Ensemble,
 ) -> Result<(), Error> {
     let transition = Transition::between(running, wanted);
-    if transition.needing_znodes().is_empty() {
-        return Ok(());
-    }
-    let data = match Box::pin(served_data::copy(context, source)).await {
-        Ok(data) => (data, None),
-        Err(why) => (DataProfile::default(), Some(why)),
-    };
+    let data = Box::pin(served_data::examine_source(context, source, &transition)).await;
     let guard = Guard::new(context, "move the data to", Route::Adoption);
     let review = guard.judge(&transition, Evidence::default(), &data, false)?;
     guard.warn(review.warnings);
@@ -127,6 +111,7 @@ pub(crate) async fn check_adoption(
 }
 
 impl<'a> Guard<'a> {
+    /// `action` completes "cannot ACTION ensemble zk".
     pub(crate) fn new(context: &'a Context<'a>, action: &'a str, route: Route) -> Self {
         Self {
             context,
@@ -134,6 +119,7 @@ impl<'a> Guard<'a> {
             route,
             wanted: None,
             warned: RefCell::default(),
+            reissued: RefCell::default(),
         }
     }
 
@@ -157,7 +143,7 @@ impl<'a> Guard<'a> {
             self.warn([text.to_owned()]);
         }
         let update = seen.ensemble().zip(self.wanted);
-        let access = update.filter(|(current, wanted)| network::is_changed(current, wanted));
+        let access = Box::pin(network::find_change(self.context, update)).await;
         let of_all = access.is_some()
             || transition.lowers_any(&[Setting::MaxClientCnxns, Setting::MaxCnxns]);
         let clients = connected_clients::list(self.context, seen, transition, self.route, of_all);
@@ -169,10 +155,10 @@ impl<'a> Guard<'a> {
         })?;
         count_connections(&mut data.0, &clients);
         let mut unreachable = Vec::new();
-        if let Some(update) = access.filter(|_| !clients.is_empty()) {
+        if let Some(change) = access.filter(|_| !clients.is_empty()) {
             unreachable = Box::pin(network::impacts(
                 self.context,
-                update,
+                &change,
                 &clients,
                 self.route.is_undo(),
             ))
@@ -223,9 +209,25 @@ impl<'a> Guard<'a> {
         goal: &ChangeGoal,
     ) -> Result<(), Error> {
         let change = change_of(seen, steps, goal, self.wanted);
-        let check = findings::check(self.context, seen, &change, (self.action, self.route));
-        self.warn(Box::pin(check).await?);
+        let observed = findings::observe(self.context, seen.clone(), &change, &self.reissued);
+        let seen = Box::pin(observed).await;
+        self.warn(findings::check(seen, &change, self.action, self.route)?);
         Ok(())
+    }
+
+    /// Checks the findings again if the steps delete data, because a prompt can stay open for long.
+    /// Unlike `run`, it compares the trees of departing servers while they still serve.
+    pub(crate) async fn recheck_deletions(
+        &self,
+        seen: &Observed,
+        steps: &[Step],
+        goal: &ChangeGoal,
+    ) -> Result<(), Error> {
+        if change_of(seen, steps, goal, self.wanted).erased.is_empty() {
+            return Ok(());
+        }
+        let now = Box::pin(require_managed(self.context, &seen.name, self.action)).await?;
+        self.check_findings(&now, steps, goal).await
     }
 
     /// Runs a rollout. It checks the findings again before each step whose harm would not stop the

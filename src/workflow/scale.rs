@@ -80,20 +80,37 @@ pub(crate) async fn preview(
     options: &ScaleOptions,
     first: &Observed,
 ) -> Result<(Observed, Plan), Error> {
+    checked_plan(context, options, &guard(context, options), first).await
+}
+
+fn guard<'a>(context: &'a Context<'a>, options: &ScaleOptions) -> Guard<'a> {
+    let forced = Route::Update {
+        force: true,
+        undo: false,
+    };
+    Guard::new(
+        context,
+        "scale",
+        if options.force {
+            forced
+        } else {
+            Route::Pending
+        },
+    )
+}
+
+async fn checked_plan(
+    context: &Context<'_>,
+    options: &ScaleOptions,
+    guard: &Guard<'_>,
+    first: &Observed,
+) -> Result<(Observed, Plan), Error> {
     let desired = resize(options.goal);
     check_name_conflicts(context, first, &desired).await?;
     let drive = drive(context, options, &desired);
     let (seen, plan) = drive.preview(&aim(options.goal), first).await?;
     check_current(options, &seen)?;
-    let route = if options.force {
-        Route::Update {
-            force: true,
-            undo: false,
-        }
-    } else {
-        Route::Pending
-    };
-    Guard::new(context, "scale", route)
+    guard
         .check_steps(&seen, &plan.steps, &aim(options.goal))
         .await?;
     Ok((seen, plan))
@@ -107,7 +124,8 @@ pub(crate) async fn run_without_output(
     first: &Observed,
 ) -> Result<Option<DriveResult>, Error> {
     let (goal, desired) = (options.goal, resize(options.goal));
-    let (seen, plan) = Box::pin(preview(context, options, first)).await?;
+    let guard = guard(context, options);
+    let (seen, plan) = Box::pin(checked_plan(context, options, &guard, first)).await?;
     if let Some(current) = seen.ensemble() {
         Box::pin(certificate_checks::advise(context, &desired(current))).await;
     }
@@ -137,13 +155,20 @@ pub(crate) async fn run_without_output(
         return Ok(Some(DriveResult::unchanged(seen)));
     }
     // The new size is written first, so detect conflicts with other field managers before that.
-    let is_budget = |step: &Step| matches!(step, Step::Budget { .. });
-    let budget = plan.steps.into_iter().find(is_budget);
+
+    let budget = plan
+        .steps
+        .iter()
+        .find(|step| matches!(step, Step::Budget { .. }))
+        .cloned();
     let tried = validate_on_server(context, options, &seen, &desired, budget.as_slice()).await;
     tried.or_else(|fault| fault.is_transient().then_some(()).ok_or(fault))?;
     let drive = drive(context, options, &desired);
     let lease = drive.acquire_lease(&aim(goal), FenceScope::All).await?;
     let work = async {
+        guard
+            .recheck_deletions(&seen, &plan.steps, &aim(goal))
+            .await?;
         let result = Box::pin(drive.run(&lease)).await?;
         finish(context, &lease, result).await.map(Some)
     };

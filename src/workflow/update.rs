@@ -87,14 +87,14 @@ pub(crate) async fn run_without_output(
         Guard::new(context, "update", options.route(first, desired)).updating_to(Some(desired));
     let pass = Box::pin(preflight::check(context, options, &guard, first, desired)).await?;
     let (found, templates) = Box::pin(changes(context, options, first, &pass, &old_disks)).await?;
-    // If no setting changes, `--undo` would revert the previous update.
-    let attempt = attempt(context, options, first.updating || !found.intent.is_empty());
+    // Until a changed setting is stored, `--undo` would revert the previous update.
+    let begun = attempt(context, options, first.updating || !found.intent.is_empty());
     let planned = RefCell::new(found);
     let aim = aim(options, desired);
-    let drive = Drive {
+    let mut drive = Drive {
         context,
         name: &options.name,
-        attempt,
+        attempt: attempt(context, options, first.updating),
         next: |seen: &Observed, run: &Run| next(&planned.borrow(), &old_disks, seen, run),
         desired: &Ensemble::clone,
         apply_options: ApplyOptions {
@@ -105,6 +105,7 @@ pub(crate) async fn run_without_output(
         output: &options.how.output,
     };
     let (seen, plan) = drive.preview(&aim, first).await?;
+    drive.attempt = begun;
     let steps = foreseen_steps(&plan.steps, &planned.borrow(), &old_disks);
     guard.check_findings(&seen, &steps, &aim).await?;
     let may_repair = options.undo || seen.members.values().any(|it| it.answer().is_none());
@@ -310,9 +311,9 @@ fn next(changes: &Changes, old_disks: &OldDisks, seen: &Observed, run: &Run) -> 
 }
 
 fn attempt(context: &Context<'_>, options: &UpdateOptions, has_way_back: bool) -> Attempt<'static> {
-    let stuck_hint = if options.held.is_some() {
+    let stuck_hint = if options.held.is_some() || !options.undo && !has_way_back {
         format!("once the cause is fixed, {}", resume_hint(context, options))
-    } else if options.undo || !has_way_back {
+    } else if options.undo {
         format!(
             "once the cause is fixed: {}",
             resume_command(context, options)

@@ -16,6 +16,7 @@ use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::leader_sync::SnapshotSupport;
 use crate::fake::members::Members;
+use crate::outside_edits::pair::run_commands;
 use crate::security::refusal;
 
 const TTL_ON: &str = "--config extendedTypesEnabled=true";

@@ -51,8 +51,18 @@ impl Cluster {
 
     /// Returns the sessions whose SASL login is in a server's log. No command reports logins.
     pub(crate) async fn sasl_sessions(&self, pod: &observed::Pod) -> Option<BTreeSet<u64>> {
+        self.logged_sessions(pod, ": adding SASL authorization")
+            .await
+    }
+
+    pub(crate) async fn digest_sessions(&self, pod: &observed::Pod) -> Option<BTreeSet<u64>> {
+        self.logged_sessions(pod, ": auth success for scheme digest")
+            .await
+    }
+
+    async fn logged_sessions(&self, pod: &observed::Pod, event: &str) -> Option<BTreeSet<u64>> {
         let logins = self.search_log(pod, None, |_, line| {
-            let (before, _) = line.split_once(": adding SASL authorization")?;
+            let (before, _) = line.split_once(event)?;
             session_id(before.rsplit(' ').next()?)
         });
         logins.await.map(BTreeSet::from_iter)

@@ -17,7 +17,8 @@ const PROCESS_SCRIPT: &str = r#"for process in /proc/[0-9]*; do
   grep '^Uid:' "$process/status" | cut -f 3
   printf '%s\n' "$config"
   options() { tr '\0' '\n' <"$process/environ" | sed -n "s/^$1=//p" | tr ' ' '\n'; }
-  { options JAVA_TOOL_OPTIONS; options JDK_JAVA_OPTIONS; arguments; options _JAVA_OPTIONS; } | grep '^-[DX]'
+  { options JAVA_TOOL_OPTIONS; options JDK_JAVA_OPTIONS; arguments; options _JAVA_OPTIONS; } |
+    grep -E '^(-[DX]|-javaagent|-agent|@)'
   exec printf '\0'
 done"#;
 

@@ -13,7 +13,7 @@ pub(crate) struct ServerConfig {
     pub(crate) id: Option<u8>,
     pub(crate) user: i64,
     pub(crate) working_directory: String,
-    /// The JVM's `-D` and `-X` flags.
+    /// The JVM's `-D` and `-X` flags, its agents and its argument files.
     pub(crate) flags: Vec<String>,
     /// The entries of `zoo.cfg` and of its dynamic configuration file.
     pub(crate) entries: BTreeMap<String, String>,

@@ -82,10 +82,8 @@ pub(crate) fn is_options_file(flag: &str) -> bool {
 
 /// Whether a flag may set system properties that it does not name, as a file or an agent can.
 pub(crate) fn may_hide_properties(flag: &str) -> bool {
-    let plain = ["-D", "-Xm", "-Xss", "-Xlog", "-XX:+", "-XX:-"];
-    let is_number = |(_, value): (&str, &str)| value.starts_with(|c: char| c.is_ascii_digit());
-    let is_tuning = flag.starts_with("-XX:") && flag.split_once('=').is_some_and(is_number);
-    !is_tuning && !plain.iter().any(|prefix| flag.starts_with(prefix))
+    let plain = ["-D", "-Xm", "-Xss", "-Xlog", "-XX:", "-verbose", "-server"];
+    is_options_file(flag) || !plain.iter().any(|prefix| flag.starts_with(prefix))
 }
 
 #[cfg(test)]

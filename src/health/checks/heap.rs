@@ -11,6 +11,7 @@ use crate::ensemble::observed::server_metrics::ServerMetrics;
 use crate::health::checks::load::data_and_heap;
 use crate::health::danger::HEAP_PER_DATA;
 use crate::health::danger::METRICS_PERCENT;
+use crate::health::danger::metrics_fill_heap;
 use crate::health::finding::Severity;
 use crate::health::resource_limits::has_resource_drift;
 use crate::health::resource_limits::limits_below_heap;
@@ -110,6 +111,7 @@ pub(crate) fn metrics_bytes(metrics: &ServerMetrics) -> u64 {
 struct MetricsUsage {
     percent: u64,
     names: u64,
+    fills_heap: bool,
     text: String,
     id: ServerId,
 }
@@ -126,6 +128,7 @@ impl MetricsUsage {
         Some(Self {
             percent: (100 * bytes).checked_div(heap)?,
             names,
+            fills_heap: metrics_fill_heap(bytes, heap.into()),
             text: format!(
                 "about {}Mi of a heap of {}Mi for {}",
                 bytes >> 20,
@@ -142,9 +145,7 @@ impl MetricsUsage {
 }
 
 fn growing_metrics(seen: &Observed) -> Vec<Case> {
-    let high = || {
-        MetricsUsage::all(seen).filter(|it| METRICS_PERCENT <= it.percent || MAX_NAMES <= it.names)
-    };
+    let high = || MetricsUsage::all(seen).filter(|it| it.fills_heap || MAX_NAMES <= it.names);
     let Some(MetricsUsage { text, id, .. }) = high().max() else {
         return Vec::new();
     };

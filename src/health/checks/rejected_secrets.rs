@@ -74,7 +74,7 @@ pub(super) fn harm(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
         let what = format!(
             "{who} did not load Secret {secret}: {reason}; a new pod would lack the previous \
              certificate, so correct the Secret and wait until the pods load it, or use a \
-             certificate of the ensemble's own CA"
+             certificate of the ensemble's own CA once the clients trust that CA"
         );
         let case = Case::new(what)
             .about(ids)

@@ -64,6 +64,7 @@ fn every_restriction_and_client() {
                 uses_tls_port,
                 has_sasl_login,
                 lacks_certificate: false,
+                has_digest_login: None,
             }) {
                 Some(Impact::CutOff(_)) => "x",
                 Some(Impact::Unknown(_) | Impact::Possible(_)) => "?",

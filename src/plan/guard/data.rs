@@ -56,27 +56,34 @@ pub(super) fn drops_hidden_source(running: &Ensemble, wanted: &Ensemble) -> bool
 
 fn hidden_sources(settings: &Ensemble) -> Vec<Value> {
     let flags = settings.jvm_flags.split_whitespace();
-    let mut sources: Vec<Value> = flags
-        .filter(|flag| may_hide_properties(flag))
-        .map(Value::from)
-        .collect();
+    let flags: Vec<&str> = flags.filter(|flag| may_hide_properties(flag)).collect();
     let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
+    let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     let spec = &json!(settings.pod_template)["spec"];
-    if !sources.is_empty() {
-        sources.extend(list(&spec["volumes"]));
-    }
-    let is_for_java = |variable: &Value| {
-        let name = variable["name"].as_str().unwrap_or_default();
-        name.contains("JAVA") || name.contains("JVM")
-    };
-    if let Some(container) = list(&spec["containers"])
-        .iter()
+    let mut containers = list(&spec["containers"]).into_iter();
+    let server = containers
         .find(|it| it["name"] == pod_template::SERVER)
-    {
-        sources.extend(list(&container["envFrom"]));
-        sources.extend(list(&container["env"]).into_iter().filter(is_for_java));
-    }
-    sources
+        .unwrap_or_default();
+    let [mut variables, mut mounts, mut volumes] =
+        [&server["env"], &server["volumeMounts"], &spec["volumes"]].map(list);
+    variables.retain(|it| is_for_java(&text(&it["name"])));
+    mounts.retain(|it| {
+        flags
+            .iter()
+            .any(|flag| flag.contains(&text(&it["mountPath"])))
+    });
+    volumes.retain(|it| mounts.iter().any(|mount| mount["name"] == it["name"]));
+    [list(&json!(flags)), variables, volumes].concat()
+}
+
+fn is_for_java(variable: &str) -> bool {
+    variable.contains("JAVA") || variable.contains("JVM")
+}
+
+/// Whether another field manager has added variables that may give the servers system properties.
+pub(crate) fn has_foreign_source(seen: &Observed) -> bool {
+    let mut fields = seen.foreign.iter().map(|it| &it.field);
+    fields.any(|field| field.contains("envFrom") || is_for_java(field))
 }
 
 /// Returns the intent to record on the disks. While a server still accepts data that the intent

@@ -31,6 +31,12 @@ pub(super) fn obstacle(running: &Ensemble, wanted: &Ensemble) -> Option<Obstacle
     (!from.is_on() && to.is_on() && is_true(running, "sslQuorum")).then_some(Obstacle::OwnQuorumTls)
 }
 
+/// Whether the user's own settings admit only clients with a digest login.
+pub(super) fn requires_digest(settings: &Ensemble) -> bool {
+    is_true(settings, "enforce.auth.enabled")
+        && settings.property("enforce.auth.schemes") == Some("digest")
+}
+
 pub(super) fn exposure(running: &SecuritySettings, wanted: &SecuritySettings) -> Option<Exposure> {
     let login = running
         .require_auth

@@ -102,6 +102,17 @@ async fn list_once(
             None
         };
         let logins = logins.or((!pod.security.has_sasl).then(BTreeSet::new));
+        let warn_of_log = || {
+            let text = format!("the log of server {server} could not be read (get pods/log)");
+            context.ui.warning(&text);
+        };
+        let mut digests = None;
+        if restrictions.contains(&Restriction::RequireDigest) && !route.is_undo() {
+            digests = context.cluster.digest_sessions(pod).await;
+            if digests.is_none() {
+                warn_of_log();
+            }
+        }
         let others = connections
             .iter()
             .filter(|it| !OWN_POD.contains(&it.address));
@@ -117,8 +128,7 @@ async fn list_once(
             if let Some(logins) = context.cluster.certificate_logins(&seen.name, pod).await {
                 anonymous = without_certificate(&secure, &logins);
             } else {
-                let text = format!("the log of server {server} could not be read (get pods/log)");
-                context.ui.warning(&text);
+                warn_of_log();
             }
         }
         clients.extend(others.map(|connection| Client {
@@ -127,6 +137,7 @@ async fn list_once(
             facts: ClientFacts {
                 uses_tls_port: connection.uses_tls_port,
                 lacks_certificate: anonymous.contains(&connection.session),
+                has_digest_login: digests.as_ref().map(|it| it.contains(&connection.session)),
                 has_sasl_login: logins.as_ref().map(|it| it.contains(&connection.session)),
             },
         }));

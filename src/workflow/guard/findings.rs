@@ -1,38 +1,40 @@
 //! Observes what the findings need to judge a change, and turns their objections into a refusal.
 
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::slice;
 
 use crate::cluster::observe::user_logins::Logins;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
+use crate::ensemble::certificate::TrustDomain;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::health::declaration::Change;
 use crate::health::impact;
 use crate::health::impact::Objections;
 use crate::health::rule::Case;
+use crate::manifest::credential_secrets;
 use crate::workflow::guard::verdict::Route;
 
 /// Returns the warnings about a change that may proceed. No flag accepts the loss of a disk.
-pub(super) async fn check(
-    context: &Context<'_>,
-    seen: &Observed,
+pub(super) fn check(
+    seen: Observed,
     change: &Change<'_>,
-    (action, route): (&str, Route),
+    action: &str,
+    route: Route,
 ) -> Result<Vec<String>, Error> {
+    let name = seen.name.clone();
+    let only_restarts = seen.ensemble().is_some_and(Ensemble::is_ephemeral);
     let Objections {
         losses,
         outages,
         warnings,
-    } = impact::objections(observe(context, seen.clone(), change).await, change);
+    } = impact::objections(seen, change);
     let refusal = |cases: &[Case], advice: &str| {
         let problems: Vec<&str> = cases.iter().map(|case| case.what.as_str()).collect();
-        let text = format!(
-            "cannot {action} ensemble {}: {}",
-            seen.name,
-            problems.join("; ")
-        );
+        let text = format!("cannot {action} ensemble {name}: {}", problems.join("; "));
         let mut hints: Vec<String> = cases
             .iter()
             .filter_map(|case| Some(format!("{advice}: {}", case.fix.as_ref()?)))
@@ -43,7 +45,6 @@ pub(super) async fn check(
             .fold(Error::new(Kind::Refused, text), Error::hint)
     };
     let insists = route.is_forced() || route.is_undo();
-    let only_restarts = seen.ensemble().is_some_and(Ensemble::is_ephemeral);
     if !(losses.is_empty() || insists && only_restarts) {
         return Err(refusal(&losses, "first find the data to keep"));
     }
@@ -65,7 +66,12 @@ pub(super) async fn check(
         .collect())
 }
 
-async fn observe(context: &Context<'_>, mut seen: Observed, change: &Change<'_>) -> Observed {
+pub(super) async fn observe(
+    context: &Context<'_>,
+    mut seen: Observed,
+    change: &Change<'_>,
+    reissued: &RefCell<BTreeSet<String>>,
+) -> Observed {
     let cluster = context.cluster;
     if change.starts_pods() {
         cluster
@@ -79,6 +85,9 @@ async fn observe(context: &Context<'_>, mut seen: Observed, change: &Change<'_>)
             Box::pin(cluster.add_users(&mut seen, Logins::InDoubt)).await;
         }
         Box::pin(cluster.add_rejected_secrets(&mut seen, true)).await;
+        if change.wanted.is_some() || change.adds_servers {
+            Box::pin(omit_reissued(context, &mut seen, reissued)).await;
+        }
     }
     if change.stops_or_erases() {
         let with_digests =
@@ -86,4 +95,25 @@ async fn observe(context: &Context<'_>, mut seen: Observed, change: &Change<'_>)
         seen.extension_mut().data = Box::pin(cluster.compare_data(&seen, with_digests)).await;
     }
     seen
+}
+
+/// Omits the pods' rejections of the plugin's own damaged Secrets, which `update` and `scale` replace.
+/// `reissued` remembers their names, because a pod reports them until it has the new content.
+async fn omit_reissued(
+    context: &Context<'_>,
+    seen: &mut Observed,
+    reissued: &RefCell<BTreeSet<String>>,
+) {
+    for name in TrustDomain::ALL.map(|domain| domain.server_secret(&seen.name)) {
+        let reports = &mut seen.extension_mut().rejected_secrets;
+        if reports.values().any(|it| it.contains_key(&name))
+            && let Ok(Some(secret)) = context.cluster.get(&name).await
+            && credential_secrets::certificates(&secret).damage().is_some()
+        {
+            reissued.borrow_mut().insert(name);
+        }
+        for reasons in reports.values_mut() {
+            reasons.retain(|secret, _| !reissued.borrow().contains(secret));
+        }
+    }
 }

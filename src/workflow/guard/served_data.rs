@@ -11,6 +11,7 @@ use crate::backup::input_source::BackupSource;
 use crate::backup::reader;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::logins::Login;
+use crate::cluster::server::probe_options::Depth;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::observation_for_reports::observe_load;
@@ -80,6 +81,35 @@ pub(super) async fn examine(
     }
 }
 
+/// Like `examine`, for the source of an adoption.
+pub(super) async fn examine_source(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    transition: &Transition,
+) -> Examined {
+    let (mut load, mut unexamined) = (DataProfile::default(), None);
+    if transition.examines_znodes() {
+        match Box::pin(copy(context, name)).await {
+            Ok(data) => load = data,
+            Err(why) => unexamined = Some(why),
+        }
+    }
+    let probes = ProbeOptions {
+        depth: Depth::Full,
+        ..ProbeOptions::default()
+    };
+    // Late in an adoption, only the new servers have the data.
+    for name in [name, &transition.wanted.name] {
+        if transition.lowers_any(&[Setting::Memory])
+            && load.heap_bytes == 0
+            && let Ok(Some(seen)) = Box::pin(context.cluster.observe_any(name, probes)).await
+        {
+            load.heap_bytes = sizing::profile(&seen).heap_bytes;
+        }
+    }
+    (load, unexamined)
+}
+
 /// Examines the data of a managed ensemble. The error has `lacks` if a right is missing.
 async fn of_leader(context: &Context<'_>, seen: &Observed) -> Result<DataProfile, Error> {
     let (cluster, pod) = (context.cluster, Box::pin(leader(context, seen)).await?);
@@ -93,7 +123,7 @@ async fn of_leader(context: &Context<'_>, seen: &Observed) -> Result<DataProfile
 }
 
 /// Examines the data of an ensemble of any origin.
-pub(super) async fn copy(context: &Context<'_>, name: &EnsembleName) -> Result<DataProfile, Error> {
+async fn copy(context: &Context<'_>, name: &EnsembleName) -> Result<DataProfile, Error> {
     context
         .ui
         .status("checking that the data suits the new settings");

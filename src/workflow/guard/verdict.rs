@@ -15,12 +15,12 @@ use crate::health::danger::Mismatch;
 use crate::health::danger::Setting;
 use crate::health::danger::Severity;
 use crate::health::sizing;
+use crate::observation::client_access::DENIED;
 use crate::plan::client_impact::Impact;
 use crate::plan::client_impact::Restriction;
 use crate::plan::guard::Review;
 use crate::plan::guard::Transition;
 use crate::plan::guard::security::Obstacle;
-use crate::workflow::guard::network::DENIED;
 
 /// The way by which a command leads to new settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,12 +81,14 @@ impl Verdict<'_> {
     ) -> Result<(), Error> {
         let all = &review.mismatches;
         let deletes = all.iter().any(|it| it.setting.protects_znodes());
+        // An adoption has no `--force`, and its source may already be near a limit.
+        let least = match self.route {
+            Route::Update { undo: false, .. } | Route::Pending => Severity::Near,
+            Route::Adoption => Severity::Tight,
+            Route::Update { undo: true, .. } | Route::RetainedDisks => Severity::Unusable,
+        };
         let is_harmful = |it: &Mismatch| {
-            Severity::Unusable <= it.severity
-                || matches!(
-                    self.route,
-                    Route::Update { undo: false, .. } | Route::Pending
-                ) && !it.is_doubtful
+            Severity::Unusable <= it.severity || least <= it.severity && !it.is_doubtful
         };
         if !deletes && (self.route.is_forced() || !all.iter().any(is_harmful)) {
             return Ok(());
@@ -162,6 +164,16 @@ impl Verdict<'_> {
         }
         let clients = count(cut_off.len(), "client");
         let again = "reconfigure those clients and run the same command again";
+        let is_denied = review
+            .clients
+            .iter()
+            .any(|(it, _)| *it == Impact::CutOff(DENIED));
+        if self.route == Route::Pending && is_denied {
+            let why = format!("that restores its NetworkPolicy, and {clients} would be cut off");
+            return Err(self
+                .refusal(&why)
+                .hint("first admit their namespaces or addresses with `update --allow-from`"));
+        }
         if self.route == Route::Pending {
             return Err(self
                 .refusal(&format!("the servers would get the settings of an unfinished change, and {clients} would be cut off"))
@@ -169,11 +181,7 @@ impl Verdict<'_> {
                 .hint(format!("or {}", self.way_to_insist())));
         }
         let mut error = self.refusal(&format!("{clients} would be cut off"));
-        if review
-            .clients
-            .iter()
-            .any(|(it, _)| *it == Impact::CutOff(DENIED))
-        {
+        if is_denied {
             error = error.hint("to admit them, add their namespaces or addresses to --allow-from");
         }
         let flags = self.flags_for_all_clients();

@@ -89,11 +89,10 @@ impl InPlaceRestore<'_> {
             ..Attempt::deletion()
         };
         let seen = require_managed(context, self.name, what).await?;
-        let state = context
-            .cluster
-            .restore_objects(self.name)
-            .await?
-            .restore_state();
+        let objects = context.cluster.restore_objects(self.name).await?;
+        let sets = objects.sets.iter().map(ToString::to_string);
+        self.report.stateful_sets.replace(sets.collect());
+        let state = objects.restore_state();
         let phase = Phase::of(&goal, &seen, &state);
         if let Phase::Replaced(uuid) = phase {
             context.ui.status(
@@ -303,7 +302,7 @@ impl InPlaceRestore<'_> {
         }
         settings_for_data::require_references(context, intent(seen)?).await?;
         required_secrets::require_restartable(context, seen).await?;
-        guard::check_restore(context, seen, goal).await?;
+        guard::check_restore(context, seen, goal, what).await?;
         preflight::check_can_finish(context, intent(seen)?, folder).await?;
         Ok(match backup {
             Some(it) => {

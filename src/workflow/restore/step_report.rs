@@ -12,12 +12,15 @@ use crate::flags::dry_run::DryRun;
 use crate::flags::dry_run::StepFlags;
 use crate::plan::restore::step::RestoreStep;
 use crate::ui::Format;
+use crate::view::steps::StepView;
 use crate::view::steps::StepsView;
 
 pub(crate) struct StepReport {
     dry_run: DryRun,
     output: Format,
     steps: RefCell<Vec<RestoreStep>>,
+    /// The StatefulSets that an in-place restore deletes, in the format of `-o name`.
+    pub(super) stateful_sets: RefCell<Vec<String>>,
 }
 
 impl StepReport {
@@ -26,6 +29,7 @@ impl StepReport {
             dry_run: flags.dry_run,
             output: flags.output.clone(),
             steps: RefCell::default(),
+            stateful_sets: RefCell::default(),
         }
     }
 
@@ -55,7 +59,19 @@ impl StepReport {
         result: Result<Exit, Error>,
     ) -> Result<Exit, Error> {
         let error = result.as_ref().err().map(Error::to_string);
-        let mut view = StepsView::done(name, &context.cluster.namespace, self.steps.take(), error);
+        let claim = |id| format!("persistentvolumeclaim/{}", name.claim(id));
+        let step_view = |step: RestoreStep| {
+            let deletes = match &step {
+                RestoreStep::StopAll => self.stateful_sets.borrow().clone(),
+                RestoreStep::DeleteDisks { servers } => {
+                    servers.iter().copied().map(claim).collect()
+                }
+                _ => Vec::new(),
+            };
+            StepView::deleting(step, deletes)
+        };
+        let steps: Vec<StepView> = self.steps.take().into_iter().map(step_view).collect();
+        let mut view = StepsView::done(name, &context.cluster.namespace, steps, error);
         view.dry_run = self.is_dry_run();
         if result.is_err() {
             if !view.steps.is_empty() && matches!(self.output, Format::Json | Format::Yaml) {

@@ -38,7 +38,8 @@ use crate::plan::rolling::restart;
 use crate::plan::run_state::Run;
 use crate::poll::cancellation::interruptible;
 use crate::ui::Format;
-use crate::workflow::guard;
+use crate::workflow::guard::Guard;
+use crate::workflow::guard::verdict::Route;
 use crate::workflow::security::acl_rewrite;
 use crate::workflow::security::required_secrets;
 use crate::zookeeper::acl_edit::AclEdit;
@@ -73,7 +74,8 @@ pub(crate) async fn rotate(
         output: &Format::Table,
     };
     let (_, plan) = drive.preview(&goal, seen).await?;
-    guard::check_steps(context, seen, &plan.steps, &goal, drive.attempt.action).await?;
+    let guard = Guard::new(context, drive.attempt.action, Route::Pending);
+    guard.check_steps(seen, &plan.steps, &goal).await?;
     warn_of_outage(context, seen, &plan.steps);
     if dry_run != DryRun::None {
         let restarts = require_complete_plan(context, seen, plan)?;
@@ -90,7 +92,7 @@ pub(crate) async fn rotate(
         let lease = drive.acquire_lease(&goal, FenceScope::Servers).await?;
         let work = async {
             let identity = begin(context, name).await?;
-            let result = Box::pin(drive.run(&lease)).await?;
+            let result = Box::pin(guard.run(&drive, &lease)).await?;
             let is_accepted = is_accepted_by_all(context, &result.seen, &identity).await?;
             if is_accepted {
                 let walk = Box::pin(replace_in_acls(context, &result.seen, &identity));

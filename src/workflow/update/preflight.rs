@@ -7,6 +7,7 @@ use crate::error::Error;
 use crate::health::running;
 use crate::plan::client_impact::Impact;
 use crate::plan::guard::Transition;
+use crate::plan::guard::data::has_foreign_source;
 use crate::plan::tls_migration::next_pass;
 use crate::ui::PromptError;
 use crate::workflow::guard::Guard;
@@ -94,7 +95,11 @@ pub(super) fn transition(
     } else {
         running::with_external_flags(seen, desired)
     };
-    Transition { running, wanted }
+    Transition {
+        running,
+        wanted,
+        drops_foreign_source: options.force_conflicts && has_foreign_source(seen),
+    }
 }
 
 /// Checks the Secrets that new security settings name.

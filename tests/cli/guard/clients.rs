@@ -94,3 +94,29 @@ async fn the_log_shows_which_tls_clients_have_no_certificate() {
         );
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_update_does_not_recreate_a_policy_that_would_deny_a_client() {
+    let world = created("--allow-from shop --sasl").await;
+    run_client_in(&world, "search");
+    world.api.store(|it| it.remove("networkpolicies", "zk"));
+    assert_refused(&world, "user create zk app --yes", "update --allow-from").await;
+    assert_refused(&world, "update zk --cpu 1", "pod search/web (10.99.0.1)").await;
+    world
+        .zk("update zk --cpu 1 --allow-from search")
+        .await
+        .succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_digest_login_is_required_only_of_clients_that_have_one() {
+    let world = created("").await;
+    let line = "update zk --dry-run --config enforce.auth.enabled=true --config enforce.auth.schemes=digest";
+    assert_refused(&world, line, "has no digest login").await;
+    world.zk(&format!("{line},ip")).await.succeeded();
+    let log = ["0x100000c59a30000", "0x300000c59ab0000"].map(|session| {
+        format!("2026-11-23T04:20:00Z Session {session}: auth success for scheme digest and\n")
+    });
+    world.api.store(|it| it.log = log.concat().leak());
+    world.zk(line).await.succeeded();
+}

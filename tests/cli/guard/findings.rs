@@ -211,3 +211,72 @@ async fn an_update_says_that_it_loads_a_replaced_password() {
         "{update}"
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn trees_that_diverge_during_the_prompt_keep_their_disks() {
+    for line in [
+        "replace zk --id 1 --yes",
+        "scale zk --replicas 1 --delete-data --yes",
+    ] {
+        let world = created("").await;
+        world.servers.delay(std::time::Duration::from_millis(10));
+        world.api.reset();
+        let fault = async {
+            while !world.api.log().contains("patch configmaps/zk") {
+                world.api.await_requests(world.api.count() + 1).await;
+            }
+            diverge(&world);
+        };
+        let (outcome, ()) = tokio::join!(world.zk(line), fault);
+        assert!(
+            outcome.failed().stderr.contains("repair zk --data"),
+            "{outcome}"
+        );
+        assert!(!world.api.log().contains("delete persistentvolumeclaims"));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_update_reissues_its_own_certificate_that_the_pods_reject() {
+    let world = created("--tls").await;
+    world.api.store(|store| {
+        store.change("secrets", "zk-client-tls", |it| {
+            it["data"]["tls.crt"] = "".into()
+        });
+        store.log = "kubectl-zk: Secret zk-client-tls is not loaded: it is empty\n";
+    });
+    world.zk("update zk --cpu 1").await.succeeded();
+    // It does not reissue one that it finds usable.
+    assert_refused(&world, "update zk --cpu 2", "tls rotate zk").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_check_that_lacks_a_right_is_named() {
+    for (right, check) in [
+        ("get secrets", "no-identity"),
+        ("list networkpolicies", "blocked-peers"),
+    ] {
+        let world = created("").await;
+        world.api.fault(Trigger::Always(right), ApiFault::Forbidden);
+        let restart = world.zk("restart zk --dry-run").await;
+        for text in [right, check] {
+            assert!(restart.succeeded().stderr.contains(text), "{restart}");
+        }
+    }
+}
+
+/// `--undo` would revert the update before it.
+#[tokio::test(start_paused = true)]
+async fn an_update_that_wrote_nothing_suggests_no_undo() {
+    let world = crate::scale::ensemble(3, 0).await;
+    let full = PodOutcome::Ended(78, "its data is damaged");
+    world
+        .api
+        .store(|it| it.controllers.set_outcome("zk-server-2", full));
+    run_commands(&world, &["delete pod zk-server-2-0"]);
+    let said = refusal(&world, "update zk --service-type NodePort").await;
+    assert!(
+        said.contains("damaged") && !said.contains("--undo"),
+        "{said}"
+    );
+}

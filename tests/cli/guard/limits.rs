@@ -139,3 +139,65 @@ async fn an_interrupted_undo_continues_without_force() {
     interrupt(&world, "update zk --undo").await;
     world.zk("update zk").await.succeeded();
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_kept_file_of_flags_allows_unrelated_flags_to_go() {
+    let world = created("").await;
+    let flags = "--jvm-flags=@/jvm/flags -verbose:gc -XX:HeapDumpPath=/logs";
+    world
+        .run_words(&["update", "zk", flags], |_| ())
+        .await
+        .succeeded();
+    write(&world, TTL, 1);
+    world
+        .zk("update zk --jvm-flags=@/jvm/flags --dry-run")
+        .await
+        .succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn variables_from_a_config_map_go_only_if_the_data_allows_it() {
+    let source = json!([{"configMapRef": {"name": "flags"}}]);
+    let world = created("").await;
+    write(&world, TTL, 1);
+    let path = "/spec/template/spec/containers/0/envFrom";
+    let patch = json!([{"op": "add", "path": path, "value": source}]);
+    run_commands(
+        &world,
+        &[&format!("patch statefulset zk-server-1 -p '{patch}'")],
+    );
+    let line = "update zk --force-conflicts";
+    assert_refused(&world, line, DELETES).await;
+    world.zk(&format!("{line} {TTL_ON}")).await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_adoption_needs_a_heap_for_the_data_and_the_settings_of_an_agent() {
+    let world = created("--jvm-flags=-javaagent:/a.jar").await;
+    crate::adopt::committed(&world);
+    set_data_size(&world, 280);
+    assert_refused(&world, "adopt old --memory 512Mi", "a server has 307Mi").await;
+    // The old servers have stopped, so their znodes cannot be examined.
+    let said = world.zk("adopt old --jvm-flags=-Da=b").await.stderr;
+    assert!(said.contains("still needs its JVM flags"), "{said}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_lower_heap_must_hold_the_metrics() {
+    let world = created("").await;
+    // Without the AdminServer, the metrics come from `mntr`.
+    world.servers.change("zk-server-1-0", |it| it.admin = false);
+    let lines: Vec<String> = (0..4000)
+        .map(|name| format!("zk_read_per_namespace_sum{{key=\"{name}\"}}\t1"))
+        .collect();
+    world.servers.respond_with(
+        "data_size\t240",
+        format!("data_size\t240\n{}", lines.join("\n")),
+    );
+    let line = "update zk --memory 512Mi --dry-run";
+    assert_refused(&world, line, "metrics take about 83Mi of a heap of 307Mi").await;
+    world
+        .zk(&format!("{line} --metrics=false"))
+        .await
+        .succeeded();
+}

@@ -61,7 +61,10 @@ async fn hold(name: &str) {
         for (case, with, _) in needed.iter().filter(|(.., it)| it.contains(&need.rule())) {
             let without = case.without(&need.rule()).await;
             let tells = is_told(verb, need, with, &without);
-            let same = with.to_string() == without.to_string();
+            // A case that needs the permission only for a check names that check, and continues.
+            let text = without.to_string();
+            let other = text.lines().filter(|line| !line.contains(" skipped: "));
+            let same = with.to_string() == text || with.to_string().lines().eq(other);
             let (rule, line) = (need.rule(), case.line);
             assert!(tells || same, "{rule}: {line}:\n{with}\n{without}");
             told |= tells;

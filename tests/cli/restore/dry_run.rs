@@ -42,7 +42,7 @@ async fn in_place() {
     let text = predict_and_run(&World::with_zk().await, &command, "--confirm zk").await;
     insta::assert_snapshot!(text.replace(path, "FOLDER"), @r#"
     back up the ensemble to the folder "FOLDER"
-    stop all servers
+    stop all servers (deletes statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3)
     write the data to the disk of server 1
     commit to the new data, after which --undo is not possible
     move the old data of server 1 to /data/before
@@ -85,7 +85,7 @@ async fn repair_quorum() {
     let folder = tempfile::tempdir().unwrap();
     let command = format!("repair zk --quorum --save-to {}", folder.path().display());
     insta::assert_snapshot!(predict_and_run(&world, &command, "--confirm zk").await, @"
-    stop all servers
+    stop all servers (deletes statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3)
     copy the data of servers 1, 2 and 3 to this machine, and select the newest
     write the data to the disk of server 1
     commit to the new data, after which --undo is not possible
