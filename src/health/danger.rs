@@ -3,6 +3,7 @@
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::data_profile::DataProfile;
+use crate::ensemble::formatting::count;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::jvm_flags::is_options_file;
 use crate::ensemble::max_buffer_errors;
@@ -269,12 +270,12 @@ pub(crate) fn connection_limit(ensemble: &Ensemble, setting: Setting) -> u64 {
 
 pub(super) fn crowded_address(data: &DataProfile, ensemble: &Ensemble) -> Option<Mismatch> {
     let (open, address) = &data.busiest_client;
-    let what = format!("{address} has {open} connections to one server");
+    let what = format!("{address} has {} to one server", count(*open, "connection"));
     crowded(*open, &what, Setting::MaxClientCnxns, ensemble)
 }
 
 pub(super) fn crowded_server(data: &DataProfile, ensemble: &Ensemble) -> Option<Mismatch> {
-    let what = format!("a server has {} connections", data.connections);
+    let what = format!("a server has {}", count(data.connections, "connection"));
     crowded(data.connections, &what, Setting::MaxCnxns, ensemble)
 }
 

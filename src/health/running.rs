@@ -65,6 +65,16 @@ pub(crate) fn with_external_flags(seen: &Observed, desired: &Ensemble) -> Ensemb
     wanted
 }
 
+/// Whether a server's pod reads variables from a ConfigMap or a Secret that its next pod would not.
+pub(crate) fn loses_references(seen: &Observed, id: ServerId) -> bool {
+    let compare = |member: &Member| {
+        let (pod, workload) = (member.pod.as_ref()?, member.workload.as_ref()?);
+        let (now, next) = (launch(seen, &pod.name)?, launch(seen, &workload.name)?);
+        Some(pod.revision != workload.revision && !now.references.is_subset(&next.references))
+    };
+    seen.members.get(&id).and_then(compare).unwrap_or(false)
+}
+
 fn of_pod(seen: &Observed, member: &Member) -> Option<Ensemble> {
     let (pod, workload) = (member.pod.as_ref()?, member.workload.as_ref());
     // What admission has added to a pod, it also adds to the next one.

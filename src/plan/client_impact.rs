@@ -34,7 +34,10 @@ pub(crate) enum Restriction {
     NoTls,
     NoSasl,
     Require(AuthScheme),
-    RequireDigest,
+    /// With `or_other`, a login of another scheme may suffice.
+    RequireDigest {
+        or_other: bool,
+    },
 }
 
 impl Restriction {
@@ -54,7 +57,10 @@ impl Restriction {
     }
 
     pub(crate) fn depends_on_sasl(self) -> bool {
-        matches!(self, Self::NoSasl | Self::Require(AuthScheme::Sasl))
+        matches!(
+            self,
+            Self::RequireDigest { or_other: true } | Self::NoSasl | Self::Require(AuthScheme::Sasl)
+        )
     }
 
     pub(crate) fn impact(self, client: ClientFacts) -> Option<Impact> {
@@ -80,11 +86,16 @@ impl Restriction {
             (Self::NoSasl | Self::Require(AuthScheme::Sasl), _, None) => {
                 Impact::Unknown("may use SASL or not, because its server's log could not be read")
             }
-            (Self::RequireDigest, ..) => match client.has_digest_login {
-                Some(true) => return None,
-                Some(false) => Impact::CutOff("has no digest login in its server's log"),
-                None => Impact::Possible("needs a digest login, which was not checked"),
-            },
+            (Self::RequireDigest { or_other }, uses_tls, has_sasl_login) => {
+                match client.has_digest_login {
+                    Some(true) => return None,
+                    Some(false) if or_other && (uses_tls || has_sasl_login != Some(false)) => {
+                        Impact::Possible("needs a login of one of the required schemes")
+                    }
+                    Some(false) => Impact::CutOff("has no digest login in its server's log"),
+                    None => Impact::Possible("needs a digest login, which was not checked"),
+                }
+            }
             _ => return None,
         })
     }

@@ -250,15 +250,21 @@ impl Transition {
                 }
                 _ => continue,
             };
+            let drops_foreign_source = running
+                .keys()
+                .any(|id| running::loses_references(seen, *id));
             match all
                 .iter_mut()
                 .find(|it| Some(&it.wanted) == wanted.as_ref())
             {
-                Some(same) => same.running.extend(running),
+                Some(same) => {
+                    same.running.extend(running);
+                    same.drops_foreign_source |= drops_foreign_source;
+                }
                 None => all.extend(wanted.map(|wanted| Self {
                     running,
                     wanted,
-                    drops_foreign_source: false,
+                    drops_foreign_source,
                 })),
             }
         }
@@ -294,9 +300,8 @@ impl Transition {
     pub(crate) fn restrictions(&self, id: ServerId) -> Vec<Restriction> {
         let added = |running: &Ensemble| {
             let mut all = Restriction::added(&running.security, &self.wanted.security);
-            let is_new =
-                security::requires_digest(&self.wanted) && !security::requires_digest(running);
-            all.extend(is_new.then_some(Restriction::RequireDigest));
+            let required = security::digest_restriction(&self.wanted);
+            all.extend(required.filter(|_| required != security::digest_restriction(running)));
             all
         };
         self.running.get(&id).map(added).unwrap_or_default()

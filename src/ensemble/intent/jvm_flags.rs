@@ -80,6 +80,11 @@ pub(crate) fn is_options_file(flag: &str) -> bool {
     flag.starts_with('@') || flag.starts_with("-XX:VMOptionsFile=")
 }
 
+/// Whether the name of an environment variable suggests that it holds JVM flags.
+pub(crate) fn is_for_java(variable: &str) -> bool {
+    variable.contains("JAVA") || variable.contains("JVM")
+}
+
 /// Whether a flag may set system properties that it does not name, as a file or an agent can.
 pub(crate) fn may_hide_properties(flag: &str) -> bool {
     let plain = ["-D", "-Xm", "-Xss", "-Xlog", "-XX:", "-verbose", "-server"];

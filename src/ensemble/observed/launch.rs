@@ -2,6 +2,7 @@
 //! from the intent: during an update, after a sync from Git, or after a manual edit.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use crate::ensemble::observed::security_state::ServerSecurity;
 
@@ -14,6 +15,8 @@ pub(crate) struct Launch {
     pub(crate) jvm_flags: String,
     /// The flags in variables that the plugin never sets, which Java reads before and after those.
     pub(crate) other_flags: [String; 2],
+    /// The references to ConfigMaps and Secrets that may give Java further flags, as JSON.
+    pub(crate) references: BTreeSet<String>,
     pub(crate) heap_mebibytes: Option<u32>,
     pub(crate) security: ServerSecurity,
 }

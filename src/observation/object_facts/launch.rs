@@ -1,7 +1,9 @@
 //! Reads what a pod or a pod template passes to a managed server.
 
 use k8s_openapi::api::core::v1::PodSpec;
+use serde_json::json;
 
+use crate::ensemble::intent::jvm_flags::is_for_java;
 use crate::ensemble::observed::launch::Launch;
 use crate::observation::object_facts::container_ports_and_failures::server;
 use crate::observation::object_facts::server_detection;
@@ -15,7 +17,15 @@ pub(crate) fn launch(spec: &PodSpec) -> Option<Launch> {
             .unwrap_or_default()
     };
     let volume = spec.volumes.iter().flatten().find(|it| it.name == "config");
+    let variables = container
+        .env
+        .iter()
+        .flatten()
+        .filter(|it| it.value_from.is_some() && is_for_java(&it.name));
+    let sources = container.env_from.iter().flatten().map(|it| json!(it));
+    let references = variables.map(|it| json!(it)).chain(sources);
     Some(Launch {
+        references: references.map(|it| it.to_string()).collect(),
         config_map: volume?.config_map.as_ref()?.name.clone(),
         jvm_flags: value("SERVER_JVMFLAGS").replace("$$", "$"),
         other_flags: [

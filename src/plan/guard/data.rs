@@ -7,6 +7,7 @@ use serde_json::json;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
+use crate::ensemble::intent::jvm_flags::is_for_java;
 use crate::ensemble::intent::jvm_flags::is_options_file;
 use crate::ensemble::intent::jvm_flags::may_hide_properties;
 use crate::ensemble::intent::pod_template;
@@ -76,14 +77,15 @@ fn hidden_sources(settings: &Ensemble) -> Vec<Value> {
     [list(&json!(flags)), variables, volumes].concat()
 }
 
-fn is_for_java(variable: &str) -> bool {
-    variable.contains("JAVA") || variable.contains("JVM")
-}
-
-/// Whether another field manager has added variables that may give the servers system properties.
-pub(crate) fn has_foreign_source(seen: &Observed) -> bool {
+/// Whether an update takes variables from a pod that someone else added, and that may set system
+/// properties. They may have left the pod template already.
+pub(crate) fn update_drops_foreign_source(seen: &Observed, force_conflicts: bool) -> bool {
     let mut fields = seen.foreign.iter().map(|it| &it.field);
-    fields.any(|field| field.contains("envFrom") || is_for_java(field))
+    force_conflicts && fields.any(|field| field.contains("envFrom") || is_for_java(field))
+        || seen
+            .members
+            .keys()
+            .any(|id| running::loses_references(seen, *id))
 }
 
 /// Returns the intent to record on the disks. While a server still accepts data that the intent

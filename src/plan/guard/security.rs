@@ -4,6 +4,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::intent::security_settings::SecuritySettings;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::health::danger::is_true;
+use crate::plan::client_impact::Restriction;
 
 /// A change that running servers cannot make.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,10 +32,17 @@ pub(super) fn obstacle(running: &Ensemble, wanted: &Ensemble) -> Option<Obstacle
     (!from.is_on() && to.is_on() && is_true(running, "sslQuorum")).then_some(Obstacle::OwnQuorumTls)
 }
 
-/// Whether the user's own settings admit only clients with a digest login.
-pub(super) fn requires_digest(settings: &Ensemble) -> bool {
-    is_true(settings, "enforce.auth.enabled")
-        && settings.property("enforce.auth.schemes") == Some("digest")
+/// Returns the login that the user's own settings require. Every client has one of the `ip` scheme.
+pub(super) fn digest_restriction(settings: &Ensemble) -> Option<Restriction> {
+    let schemes: Vec<&str> = settings
+        .property("enforce.auth.schemes")?
+        .split(',')
+        .map(str::trim)
+        .collect();
+    let is_required = is_true(settings, "enforce.auth.enabled") && !schemes.contains(&"ip");
+    (is_required && schemes.contains(&"digest")).then_some(Restriction::RequireDigest {
+        or_other: 1 < schemes.len(),
+    })
 }
 
 pub(super) fn exposure(running: &SecuritySettings, wanted: &SecuritySettings) -> Option<Exposure> {

@@ -107,7 +107,11 @@ async fn list_once(
             context.ui.warning(&text);
         };
         let mut digests = None;
-        if restrictions.contains(&Restriction::RequireDigest) && !route.is_undo() {
+        if restrictions
+            .iter()
+            .any(|it| matches!(it, Restriction::RequireDigest { .. }))
+            && !route.is_undo()
+        {
             digests = context.cluster.digest_sessions(pod).await;
             if digests.is_none() {
                 warn_of_log();

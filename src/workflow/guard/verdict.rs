@@ -94,7 +94,12 @@ impl Verdict<'_> {
             return Ok(());
         }
         let flags = sizing::flags(data, &self.transition.wanted, all);
-        let error = self.refusal(&format!("with the new settings, {}", sizing::problems(all)));
+        let cause = if self.transition.drops_foreign_source {
+            "without the environment variables that were added to its pods"
+        } else {
+            "with the new settings"
+        };
+        let error = self.refusal(&format!("{cause}, {}", sizing::problems(all)));
         let error = error.hint(if is_pending {
             format!(
                 "a server that restarts may get those settings, so correct them now: {}",
@@ -182,7 +187,10 @@ impl Verdict<'_> {
         }
         let mut error = self.refusal(&format!("{clients} would be cut off"));
         if is_denied {
-            error = error.hint("to admit them, add their namespaces or addresses to --allow-from");
+            error = error.hint(
+                "every update writes the NetworkPolicy; to admit them, give --allow-from its \
+                 present values and their namespaces or addresses",
+            );
         }
         let flags = self.flags_for_all_clients();
         if !flags.is_empty() {

@@ -7,7 +7,7 @@ use crate::error::Error;
 use crate::health::running;
 use crate::plan::client_impact::Impact;
 use crate::plan::guard::Transition;
-use crate::plan::guard::data::has_foreign_source;
+use crate::plan::guard::data::update_drops_foreign_source;
 use crate::plan::tls_migration::next_pass;
 use crate::ui::PromptError;
 use crate::workflow::guard::Guard;
@@ -98,7 +98,7 @@ pub(super) fn transition(
     Transition {
         running,
         wanted,
-        drops_foreign_source: options.force_conflicts && has_foreign_source(seen),
+        drops_foreign_source: update_drops_foreign_source(seen, options.force_conflicts),
     }
 }
 

@@ -112,7 +112,9 @@ async fn an_update_does_not_recreate_a_policy_that_would_deny_a_client() {
 async fn a_digest_login_is_required_only_of_clients_that_have_one() {
     let world = created("").await;
     let line = "update zk --dry-run --config enforce.auth.enabled=true --config enforce.auth.schemes=digest";
-    assert_refused(&world, line, "has no digest login").await;
+    for others in ["", ",sasl"] {
+        assert_refused(&world, &format!("{line}{others}"), "has no digest login").await;
+    }
     world.zk(&format!("{line},ip")).await.succeeded();
     let log = ["0x100000c59a30000", "0x300000c59ab0000"].map(|session| {
         format!("2026-11-23T04:20:00Z Session {session}: auth success for scheme digest and\n")

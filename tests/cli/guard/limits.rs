@@ -168,6 +168,19 @@ async fn variables_from_a_config_map_go_only_if_the_data_allows_it() {
     );
     let line = "update zk --force-conflicts";
     assert_refused(&world, line, DELETES).await;
+    // The pod still has the variables after they have left its template.
+    let removal = json!([{"op": "remove", "path": path}]);
+    run_commands(
+        &world,
+        &[
+            "delete pod zk-server-1-0",
+            &format!("patch statefulset zk-server-1 -p '{removal}'"),
+        ],
+    );
+    for line in ["restart zk", "update zk --cpu 1"] {
+        assert_refused(&world, line, DELETES).await;
+    }
+
     world.zk(&format!("{line} {TTL_ON}")).await.succeeded();
 }
 
