@@ -241,7 +241,7 @@ async fn an_update_reissues_its_own_certificate_that_the_pods_reject() {
     let world = created("--tls").await;
     world.api.store(|store| {
         store.change("secrets", "zk-client-tls", |it| {
-            it["data"]["tls.crt"] = "".into()
+            it["data"]["tls.crt"] = "".into();
         });
         store.log = "kubectl-zk: Secret zk-client-tls is not loaded: it is empty\n";
     });

@@ -160,8 +160,8 @@ async fn variables_from_a_config_map_go_only_if_the_data_allows_it() {
     let source = json!([{"configMapRef": {"name": "flags"}}]);
     let world = created("").await;
     write(&world, TTL, 1);
-    let path = "/spec/template/spec/containers/0/envFrom";
-    let patch = json!([{"op": "add", "path": path, "value": source}]);
+    let field = "/spec/template/spec/containers/0/envFrom";
+    let patch = json!([{"op": "add", "path": field, "value": source}]);
     run_commands(
         &world,
         &[&format!("patch statefulset zk-server-1 -p '{patch}'")],
@@ -169,7 +169,7 @@ async fn variables_from_a_config_map_go_only_if_the_data_allows_it() {
     let line = "update zk --force-conflicts";
     assert_refused(&world, line, DELETES).await;
     // The pod still has the variables after they have left its template.
-    let removal = json!([{"op": "remove", "path": path}]);
+    let removal = json!([{"op": "remove", "path": field}]);
     run_commands(
         &world,
         &[

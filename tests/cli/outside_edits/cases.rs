@@ -230,8 +230,8 @@ async fn a_stopped_server_does_not_return_to_its_stale_claim() {
 #[tokio::test(start_paused = true)]
 async fn a_read_only_mount_does_not_block_its_cure() {
     let world = ensemble(1, 0).await;
-    let path = "/spec/template/spec/containers/0/volumeMounts/0/readOnly";
-    let patch = json!([{"op": "add", "path": path, "value": true}]);
+    let field = "/spec/template/spec/containers/0/volumeMounts/0/readOnly";
+    let patch = json!([{"op": "add", "path": field, "value": true}]);
     run_commands(
         &world,
         &[
