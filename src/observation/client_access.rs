@@ -52,7 +52,10 @@ impl AccessChange {
             None => old.network_policy.as_ref(),
         };
         let narrows_service = narrows_service(current, wanted);
-        let is_changed = own.map(|it| &it.spec) != new.network_policy.as_ref().map(|it| &it.spec)
+        let is_changed = own.map(|it| &it.spec) != old.network_policy.as_ref().map(|it| &it.spec)
+            || current.allow_from != wanted.allow_from
+            || current.network_policy != wanted.network_policy
+            || current.network_policy_mode != wanted.network_policy_mode
             || current.pod_labels != wanted.pod_labels
             || narrows_service;
         let others = before.iter().flatten().filter(|it| !is_own(it));
