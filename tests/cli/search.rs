@@ -540,20 +540,22 @@ fn faults_found(text: &str, strides: Strides) -> Vec<String> {
         .collect()
 }
 
-/// Each command must fence all disks and observe before the other deletes one. That takes three
-/// switches: the first before any announcement, and two that are searched for.
+/// Both commands begin before either announces its change, and stop just before they delete a disk.
+/// The fence would also prevent the loss, so it is off in both runs.
 #[test]
 fn without_the_lease_two_replacements_lose_data() {
-    let starts = Starts::new();
-    let mut moments = (26..34).flat_map(|second| (20..36).map(move |third| (second, third)));
-    let found = moments.find_map(|(second, third)| {
-        let text = format!("3; replace-1; replace-2; 8 {second} {third}; hour; no-slot");
-        let schedule: Schedule = text.parse().unwrap();
-        let run = schedule.run(&starts);
-        let lost = run.faults.iter().any(|fault| fault.starts_with("lost"));
-        lost.then(|| format_run(&schedule, &run))
-    });
-    print_report(&found.expect("it is destroyed"));
+    let pair = "3; replace-1; replace-2";
+    let at = stalled_before(&format!("{pair};"), "delete persistentvolumeclaims")
+        .0
+        .switches[0];
+    for (safeguards, loses) in [("no-fence", false), ("no-slot; no-fence", true)] {
+        let schedule: Schedule = format!("{pair}; 8 {at} {at}; hour; {safeguards}")
+            .parse()
+            .unwrap();
+        let run = schedule.run(&Starts::new());
+        let is_lost = run.faults.iter().any(|fault| fault.starts_with("lost"));
+        assert_eq!(is_lost, loses, "{}", format_run(&schedule, &run));
+    }
 }
 
 #[test]

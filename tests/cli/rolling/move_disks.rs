@@ -116,6 +116,13 @@ async fn other_changes_are_rolled_out_first() {
     }
 }
 
+/// With the znodes' own overhead, a snapshot then takes just under 1Mi.
+fn fill_one_mebibyte(world: &World) {
+    world
+        .servers
+        .respond_with("data_size\t240", "data_size\t1047500".to_owned());
+}
+
 #[tokio::test(start_paused = true)]
 async fn a_disk_is_replaced_only_if_it_cannot_be_resized() {
     let world = created(3, 0).await;
@@ -125,8 +132,9 @@ async fn a_disk_is_replaced_only_if_it_cannot_be_resized() {
     world.api.store(|it| it.fixed_disks = true);
     refuses(&world, "update zk --storage 10Gi", "add --replace-disks").await;
     world.zk(&resize("10Gi")).await.succeeded();
+    fill_one_mebibyte(&world);
     let many = "1Gi --config autopurge.snapRetainCount=1000";
-    let said = refuses(&world, &resize(many), "needs 1082Mi for 1002 snapshots").await;
+    let said = refuses(&world, &resize(many), "needs 1331Mi for 1001 snapshots").await;
     assert!(said.ends_with("--storage 3Gi\n"), "{said}");
     world
         .zk(&resize("3Gi --config autopurge.snapRetainCount=1000"))
@@ -343,11 +351,12 @@ async fn a_retained_disk_moves_after_its_server_returns() {
 #[tokio::test(start_paused = true)]
 async fn the_data_must_fit_into_another_class_of_the_same_size() {
     let world = created(3, 0).await;
+    fill_one_mebibyte(&world);
     let line = format!("{MOVE} --config autopurge.snapRetainCount=9000");
     let said = refuses(&world, &line, "does not fit into 8Gi").await;
-    assert!(said.ends_with("--storage 18Gi\n"), "{said}");
+    assert!(said.ends_with("--storage 23Gi\n"), "{said}");
     world
-        .zk(&format!("{line} --storage 18Gi"))
+        .zk(&format!("{line} --storage 23Gi"))
         .await
         .succeeded();
 }
