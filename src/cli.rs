@@ -143,9 +143,12 @@ async fn run_verb(
     let connector = |connection| connect(connection).boxed_local();
     let invocation = Invocation::new(ui, globals.connection(), &connector);
     let verb = command.verb();
-    let result = command.run(&invocation).await;
-    invocation.print_api_warnings();
-    result.map_err(|error| error.with_role_for(verb))
+    let work = async {
+        let result = Box::pin(command.run(&invocation)).await;
+        invocation.print_api_warnings();
+        result.map_err(|error| error.with_role_for(verb))
+    };
+    invocation.connection.suggested_flags().apply_to(work).await
 }
 
 /// Connects to the cluster selected by the flags, the kubeconfig and the environment.

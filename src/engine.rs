@@ -30,6 +30,7 @@ pub(crate) mod startup_failure;
 pub(crate) mod unmanaged_error;
 
 use crate::cluster::Cluster;
+use crate::ensemble::scope;
 use crate::error::Error;
 use crate::ui::Ui;
 
@@ -55,9 +56,9 @@ impl Context<'_> {
         agrees.then_some(()).ok_or_else(|| Error::declined(done))
     }
 
-    /// Appends `-n NAMESPACE` to a command for use in a hint.
+    /// Appends `-n NAMESPACE` and the connection flags to a command for use in a hint.
     pub(crate) fn in_namespace(&self, command: &str) -> String {
-        format!("{command} -n {}", self.cluster.namespace)
+        format!("{command} {}", scope::flags(&self.cluster.namespace))
     }
 }
 

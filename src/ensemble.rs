@@ -27,6 +27,7 @@ pub mod observed;
 pub(crate) mod ownership;
 pub mod permission;
 pub mod preexisting_objects;
+pub(crate) mod scope;
 pub(crate) mod security;
 pub(crate) mod selectors;
 pub mod server_id;

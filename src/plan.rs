@@ -16,6 +16,7 @@ pub mod durable_majority_checks;
 pub(crate) mod guard;
 pub mod members;
 pub(crate) mod observation_queries;
+pub(crate) mod quota_room;
 pub mod refusal;
 pub mod restore;
 pub mod rolling;

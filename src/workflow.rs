@@ -7,6 +7,7 @@ pub(crate) mod backup_schedule;
 pub(crate) mod create;
 pub(crate) mod guard;
 pub(crate) mod monitoring;
+mod new_server_quota;
 pub(crate) mod pod_admission;
 pub(crate) mod restore;
 pub(crate) mod scale;

@@ -39,6 +39,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Permission;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::scope;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
@@ -354,7 +355,7 @@ pub(crate) fn require_leaders_digest(backup: &Backup) -> Result<(), Error> {
         };
         return Err(Error::new(Kind::Cluster, text)
             .hint("the leader's tree may be damaged; do not restart a server, which may have the only intact one")
-            .hint(format!("{next} -n {namespace}")));
+            .hint(format!("{next} {}", scope::flags(namespace))));
     }
     Ok(())
 }

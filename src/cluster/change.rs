@@ -19,7 +19,6 @@ pub mod lease_and_fencing;
 pub(crate) mod monitoring_objects;
 pub(crate) mod pod_and_claim_deletion;
 pub(crate) mod prune_protection;
-pub(crate) mod quota_room;
 pub mod reconfigure;
 pub mod reset_backoff;
 pub mod restore_disk;

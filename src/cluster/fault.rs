@@ -18,6 +18,7 @@ use crate::cluster::fault::config_error::BadConfig;
 use crate::cluster::fault::forbidden::Denied;
 use crate::cluster::fault::plugin_error::BadCredentials;
 use crate::ensemble::observed::trouble::admission::is_refused_user;
+use crate::ensemble::scope;
 
 /// A failed API request.
 ///
@@ -235,33 +236,45 @@ impl Fault {
             }
             Self::NotFound { message, .. } if message.starts_with("namespaces \"") => {
                 let name = message.split('"').nth(1).unwrap_or_default();
-                vec![format!("create it first: kubectl create namespace {name}")]
+                vec![scope::in_cluster(&format!(
+                    "create it first: kubectl create namespace {name}"
+                ))]
             }
-            other => other.hint().map(str::to_owned).into_iter().collect(),
+            other => other.hint().into_iter().collect(),
         }
     }
 
-    fn hint(&self) -> Option<&'static str> {
+    fn hint(&self) -> Option<String> {
         Some(match self {
             Self::Refused { .. } | Self::TimedOut { .. } => {
-                "see which server this is: kubectl config view --minify"
+                scope::in_cluster("see which server this is: kubectl config view --minify")
             }
-            Self::Dns { .. } => "check the server's name: kubectl config view --minify",
-            Self::Tls(detail) => return connection_hints::tls(detail),
+            Self::Dns { .. } => {
+                scope::in_cluster("check the server's name: kubectl config view --minify")
+            }
+            Self::Tls(detail) => return connection_hints::tls(detail).map(str::to_owned),
             Self::Unconnected(detail) | Self::Cut(detail) => {
                 return connection_hints::connection(detail);
             }
-            Self::Proxy(_) => "check HTTPS_PROXY and NO_PROXY, or proxy-url in the kubeconfig",
-            Self::Unauthorized => "the credentials are wrong or expired: kubectl auth whoami",
-            Self::Conflict { .. } => "the object changed in the meantime: run the command again",
-            Self::TooManyRequests { budget: true, .. } => {
-                "a PodDisruptionBudget forbids it now: kubectl get poddisruptionbudget"
+            Self::Proxy(_) => {
+                "check HTTPS_PROXY and NO_PROXY, or proxy-url in the kubeconfig".to_owned()
             }
+            Self::Unauthorized => {
+                scope::in_cluster("the credentials are wrong or expired: kubectl auth whoami")
+            }
+            Self::Conflict { .. } => {
+                "the object changed in the meantime: run the command again".to_owned()
+            }
+            Self::TooManyRequests { budget: true, .. } => scope::in_cluster(
+                "a PodDisruptionBudget forbids it now: kubectl get poddisruptionbudget",
+            ),
             Self::TooManyRequests { .. } => {
-                "the API server is overloaded: run the command again later"
+                "the API server is overloaded: run the command again later".to_owned()
             }
             Self::Upgrade(_) => {
-                "exec and port-forward need WebSocket: a proxy or load balancer in front of the API server may not support it"
+                "exec and port-forward need WebSocket: a proxy or load balancer in front of the \
+                 API server may not support it"
+                    .to_owned()
             }
             _ => return None,
         })

@@ -12,6 +12,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::permission::listed;
 use crate::ensemble::permission::sorted_unique;
+use crate::ensemble::scope;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::refusal::Refusal;
@@ -163,9 +164,9 @@ async fn not_found_with(
     let names: Vec<&str> = existing.iter().map(|seen| seen.name.as_str()).collect();
     match nearest(name.as_str(), names.iter().copied()) {
         Some(near) => error.hint(format!("did you mean {near}?")),
-        None if names.is_empty() => {
-            error.hint("to list the ensembles of all namespaces: kubectl zk status -A")
-        }
+        None if names.is_empty() => error.hint(scope::in_cluster(
+            "to list the ensembles of all namespaces: kubectl zk status -A",
+        )),
         None => error.hint(format!("existing ensembles: {}", names.join(", "))),
     }
 }
@@ -183,7 +184,10 @@ pub(crate) fn servers_with_pods(seen: &Observed, ids: &[ServerId]) -> Result<Vec
     let existing: Vec<ServerId> = existing.map(|member| member.id).collect();
     if existing.is_empty() {
         let error = Error::new(Kind::NotFound, format!("ensemble {name} has no pods"));
-        return Err(error.hint(format!("kubectl zk status {name} -n {}", seen.namespace)));
+        return Err(error.hint(format!(
+            "kubectl zk status {name} {}",
+            scope::flags(&seen.namespace)
+        )));
     }
     if let Some(id) = ids.iter().find(|id| !existing.contains(id)) {
         let what = format!("ensemble {name} has no server {id} with a pod");

@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::scope;
 
 /// The severity of a finding, from most to least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, JsonSchema)]
@@ -55,7 +56,7 @@ pub(crate) fn recreate_command(seen: &Observed) -> String {
     in_namespace(seen, &format!("kubectl zk create {}{force}", seen.name))
 }
 
-/// Appends `-n` and the ensemble's namespace to a command.
+/// Appends the ensemble's namespace and the connection flags to a command.
 pub(crate) fn in_namespace(seen: &Observed, command: &str) -> String {
-    format!("{command} -n {}", seen.namespace)
+    format!("{command} {}", scope::flags(&seen.namespace))
 }

@@ -301,7 +301,9 @@ impl Transition {
         let added = |running: &Ensemble| {
             let mut all = Restriction::added(&running.security, &self.wanted.security);
             let required = security::digest_restriction(&self.wanted);
-            all.extend(required.filter(|_| required != security::digest_restriction(running)));
+            let present = security::digest_restriction(running);
+            let is_strictest = present == Some(Restriction::RequireDigest { or_other: false });
+            all.extend(required.filter(|_| required != present && !is_strictest));
             all
         };
         self.running.get(&id).map(added).unwrap_or_default()

@@ -154,9 +154,9 @@ impl CloneArgs {
 
 pub(crate) async fn run(invocation: &Invocation<'_>, args: CloneArgs) -> Result<Exit, Error> {
     let from = &invocation.context().await?;
-    let to = &invocation
-        .destination_context(args.destination(invocation.connection.clone()))
-        .await?;
+    let destination = args.destination(invocation.connection.clone());
+    let connect = invocation.destination_context(destination.clone());
+    let to = &destination.suggested_flags().apply_to(connect).await?;
     let place = |it: &Context<'_>| format!("{}/{}", it.cluster.context, it.cluster.namespace);
     if place(from) == place(to) && args.name == args.new {
         let error = Error::new(
@@ -173,18 +173,25 @@ pub(crate) async fn run(invocation: &Invocation<'_>, args: CloneArgs) -> Result<
     }
     let snapshot = PreparedSnapshot::from_capture(from.ui, backup, args.allow_inexact)?;
     let report = StepReport::new(&args.steps);
-    let created = Box::pin(new_ensemble::create(
-        to,
-        &args.new,
-        snapshot,
-        args.desired,
-        args.timeout,
-        &report,
-    ))
-    .await;
-    report
-        .print(to, &args.new, "created", created)
-        .map_err(|error| with_context_flag(error, args.to_context.as_deref()))
+    let create = async {
+        let created = Box::pin(new_ensemble::create(
+            to,
+            &args.new,
+            snapshot,
+            args.desired,
+            args.timeout,
+            &report,
+        ))
+        .await;
+        report
+            .print(to, &args.new, "created", created)
+            .map_err(|error| Error {
+                // The Role is needed in the destination, and must not be suggested for the source too.
+                lacks: None,
+                ..error.with_role_for(&VERB)
+            })
+    };
+    destination.suggested_flags().apply_to(create).await
 }
 
 async fn copy(context: &Context<'_>, args: &CloneArgs) -> Result<Backup, Error> {
@@ -214,21 +221,4 @@ async fn credentials(
     let collected = saved_secrets::collect(context.cluster, &ensemble).await;
     collected.require_readable()?;
     Ok(collected.secrets)
-}
-
-/// Adds `--context` to the hints. Otherwise they would target the source cluster, which may have an
-/// ensemble of the same name.
-fn with_context_flag(error: Error, context: Option<&str>) -> Error {
-    let mut error = error.with_role_for(&VERB);
-    error.lacks = None;
-    let Some(context) = context else { return error };
-    let quoted = format!(" --context '{}' -n ", context.replace('\'', r"'\''"));
-    for hint in &mut error.hints {
-        *hint = hint.replace(" -n ", &quoted);
-        *hint = hint.replace(
-            "| kubectl apply ",
-            &format!("| kubectl apply{}", quoted.trim_end_matches("-n ")),
-        );
-    }
-    error
 }

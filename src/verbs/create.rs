@@ -16,6 +16,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::scope;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -293,6 +294,7 @@ pub async fn print(
     }
     if secrets.is_empty() {
         let existing = namespace.map_or(String::new(), |namespace| format!(" -n {namespace}"));
+        let existing = scope::in_cluster(&existing);
         ui.hint(&format!("the Secret {} is not printed: --with-identity prints a fresh one, and `kubectl zk create {}{existing}` creates one", ensemble.name.identity(), ensemble.name));
         if ensemble.security.needs_secrets() {
             ui.hint("the same goes for the Secrets with certificates and SASL passwords");

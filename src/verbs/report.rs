@@ -27,6 +27,7 @@ use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::scope::ConnectionFlags;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::file_argument::write_error;
@@ -149,7 +150,9 @@ struct Report<'a> {
 
 impl Report<'_> {
     async fn collect(mut self) -> io::Result<Vec<u8>> {
-        self.add_health()?;
+        // The report is for others, so its fixes do not name this user's kubeconfig or context.
+        let health = async { self.add_health() };
+        ConnectionFlags::default().apply_to(health).await?;
         self.add_versions().await?;
         self.add_objects().await?;
         let pods = self.seen.members.values();

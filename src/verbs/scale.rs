@@ -113,6 +113,7 @@ pub const VERB: VerbSpec = VerbSpec {
         optional("events", "list", "why a server does not come up"),
         REMOVE_FROM_ENDPOINTS,
         READ_POLICIES,
+        optional("resourcequotas", "list", "whether the new servers fit"),
     ],
     formats: STEP_FORMATS,
 };

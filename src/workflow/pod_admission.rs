@@ -8,10 +8,6 @@ use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::PodTemplateSpec;
 
 use crate::cluster::Fault;
-use crate::cluster::change::quota_room::Limit;
-use crate::cluster::change::quota_room::Usage;
-use crate::cluster::change::quota_room::parse_rejection;
-use crate::cluster::change::quota_room::pod_usage;
 use crate::engine::Context;
 use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::Ensemble;
@@ -21,6 +17,11 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::predicted_pod_and_claim;
 use crate::observation::object_facts;
+use crate::plan::quota_room::Limit;
+use crate::plan::quota_room::Usage;
+use crate::plan::quota_room::limits;
+use crate::plan::quota_room::parse_rejection;
+use crate::plan::quota_room::pod_usage;
 use crate::plan::step::Step;
 
 /// Parts of the messages of Kubernetes' validation and built-in admission, which treat the user and
@@ -260,10 +261,7 @@ async fn check_quotas(
     };
     let grows = |old: &Usage| usage.iter().any(|(key, it)| old.get(key) < Some(it));
     match exceeded.iter().find_map(object) {
-        None if old.iter().any(grows) => Ok(context
-            .cluster
-            .quota_limits()
-            .await?
+        None if old.iter().any(grows) => Ok(limits(context.cluster.list_all().await?)
             .iter()
             .find_map(object)),
         objection => Ok(objection),

@@ -26,6 +26,7 @@ use crate::ensemble::formatting::format_member_counts;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
+use crate::manifest;
 use crate::plan::create::start_resume_or_refuse;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
@@ -36,6 +37,7 @@ use crate::plan::step::Step;
 use crate::ui::Format;
 use crate::workflow::guard::Guard;
 use crate::workflow::guard::verdict::Route;
+use crate::workflow::new_server_quota;
 use crate::workflow::security::certificate_checks;
 use crate::workflow::security::required_secrets;
 
@@ -127,6 +129,7 @@ pub(crate) async fn run_without_output(
     let guard = guard(context, options);
     let (seen, plan) = Box::pin(checked_plan(context, options, &guard, first)).await?;
     if let Some(current) = seen.ensemble() {
+        Box::pin(check_quotas(context, &seen, &desired(current))).await?;
         Box::pin(certificate_checks::advise(context, &desired(current))).await;
     }
     if options.dry_run != DryRun::None {
@@ -173,6 +176,33 @@ pub(crate) async fn run_without_output(
         finish(context, &lease, result).await.map(Some)
     };
     lease.abandon_on_error(Box::pin(work)).await
+}
+
+/// The servers of an interrupted run already have their StatefulSets, and do not count again.
+pub(crate) async fn check_quotas(
+    context: &Context<'_>,
+    seen: &Observed,
+    desired: &Ensemble,
+) -> Result<(), Error> {
+    let (mut pods, mut disks) = (Vec::new(), Vec::new());
+    for (id, set) in desired
+        .roles()
+        .into_keys()
+        .zip(manifest::build(desired).stateful_sets)
+    {
+        if seen
+            .members
+            .get(&id)
+            .is_none_or(|it| it.workload.is_none() && it.pod.is_none())
+        {
+            disks.extend((!seen.disks.contains(&id)).then(|| set.clone()));
+            pods.push(set);
+        }
+    }
+    if pods.is_empty() {
+        return Ok(());
+    }
+    new_server_quota::check(context, &pods, &disks).await
 }
 
 fn resize(goal: Goal) -> impl Fn(&Ensemble) -> Ensemble {

@@ -18,6 +18,7 @@ use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::user_goal::UserAction;
+use crate::ensemble::scope;
 use crate::ensemble::shell::quote;
 use crate::error::Error;
 use crate::error::Kind;
@@ -273,7 +274,11 @@ fn report(account: &Account<'_>, steps: &[UserStep]) {
             ui.status(&format!("user {user} deleted"));
             for record in &account.exported {
                 if let Some(namespace) = &record.namespace {
-                    let delete = format!("kubectl delete secret {} -n {namespace}", record.name);
+                    let delete = format!(
+                        "kubectl delete secret {} {}",
+                        record.name,
+                        scope::flags(namespace)
+                    );
                     ui.hint(&format!(
                         "to delete its Secret in another namespace: {delete}"
                     ));

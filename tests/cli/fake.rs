@@ -29,6 +29,7 @@ pub(crate) mod preconditions;
 pub(crate) mod request;
 pub(crate) mod sasl;
 pub(crate) mod schema;
+mod second_context;
 pub(crate) mod server;
 pub(crate) mod server_responses;
 pub(crate) mod session;
@@ -123,9 +124,12 @@ impl World {
         prepare: impl Fn(&Capture),
     ) -> Outcome {
         trace::on();
-        let words = words.iter().map(AsRef::as_ref);
+        let words: Vec<&str> = words.iter().map(AsRef::as_ref).collect();
         let command = command_lines::command_of(words.clone());
-        let cli = match Cli::read(std::iter::once("kubectl-zk").chain(words)) {
+        let read =
+            |flag: Option<&str>| Cli::read([&["kubectl-zk"], flag.as_slice(), &words].concat());
+        let flag = second_context::applies_to(&words).then_some(second_context::FLAG);
+        let cli = match read(flag).or_else(|_| read(None)) {
             Ok(cli) => cli,
             Err(stop) => {
                 let (ui, capture) = Ui::capture();
@@ -137,9 +141,19 @@ impl World {
         let exit = cli
             .run(&ui, async |connection| Ok(self.cluster(&connection)))
             .await;
-        let outcome = Outcome::new(exit, &capture);
+        let mut outcome = Outcome::new(exit, &capture);
         let problems = command_lines::invalid_advice(command, &outcome.stdout, &outcome.stderr);
         assert!(problems.is_empty(), "invalid advice: {problems:?}");
+        if flag.is_some() {
+            let mut unscoped = second_context::unscoped_commands(&outcome.stderr);
+            // The commands in alert rules are stored in the cluster, for people with other kubeconfigs.
+            if command.get_name() != "monitoring" {
+                unscoped.extend(second_context::unscoped_commands(&outcome.stdout));
+            }
+            assert!(unscoped.is_empty(), "no --context: {unscoped:?}");
+            outcome.stdout = second_context::without_flag(&outcome.stdout);
+            outcome.stderr = second_context::without_flag(&outcome.stderr);
+        }
         outcome
     }
 

@@ -45,6 +45,7 @@ mod secrets;
 mod security;
 mod status;
 mod subprocess;
+mod suggested_commands;
 mod third_party;
 mod top;
 mod version;

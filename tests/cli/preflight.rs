@@ -179,6 +179,11 @@ async fn a_quota_with_room_for_two_servers() {
         ("limits.memory", "3Gi", "1Mi"),
         ("requests.storage", "16Gi", "0"),
         ("pods", "7", "5"),
+        (
+            "standard.storageclass.storage.k8s.io/requests.storage",
+            "16Gi",
+            "0",
+        ),
     ] {
         let world = world(3);
         let status = json!({"hard": {key: hard}, "used": {key: used}});
@@ -186,7 +191,7 @@ async fn a_quota_with_room_for_two_servers() {
         world
             .api
             .store(|store| store.put("resourcequotas", "default", quota));
-        let why = format!("ResourceQuota q has no room for 3 servers: {key} is limited to {hard}");
+        let why = format!("ResourceQuota q has room for 2 of 3: {key} is limited to {hard}");
         let said = world.zk("check zk --pre --exit-code").await;
         assert!(said.exit as u8 == 3 && said.stdout.contains(&why), "{said}");
         let said = world.zk("create zk --dry-run=server").await;
@@ -195,6 +200,44 @@ async fn a_quota_with_room_for_two_servers() {
             .zk("create zk --dry-run=server --replicas 2")
             .await
             .succeeded();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn scale_needs_quota_only_for_the_pods_and_claims_that_it_adds() {
+    for (key, fits) in [("pods", false), ("persistentvolumeclaims", true)] {
+        let world = crate::scale::ensemble(4, 0).await;
+        // This retains the claim of server 4.
+        world.zk("scale zk --replicas 3 --yes").await.succeeded();
+        let status = json!({"hard": {key: "5"}, "used": {key: "4"}});
+        let quota = json!({"metadata": {"name": "q"}, "spec": {}, "status": status});
+        world
+            .api
+            .store(|store| store.put("resourcequotas", "default", quota));
+        let line = "scale zk --replicas 5";
+        if !fits {
+            let said = crate::security::refusal(&world, line).await;
+            assert!(
+                said.contains("ResourceQuota q has room for 1 of 2"),
+                "{said}"
+            );
+            let file = tempfile::NamedTempFile::new().unwrap();
+            let exported = world.zk("export zk -o json").await.stdout;
+            let mut larger: serde_json::Value = serde_json::from_str(&exported).unwrap();
+            larger["spec"]["replicas"] = 5.into();
+            std::fs::write(&file, larger.to_string()).unwrap();
+            let apply = world
+                .zk(&format!("apply -f {} --dry-run", file.path().display()))
+                .await;
+            assert!(apply.failed().stderr.contains("room for 1 of 2"), "{apply}");
+            world.api.deny("list resourcequotas");
+        }
+        let scaled = world.zk(line).await;
+        assert_eq!(
+            scaled.succeeded().stderr.contains("list resourcequotas"),
+            !fits,
+            "{scaled}"
+        );
     }
 }
 

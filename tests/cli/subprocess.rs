@@ -183,7 +183,7 @@ fn no_cluster() {
     --- stdout
     --- stderr
     The connection to the server 127.0.0.1:1 was refused - did you specify the right host or port?
-    hint: see which server this is: kubectl config view --minify
+    hint: see which server this is: kubectl config view --minify --server http://127.0.0.1:1
     ");
 }
 

@@ -17,6 +17,7 @@ use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::external_and_standalone::describe_standalone;
 use crate::ensemble::observed::external_and_standalone::namespace_of;
+use crate::ensemble::scope;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::zookeeper::four_letter::srvr::Srvr;
@@ -136,7 +137,8 @@ fn external_leader_error(seen: &Observed, begins: &str) -> Error {
     let namespaces = hosts.into_iter().filter_map(namespace_of).filter(is_name);
     let hints = namespaces.collect::<BTreeSet<_>>().into_iter().map(|it| {
         format!(
-            "back it up where the leader is; this shows its name there: kubectl zk status -n {it}"
+            "back it up where the leader is; this shows its name there: kubectl zk status {}",
+            scope::flags(it)
         )
     });
     hints.fold(Error::new(Kind::Refused, text), Error::hint)

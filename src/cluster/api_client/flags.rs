@@ -4,6 +4,8 @@ use std::fmt;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use crate::ensemble::scope::ConnectionFlags;
+
 /// The connection flags. Each field is named after kubectl's flag.
 #[derive(Clone, Default)]
 pub struct Connection {
@@ -44,6 +46,58 @@ pub struct Connection {
     pub request_timeout: Option<Duration>,
     /// `--disable-compression`
     pub disable_compression: bool,
+}
+
+impl Connection {
+    /// Returns the flags that suggested commands repeat.
+    pub(crate) fn suggested_flags(&self) -> ConnectionFlags {
+        let path = |file: &Option<PathBuf>| Some(file.as_ref()?.display().to_string());
+        let mut cluster = vec![
+            ("kubeconfig", path(&self.kubeconfig)),
+            ("context", self.context.clone()),
+            ("cluster", self.cluster.clone()),
+            ("server", self.server.as_deref().map(without_user_info)),
+            ("certificate-authority", path(&self.certificate_authority)),
+            ("tls-server-name", self.tls_server_name.clone()),
+        ];
+        let mut user = vec![
+            ("user", self.user.clone()),
+            ("as", self.as_user.clone()),
+            ("as-uid", self.as_uid.clone()),
+        ];
+        for group in &self.as_groups {
+            user.push(("as-group", Some(group.clone())));
+        }
+        for (key, value) in &self.as_user_extra {
+            user.push(("as-user-extra", Some(format!("{key}={value}"))));
+        }
+        // Without placeholders, a pasted command would send the context's credentials to this server.
+        if self.server.is_some() || self.cluster.is_some() {
+            let file = |given: &Option<PathBuf>| given.as_ref().map(|_| "FILE".to_owned());
+            user.extend([
+                ("token", self.token.as_ref().map(|_| "TOKEN".to_owned())),
+                ("client-certificate", file(&self.client_certificate)),
+                ("client-key", file(&self.client_key)),
+            ]);
+        }
+        for flags in [&mut cluster, &mut user] {
+            flags.retain(|(_, value)| value.is_some());
+        }
+        if self.insecure_skip_tls_verify {
+            cluster.push(("insecure-skip-tls-verify", None));
+        }
+        ConnectionFlags { cluster, user }
+    }
+}
+
+/// Removes `USER:PASSWORD@` from a URL, which may lack its scheme.
+fn without_user_info(url: &str) -> String {
+    let (scheme, rest) = url.split_at(url.find("://").map_or(0, |at| at + 3));
+    let authority = rest.split('/').next().unwrap_or(rest);
+    format!(
+        "{scheme}{}",
+        &rest[authority.rfind('@').map_or(0, |at| at + 1)..]
+    )
 }
 
 impl fmt::Debug for Connection {

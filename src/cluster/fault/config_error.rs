@@ -2,6 +2,8 @@
 
 use std::path::PathBuf;
 
+use crate::ensemble::scope;
+
 /// The rule for namespace names, for error messages.
 pub(crate) const NOT_A_NAMESPACE: &str =
     "at most 63 lower-case letters, digits and '-', no '-' first or last";
@@ -101,7 +103,7 @@ impl BadConfig {
             }
             Self::Refused(why) if PROVIDERS.iter().any(|word| why.contains(word)) => {
                 let hint = "log in with a token, a certificate or an exec plugin; to see what the user has: kubectl config view --minify";
-                vec![hint.to_owned()]
+                vec![scope::in_cluster(hint)]
             }
             Self::Refused(why) if why.contains("without impersonating") => {
                 vec!["also name the user to impersonate: --as".to_owned()]

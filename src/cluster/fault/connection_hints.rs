@@ -1,5 +1,7 @@
 //! Selects hints for connection failures by their messages.
 
+use crate::ensemble::scope;
+
 /// Hints for a failed handshake, found by rustls' messages and ours.
 pub(crate) fn tls(detail: &str) -> Option<&'static str> {
     let says = |word: &str| detail.contains(word);
@@ -23,13 +25,13 @@ pub(crate) fn tls(detail: &str) -> Option<&'static str> {
 }
 
 /// Returns a hint for a connection that ended before a response.
-pub(crate) fn connection(detail: &str) -> Option<&'static str> {
+pub(crate) fn connection(detail: &str) -> Option<String> {
     match detail {
-        "EOF" => Some(
+        "EOF" => Some(scope::in_cluster(
             "the server, or a proxy in front of it, closed the connection: is its address right? kubectl config view --minify",
-        ),
+        )),
         "malformed HTTP response" => {
-            Some("the server may require TLS: begin its address with https://")
+            Some("the server may require TLS: begin its address with https://".to_owned())
         }
         _ => None,
     }

@@ -5,6 +5,7 @@ use std::fmt;
 
 use crate::ensemble::Permission;
 use crate::ensemble::Quantity;
+use crate::ensemble::scope;
 use crate::ensemble::shell;
 
 /// A 403 response and the request details parsed from its message.
@@ -73,7 +74,10 @@ impl Denied {
             Some(namespace) => format!("-n {namespace}"),
             None => "-A".to_owned(),
         };
-        let command = format!("kubectl zk rbac {verb} --for {holder} {place} | kubectl apply -f -");
+        let print = format!("kubectl zk rbac {verb} --for {holder} {place}");
+        let command = [print.as_str(), "kubectl apply -f -"]
+            .map(scope::as_administrator)
+            .join(" | ");
         (self.right.is_named() && !self.is_anonymous()).then_some(command)
     }
 
@@ -95,9 +99,9 @@ impl Denied {
     pub(super) fn terminating_hint(&self) -> Option<String> {
         let (_, said) = self.message.split_once("new content in namespace ")?;
         let (namespace, _) = said.split_once(" because it is being terminated")?;
-        Some(format!(
+        Some(scope::in_cluster(&format!(
             "wait until it is gone: kubectl wait --for=delete namespace/{namespace}"
-        ))
+        )))
     }
 }
 

@@ -3,7 +3,6 @@
 mod cpu_constraints;
 pub mod network_policies;
 mod openshift;
-mod quotas;
 
 use std::collections::BTreeMap;
 

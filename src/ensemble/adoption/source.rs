@@ -7,6 +7,7 @@ use std::fmt;
 use serde::Deserialize;
 use serde::Serialize;
 
+use crate::ensemble::scope;
 use crate::ensemble::security::CLIENT;
 use crate::ensemble::security::QUORUM_PORTS;
 
@@ -187,7 +188,8 @@ impl Owner {
     pub(crate) fn deletion_advice(&self, namespace: &str) -> String {
         if *self == Self::pravega(&self.name) {
             format!(
-                r#"first keep its disks: kubectl patch {self} -n {namespace} --type merge -p '{{"metadata":{{"finalizers":null}},"spec":{{"persistence":{{"reclaimPolicy":"Retain"}}}}}}'"#
+                r#"first keep its disks: kubectl patch {self} {} --type merge -p '{{"metadata":{{"finalizers":null}},"spec":{{"persistence":{{"reclaimPolicy":"Retain"}}}}}}'"#,
+                scope::flags(namespace)
             )
         } else {
             format!("first make sure that no finalizer of {self} deletes its disks")

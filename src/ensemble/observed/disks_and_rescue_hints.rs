@@ -7,6 +7,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Size;
+use crate::ensemble::scope;
 
 /// A synthetic phase, which Kubernetes does not have.
 const GONE: &str = "Gone";
@@ -133,7 +134,8 @@ impl Observed {
         let pod = self.members.get(&id)?.pod.as_ref()?;
         let (name, container, namespace) = (&pod.name, &pod.container, &self.namespace);
         Some(format!(
-            "kubectl exec {name} -c {container} -n {namespace} -- tar czf - -C /data . >{name}.tar.gz"
+            "kubectl exec {name} -c {container} {} -- tar czf - -C /data . >{name}.tar.gz",
+            scope::flags(namespace)
         ))
     }
 }

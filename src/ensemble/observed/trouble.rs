@@ -19,6 +19,7 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::live_objects::reset_ordinals_command;
 use crate::ensemble::observed::trouble::error_cause_extraction::DataLoadError;
+use crate::ensemble::scope;
 
 /// Seconds for which a pod may normally lack a node or a container. The scheduler also reports
 /// "unschedulable" briefly while it waits for a volume or for another pod to terminate.
@@ -154,9 +155,12 @@ impl Member {
             }
             DataLoadError::Unwritable => {
                 let what = "it cannot write to its disk: mend the owner and the permissions of /data/version-2, or the volume";
-                let replace = self
-                    .replace_command(seen)
-                    .map(|it| format!("; or give it an empty disk: {it} -n {}", seen.namespace));
+                let replace = self.replace_command(seen).map(|it| {
+                    format!(
+                        "; or give it an empty disk: {it} {}",
+                        scope::flags(&seen.namespace)
+                    )
+                });
                 (
                     format!("{what}{}", replace.unwrap_or_default()),
                     Some(pod.crash_logs_command()),
@@ -202,8 +206,9 @@ impl Member {
         {
             Some(replace) => Trouble {
                 what: format!(
-                    "{}; if the node of its disk is gone for good: {replace} -n {}",
-                    trouble.what, seen.namespace
+                    "{}; if the node of its disk is gone for good: {replace} {}",
+                    trouble.what,
+                    scope::flags(&seen.namespace)
                 ),
                 fix: Some("kubectl get nodes".to_owned()),
                 ..trouble
@@ -237,7 +242,10 @@ impl Member {
             1 => {
                 let repair = "a repair continues with what can be read from its disk";
                 return Trouble::lasting(
-                    format!("{what}; {repair}; or, {restore} -n {namespace}"),
+                    format!(
+                        "{what}; {repair}; or, {restore} {}",
+                        scope::flags(namespace)
+                    ),
                     format!("kubectl zk repair {name} --quorum"),
                 );
             }
@@ -248,7 +256,8 @@ impl Member {
             _ => format!("if they do not come back: kubectl zk repair {name} --quorum"),
         };
         let what = format!(
-            "{what}; no majority of other servers runs that could fill an empty disk; {way} -n {namespace}"
+            "{what}; no majority of other servers runs that could fill an empty disk; {way} {}",
+            scope::flags(namespace)
         );
         Trouble::lasting(what, pod.crash_logs_command())
     }

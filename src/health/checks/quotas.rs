@@ -4,6 +4,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::hard_quotas::HardLimit;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
 use crate::ensemble::observed::hard_quotas::QuotaUnit;
+use crate::ensemble::scope;
 use crate::ensemble::shell::quote;
 use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
@@ -80,12 +81,12 @@ pub(crate) fn raise_command(seen: &Observed, quota: &HardLimit, needed: u64) -> 
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     let has_superuser = seen.is_managed() || pods.any(|it| it.security.ensemble.is_some());
     format!(
-        "kubectl zk znode quota set {} {} {flag} {} --hard{} -n {}",
+        "kubectl zk znode quota set {} {} {flag} {} --hard{} {}",
         seen.name,
         quote(quota.path.as_str()),
         needed.max(1).saturating_mul(2),
         if has_superuser { " --superuser" } else { "" },
-        seen.namespace
+        scope::flags(&seen.namespace)
     )
 }
 

@@ -181,6 +181,11 @@ pub(super) async fn check_stages(
                 options.force |= 0 < index;
                 Box::pin(scale::preview(context, &options, seen)).await?;
                 settings = settings.scaled(voters, observers);
+                // An update before it may free some of the quota.
+                if let Some(current) = seen.ensemble().filter(|_| index == 0) {
+                    let scaled = current.scaled(voters, observers);
+                    Box::pin(scale::check_quotas(context, seen, &scaled)).await?;
+                }
             }
             Stage::Update => {
                 let options = flags.for_update(seen, desired);

@@ -6,9 +6,11 @@ use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::Storage;
+use crate::ensemble::scope;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::create::scheduling;
+use crate::workflow::new_server_quota;
 
 /// Submits the first server's pod as a dry run, and its claim unless disks exist. A missing
 /// permission is only a warning.
@@ -44,7 +46,11 @@ async fn check_volumes(context: &Context<'_>, found: &Preflight) -> Result<(), E
     let Some(why) = lack else { return Ok(()) };
     match cluster.free_volumes(class).await {
         Ok(free) if found.objects.stateful_sets.len() <= free => {}
-        Ok(_) => return Err(Error::new(Kind::Refused, why).hint("kubectl get storageclass")),
+        Ok(_) => {
+            return Err(
+                Error::new(Kind::Refused, why).hint(scope::in_cluster("kubectl get storageclass"))
+            );
+        }
         Err(_) => context.ui.warning(&why),
     }
     Ok(())
@@ -58,7 +64,7 @@ async fn check_nodes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), E
         .map(|all| scheduling::node_problem(ensemble, &all))
     {
         Ok(Some(why)) => Err(Error::new(Kind::Refused, why)
-            .hint("kubectl describe nodes")
+            .hint(scope::in_cluster("kubectl describe nodes"))
             .hint("a dry run cannot know of nodes that an autoscaler would add")),
         answer => warn_if_forbidden(context, "size and placement", answer.map(drop)),
     }
@@ -66,15 +72,13 @@ async fn check_nodes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), E
 
 /// Checks the servers' combined requirements against the resource quotas.
 pub(super) async fn check_quotas(context: &Context<'_>, found: &Preflight) -> Result<(), Error> {
-    let (sets, new_disks) = (
-        &found.objects.stateful_sets,
-        found.existing.claims.is_empty(),
-    );
-    let hint = context.in_namespace("kubectl describe resourcequota");
-    match context.cluster.quota_shortfall(sets, new_disks).await {
-        Some(why) => Err(Error::new(Kind::Refused, why).hint(hint)),
-        None => Ok(()),
-    }
+    let sets = found.objects.stateful_sets.as_slice();
+    let disks = if found.existing.claims.is_empty() {
+        sets
+    } else {
+        &[]
+    };
+    new_server_quota::check(context, sets, disks).await
 }
 
 fn warn_if_forbidden(

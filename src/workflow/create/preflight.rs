@@ -17,6 +17,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::scope;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
 use crate::error::Error;
@@ -203,7 +204,7 @@ impl PreflightChecks<'_> {
             Ok(Some(what)) => what,
             answer => return check_result(id, fine, answer.map(drop)),
         };
-        let fix = "kubectl get storageclass".to_owned();
+        let fix = scope::in_cluster("kubectl get storageclass");
         CheckedView::before(id, CheckResult::Warning, what, Some(fix))
     }
 
@@ -225,7 +226,7 @@ impl PreflightChecks<'_> {
                 "there are only {places} places to keep servers apart: some of the {servers} servers would fail together"
             ),
         };
-        let fix = "kubectl describe nodes".to_owned();
+        let fix = scope::in_cluster("kubectl describe nodes");
         CheckedView::before(id, CheckResult::Warning, what, Some(fix))
     }
 

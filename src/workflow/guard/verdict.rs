@@ -94,7 +94,10 @@ impl Verdict<'_> {
             return Ok(());
         }
         let flags = sizing::flags(data, &self.transition.wanted, all);
-        let cause = if self.transition.drops_foreign_source {
+        let is_lowered = all
+            .iter()
+            .any(|it| self.transition.lowers_any(&[it.setting]));
+        let cause = if self.transition.drops_foreign_source && !is_lowered {
             "without the environment variables that were added to its pods"
         } else {
             "with the new settings"

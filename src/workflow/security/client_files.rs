@@ -17,6 +17,7 @@ use crate::ensemble::certificate::client_secret::ClientSecret;
 use crate::ensemble::certificate::client_secret::WITHOUT_USER;
 use crate::ensemble::certificate::to_pem;
 use crate::ensemble::observed::security_state::StoredCertificates;
+use crate::ensemble::scope;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -115,8 +116,9 @@ pub(crate) async fn existing_secret(
             let owner = format!("client {} of ensemble {home}/{name}", record.user);
             let text = format!("Secret {record} exists, and does not belong to {owner}");
             let describe = format!(
-                "kubectl describe secret {} -n {}",
-                record.name, target.namespace
+                "kubectl describe secret {} {}",
+                record.name,
+                scope::flags(&target.namespace)
             );
             Err(Error::new(Kind::Refused, text)
                 .hint(format!("to see whose it is: {describe}"))
@@ -138,9 +140,9 @@ fn access_error(record: &ClientRecord, fault: Fault) -> Error {
                 "this needs the verbs get, create and patch on secrets in the namespace {namespace}"
             ))
             .hint("or use --print-secret, and give the manifest to someone who has them"),
-        _ if fault.is_not_found() => error.hint(format!(
+        _ if fault.is_not_found() => error.hint(scope::in_cluster(&format!(
             "create the namespace first: kubectl create namespace {namespace}"
-        )),
+        ))),
         _ => fault.into(),
     }
 }

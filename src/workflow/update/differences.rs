@@ -8,6 +8,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
+use crate::ensemble::scope;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::apply_to_intent::disk_size;
@@ -111,7 +112,7 @@ fn resize_error(fault: Fault, size: &Quantity) -> Error {
     let error = Error::from(fault);
     if fixed {
         error.hint(format!(
-        "the disks cannot grow to {size}: their StorageClass has no allowVolumeExpansion (kubectl get storageclass)"
+        "the disks cannot grow to {size}: their StorageClass has no allowVolumeExpansion ({})", scope::in_cluster("kubectl get storageclass")
     ))
     .hint("add --replace-disks to move the servers to larger disks, one at a time")
     } else {

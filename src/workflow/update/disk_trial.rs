@@ -12,8 +12,6 @@ use crate::cluster::Fault;
 use crate::cluster::change::disk_move::class_of;
 use crate::cluster::change::disk_move::storage_differences;
 use crate::cluster::change::disk_trial::Provisioning;
-use crate::cluster::change::quota_room::Usage;
-use crate::cluster::change::quota_room::claim_usage;
 use crate::cluster::change::restore_disk::HelperPodState;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
@@ -24,10 +22,14 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
+use crate::ensemble::scope;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::apply_to_intent::disk_size;
 use crate::manifest::disk_trial;
+use crate::plan::quota_room::Usage;
+use crate::plan::quota_room::claim_usage;
+use crate::plan::quota_room::limits;
 use crate::poll;
 use crate::ui::Progress;
 
@@ -82,7 +84,7 @@ pub(super) async fn prepare(
     let limits = if_permitted(
         context,
         "the quotas have room for all new disks",
-        cluster.quota_limits().await,
+        cluster.list_all().await.map(limits),
     )?;
     let usage = claim_usage(&admitted);
     if let Some(why) = limits
@@ -140,7 +142,9 @@ async fn has_manual_volumes(
         None => String::new(),
     };
     let why = format!("StorageClass {class:?} {lack}{volumes}");
-    Err(refusal(name, &why).hint("kubectl get storageclass,persistentvolume"))
+    Err(refusal(name, &why).hint(scope::in_cluster(
+        "kubectl get storageclass,persistentvolume",
+    )))
 }
 
 impl Trial {
@@ -205,7 +209,7 @@ async fn wait_for_write(
             Some(HelperPodState::Done) => return Ok(Some(())),
             Some(HelperPodState::Failed(why)) => {
                 let why = format!("the trial of a new disk failed: {}", why.trim());
-                return Err(refusal(name, &why).hint("kubectl get storageclass"));
+                return Err(refusal(name, &why).hint(scope::in_cluster("kubectl get storageclass")));
             }
             Some(HelperPodState::Waits(why)) => {
                 progress.borrow_mut().wait(Vec::new(), &why);
@@ -237,9 +241,9 @@ async fn wait_for_write(
 /// Starts the deletion of a trial, if there is one.
 pub(super) async fn remove(context: &Context<'_>, name: &EnsembleName) -> Result<(), Error> {
     if let Some(volume) = context.cluster.remove_trial(name).await? {
-        context.ui.warning(&format!(
+        context.ui.warning(&scope::as_administrator(&format!(
             "the trial's volume remains if its reclaim policy is Retain; an administrator can check: kubectl get persistentvolume {volume}"
-        ));
+        )));
     }
     Ok(())
 }

@@ -12,7 +12,7 @@ use kubectl_zk::cli::command;
 use regex::Regex;
 
 /// The words after `kubectl zk` that make it the subject of a sentence.
-const PROSE: [&str; 7] = ["cannot", "created", "does", "has", "is", "manages", "reads"];
+pub(super) const PROSE: [&str; 7] = ["cannot", "created", "does", "has", "is", "manages", "reads"];
 
 static PLACEHOLDER: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(r"[{$…]|\b[A-Z][A-Z_]*\b").unwrap());

@@ -120,5 +120,8 @@ async fn a_digest_login_is_required_only_of_clients_that_have_one() {
         format!("2026-11-23T04:20:00Z Session {session}: auth success for scheme digest and\n")
     });
     world.api.store(|it| it.log = log.concat().leak());
-    world.zk(line).await.succeeded();
+    world.zk(&line.replace("--dry-run", "")).await.succeeded();
+    // A further scheme cuts nobody off, whatever remains of the log.
+    world.api.store(|it| it.log = "");
+    world.zk(&format!("{line},sasl")).await.succeeded();
 }

@@ -21,7 +21,10 @@ fn ended_by(signal: &str, server: &str) -> (Option<i32>, String) {
     let kill = Command::new("kill").args([signal, &pid]).status();
     assert!(kill.unwrap().success());
     let rest: Vec<String> = std::iter::once(wait).chain(lines).collect();
-    (child.wait().unwrap().code(), rest.join("\n"))
+    (
+        child.wait().unwrap().code(),
+        rest.join("\n").replace(server, "URL"),
+    )
 }
 
 #[tokio::test(start_paused = true)]
@@ -33,7 +36,7 @@ async fn a_signal_stops_a_change_with_a_resume_hint() {
     waiting: server 1 is not in sync under the ensemble's member list: no running pod
     error: interrupted
     hint: nothing is lost: run the same command again to continue
-    hint: kubectl zk status zk -n default
+    hint: kubectl zk status zk -n default --server URL
     ");
     assert_eq!(code, Some(130));
     let (code, said) = ended_by("-TERM", &server);

@@ -6,6 +6,7 @@ use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::observed::trouble::error_patterns;
+use crate::ensemble::scope;
 
 /// OpenShift's message for a rejected pod. The objections of each constraint follow in brackets.
 const NO_CONSTRAINT: &str = "unable to validate against any security context constraint";
@@ -72,14 +73,18 @@ fn diagnose_scc_rejection(objections: &str, seen: &Observed, describe: String) -
     // An unsealed ensemble also has data once a server has run.
     let has_run = |member: &Member| member.pod.as_ref().is_some_and(|pod| !pod.never_ran());
     if seen.may_be_bootstrapped() || seen.members.values().any(has_run) {
-        let grant =
-            format!("oc adm policy add-scc-to-user nonroot-v2 -z SERVICEACCOUNT -n {namespace}");
+        let grant = scope::as_administrator(&format!(
+            "oc adm policy add-scc-to-user nonroot-v2 -z SERVICEACCOUNT -n {namespace}"
+        ));
         let what = format!(
             "{what}; the ensemble was not created with --run-as-user none; an administrator can allow its user: {grant}"
         );
         return Trouble::lasting(what, describe);
     }
-    let create = format!("kubectl zk create {name} --run-as-user none -n {namespace}");
+    let create = format!(
+        "kubectl zk create {name} --run-as-user none {}",
+        scope::flags(namespace)
+    );
     Trouble::lasting(
         format!(
             "{what}; to let OpenShift choose the user, delete the ensemble and create it again, adding your other flags: {create}"

@@ -7,6 +7,7 @@ use crate::ensemble::observed::trouble::GRACE_PERIOD_SECS;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::observed::trouble::error_patterns;
+use crate::ensemble::scope;
 
 /// The start script's exit code for permanent errors (`EX_CONFIG` in sysexits.h).
 pub(super) const EX_CONFIG: i32 = 78;
@@ -172,7 +173,10 @@ impl Pod {
     /// with the same settings and data.
     pub(crate) fn kill_container_command(&self, namespace: &str) -> String {
         let pod = self.kubectl_target();
-        format!("kubectl exec {pod} -n {namespace} -- bash -c 'kill 1'")
+        format!(
+            "kubectl exec {pod} {} -- bash -c 'kill 1'",
+            scope::flags(namespace)
+        )
     }
 
     /// kubectl defaults to the first container.

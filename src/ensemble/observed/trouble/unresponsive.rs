@@ -9,6 +9,7 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::exception;
+use crate::ensemble::scope;
 
 impl Pod {
     /// Without its stores, a server closes even plaintext connections. It recovers as soon as the
@@ -36,7 +37,8 @@ impl Member {
         if matches!(self.probe, Probe::UsedUp(_)) && !seen.is_uncounted_by_leader(self.id) {
             let (name, namespace) = (&seen.name, &seen.namespace);
             let lift = format!(
-                "; to lift the limit: kubectl zk update {name} --config maxClientCnxns=0 -n {namespace}"
+                "; to lift the limit: kubectl zk update {name} --config maxClientCnxns=0 {}",
+                scope::flags(namespace)
             );
             // An update needs a responding leader.
             let may_lift = seen.is_managed() && seen.leader().is_some();

@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::scope;
 use crate::plan::adopt::advice::dependencies::Dependencies;
 use crate::plan::adopt::advice::dependencies::dependencies;
 use crate::plan::adopt::advice::dependencies::endangered;
@@ -124,9 +125,10 @@ fn helm_steps(
         } else {
             ""
         };
-        return vec![around.command(&format!(
-            "{when}uninstall the release, which keeps the adopted objects: helm uninstall {name}{flag}"
-        ))];
+        let uninstall = scope::for_helm(&format!("helm uninstall {name}{flag}"), &around.namespace);
+        return vec![format!(
+            "{when}uninstall the release, which keeps the adopted objects: {uninstall}"
+        )];
     }
     let mut steps = vec![format!(
         "do not uninstall Helm release {name} yet, because that deletes what you must keep"

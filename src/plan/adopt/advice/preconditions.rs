@@ -9,6 +9,7 @@ use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::object_fields::label;
+use crate::ensemble::scope;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
 use crate::ensemble::selectors::isolated_directions;
@@ -137,7 +138,8 @@ fn of_owner(around: &Surroundings) -> Option<Obstacle> {
 pub(crate) fn owner_deletion(source: &Source, owner: &Owner, namespace: &str) -> [String; 2] {
     let first = if source.claims.is_empty() {
         format!(
-            r#"first remove its finalizers: kubectl patch {owner} -n {namespace} --type merge -p '{{"metadata":{{"finalizers":null}}}}'"#
+            r#"first remove its finalizers: kubectl patch {owner} {} --type merge -p '{{"metadata":{{"finalizers":null}}}}'"#,
+            scope::flags(namespace)
         )
     } else {
         owner.deletion_advice(namespace)
@@ -145,7 +147,8 @@ pub(crate) fn owner_deletion(source: &Source, owner: &Owner, namespace: &str) ->
     [
         first,
         format!(
-            "then delete it without its objects: kubectl delete {owner} --cascade=orphan -n {namespace}"
+            "then delete it without its objects: kubectl delete {owner} --cascade=orphan {}",
+            scope::flags(namespace)
         ),
     ]
 }
@@ -194,7 +197,7 @@ fn of_release(around: &Surroundings, waivers: Waivers) -> Option<Obstacle> {
         return is_changing.then(|| {
             Obstacle::new(
                 format!("Helm is changing release {name}"),
-                around.command(&format!("helm status {name}")),
+                scope::for_helm(&format!("helm status {name}"), &around.namespace),
             )
         });
     }

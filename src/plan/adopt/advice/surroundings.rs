@@ -15,6 +15,7 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::object_fields::is_ours;
 use crate::ensemble::object_fields::label;
+use crate::ensemble::scope;
 use crate::ensemble::selectors::isolated_directions;
 use crate::ensemble::selectors::service_selects;
 use crate::plan::adopt::namespace_objects::NamespaceObjects;
@@ -67,7 +68,7 @@ pub(crate) struct FluxObject {
 
 impl Surroundings {
     pub(super) fn command(&self, command: &str) -> String {
-        format!("{command} -n {}", self.namespace)
+        format!("{command} {}", scope::flags(&self.namespace))
     }
 
     /// Returns the labels of the old pods, which may be gone.
@@ -303,10 +304,10 @@ impl GitOps {
 impl FluxObject {
     pub(crate) fn suspend_command(&self) -> String {
         format!(
-            "flux suspend {} {} -n {}",
+            "flux suspend {} {} {}",
             self.kind.to_lowercase(),
             self.name,
-            self.namespace
+            scope::flags(&self.namespace)
         )
     }
 }

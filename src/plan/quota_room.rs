@@ -1,5 +1,5 @@
-//! Decides whether quotas have room to replace pods or claims one at a time. A dry run cannot tell,
-//! because it counts the new object while the old one still exists (Kubernetes: "Resource Quotas").
+//! Decides whether ResourceQuotas have room for several pods or claims. A dry run cannot tell, because
+//! it counts one new object, and also the one that it would replace (Kubernetes: "Resource Quotas").
 
 use std::collections::BTreeMap;
 
@@ -7,11 +7,7 @@ use k8s_openapi::api::core::v1::Container;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::ResourceQuota;
-use kube::ResourceExt as _;
 
-use crate::cluster::Cluster;
-use crate::cluster::change::update::requested_quantity;
-use crate::cluster::fault::Fault;
 use crate::ensemble::Quantity;
 
 /// What an object counts against a quota, in thousandths, by the quota's names for the resources.
@@ -26,33 +22,39 @@ pub(crate) struct Limit {
     hard: String,
 }
 
-impl Cluster {
-    /// Returns the limits of the quotas that have no scope.
-    pub(crate) async fn quota_limits(&self) -> Result<Vec<Limit>, Fault> {
-        let mut limits = Vec::new();
-        for quota in self.list_all::<ResourceQuota>().await? {
-            let name = quota.name_any();
-            let spec = quota.spec.unwrap_or_default();
-            let is_for_all = spec.scopes.is_none() && spec.scope_selector.is_none();
-            let status = quota.status.filter(|_| is_for_all).unwrap_or_default();
-            let mut used = status.used.unwrap_or_default();
-            limits.extend(
-                status
-                    .hard
-                    .into_iter()
-                    .flatten()
-                    .filter_map(|(resource, hard)| {
-                        Some(Limit {
-                            quota: name.clone(),
-                            used: used.remove(&resource)?.0,
-                            hard: hard.0,
-                            resource,
-                        })
-                    }),
-            );
-        }
-        Ok(limits)
+/// Returns the limits of the quotas that have no scope.
+pub(crate) fn limits(quotas: Vec<ResourceQuota>) -> Vec<Limit> {
+    let mut limits = Vec::new();
+    for quota in quotas {
+        let name = quota.metadata.name.unwrap_or_default();
+        let spec = quota.spec.unwrap_or_default();
+        let is_for_all = spec.scopes.is_none() && spec.scope_selector.is_none();
+        let status = quota.status.filter(|_| is_for_all).unwrap_or_default();
+        let mut used = status.used.unwrap_or_default();
+        limits.extend(
+            status
+                .hard
+                .into_iter()
+                .flatten()
+                .filter_map(|(resource, hard)| {
+                    Some(Limit {
+                        quota: name.clone(),
+                        used: used.remove(&resource)?.0,
+                        hard: hard.0,
+                        resource,
+                    })
+                }),
+        );
     }
+    limits
+}
+
+/// Explains why a limit would reject one of these additional objects, which are all alike.
+pub(crate) fn shortfall_of_new(limits: &[Limit], new: &[Usage]) -> Option<String> {
+    let (replaced, each) = (vec![Usage::new(); new.len()], new.first()?);
+    limits
+        .iter()
+        .find_map(|limit| limit.shortfall(&replaced, each))
 }
 
 impl Limit {
@@ -130,12 +132,15 @@ pub(crate) fn pod_usage(pod: &Pod) -> Usage {
 
 pub(crate) fn claim_usage(claim: &PersistentVolumeClaim) -> Usage {
     let mut usage = one_of("persistentvolumeclaims");
-    usage.extend(requested_quantity(claim).map(|it| ("requests.storage".to_owned(), it.millis())));
-    if let Some(class) = claim
-        .spec
-        .as_ref()
-        .and_then(|it| it.storage_class_name.as_ref())
+    let spec = claim.spec.clone().unwrap_or_default();
+    for (resource, amount) in spec
+        .resources
+        .and_then(|it| it.requests)
+        .unwrap_or_default()
     {
+        add(&mut usage, &["requests."], &resource, &amount.0);
+    }
+    if let Some(class) = spec.storage_class_name {
         for (key, amount) in usage.clone() {
             usage.insert(format!("{class}.storageclass.storage.k8s.io/{key}"), amount);
         }
