@@ -300,10 +300,7 @@ impl Transition {
     pub(crate) fn restrictions(&self, id: ServerId) -> Vec<Restriction> {
         let added = |running: &Ensemble| {
             let mut all = Restriction::added(&running.security, &self.wanted.security);
-            let required = security::digest_restriction(&self.wanted);
-            let present = security::digest_restriction(running);
-            let is_strictest = present == Some(Restriction::RequireDigest { or_other: false });
-            all.extend(required.filter(|_| required != present && !is_strictest));
+            all.extend(security::digest_restriction(running, &self.wanted));
             all
         };
         self.running.get(&id).map(added).unwrap_or_default()

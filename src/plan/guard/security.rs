@@ -32,17 +32,24 @@ pub(super) fn obstacle(running: &Ensemble, wanted: &Ensemble) -> Option<Obstacle
     (!from.is_on() && to.is_on() && is_true(running, "sslQuorum")).then_some(Obstacle::OwnQuorumTls)
 }
 
-/// Returns the login that the user's own settings require. Every client has one of the `ip` scheme.
-pub(super) fn digest_restriction(settings: &Ensemble) -> Option<Restriction> {
+/// Returns the restriction that the user's own `enforce.auth` settings add.
+pub(super) fn digest_restriction(running: &Ensemble, wanted: &Ensemble) -> Option<Restriction> {
+    let schemes = required_schemes(wanted).filter(|it| it.contains(&"digest"))?;
+    let keeps_all =
+        required_schemes(running).is_some_and(|old| old.iter().all(|it| schemes.contains(it)));
+    (!keeps_all).then_some(Restriction::RequireDigest {
+        or_other: 1 < schemes.len(),
+    })
+}
+
+/// Returns the schemes of which a client needs one. Every client has a login of the `ip` scheme.
+fn required_schemes(settings: &Ensemble) -> Option<Vec<&str>> {
     let schemes: Vec<&str> = settings
         .property("enforce.auth.schemes")?
         .split(',')
         .map(str::trim)
         .collect();
-    let is_required = is_true(settings, "enforce.auth.enabled") && !schemes.contains(&"ip");
-    (is_required && schemes.contains(&"digest")).then_some(Restriction::RequireDigest {
-        or_other: 1 < schemes.len(),
-    })
+    (is_true(settings, "enforce.auth.enabled") && !schemes.contains(&"ip")).then_some(schemes)
 }
 
 pub(super) fn exposure(running: &SecuritySettings, wanted: &SecuritySettings) -> Option<Exposure> {

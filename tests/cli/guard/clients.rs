@@ -123,5 +123,9 @@ async fn a_digest_login_is_required_only_of_clients_that_have_one() {
     world.zk(&line.replace("--dry-run", "")).await.succeeded();
     // A further scheme cuts nobody off, whatever remains of the log.
     world.api.store(|it| it.log = "");
-    world.zk(&format!("{line},sasl")).await.succeeded();
+    world
+        .zk(&format!("{line},sasl").replace("--dry-run", ""))
+        .await
+        .succeeded();
+    assert_refused(&world, &format!("{line},x509"), "has no digest login").await;
 }
