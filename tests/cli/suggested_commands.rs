@@ -9,7 +9,8 @@ async fn repeat_the_cluster_and_the_user_but_no_credential() {
     let world = World::with_zk().await;
     let deleted = world.zk(&format!("delete zk --yes {flags}")).await;
     let cluster = r"--kubeconfig /k --context 'it'\''s' --server https://api:6443";
-    let user = "--as jane --as-group a --as-group b --token TOKEN --client-key FILE";
+    let cluster = format!("{cluster} --token TOKEN --client-key FILE");
+    let user = "--as jane --as-group a --as-group b";
     let hint = format!("--delete-data -n default {cluster} {user}`");
     assert!(deleted.succeeded().stderr.contains(&hint), "{deleted}");
 

@@ -74,7 +74,7 @@ impl Connection {
         // Without placeholders, a pasted command would send the context's credentials to this server.
         if self.server.is_some() || self.cluster.is_some() {
             let file = |given: &Option<PathBuf>| given.as_ref().map(|_| "FILE".to_owned());
-            user.extend([
+            cluster.extend([
                 ("token", self.token.as_ref().map(|_| "TOKEN".to_owned())),
                 ("client-certificate", file(&self.client_certificate)),
                 ("client-key", file(&self.client_key)),
