@@ -63,7 +63,10 @@ async fn hold(name: &str) {
             let tells = is_told(verb, need, with, &without);
             // A case that needs the permission only for a check names that check, and continues.
             let text = without.to_string();
-            let other = text.lines().filter(|line| !line.contains(" skipped: "));
+            let right = format!("({} {})", need.right, need.group_and_resource().1);
+            let names_it =
+                |line: &str| line.starts_with("Warning: the check") && line.ends_with(&right);
+            let other = text.lines().filter(|line| !names_it(line));
             let same = with.to_string() == text || with.to_string().lines().eq(other);
             let (rule, line) = (need.rule(), case.line);
             assert!(tells || same, "{rule}: {line}:\n{with}\n{without}");
