@@ -158,7 +158,6 @@ pub(crate) async fn run_without_output(
         return Ok(Some(DriveResult::unchanged(seen)));
     }
     // The new size is written first, so detect conflicts with other field managers before that.
-
     let budget = plan
         .steps
         .iter()

@@ -4,7 +4,7 @@ use crate::fake::World;
 
 #[tokio::test(start_paused = true)]
 async fn repeat_the_cluster_and_the_user_but_no_credential() {
-    let flags = "--context it's --kubeconfig /k --server https://me:secret@api:6443 --token secret \
+    let flags = "--context it's --kubeconfig /k --server https://me:sec/ret@api:6443 --token secret \
                  --client-key /secret --as jane --as-group a --as-group b";
     let world = World::with_zk().await;
     let deleted = world.zk(&format!("delete zk --yes {flags}")).await;

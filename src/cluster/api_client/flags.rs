@@ -93,11 +93,8 @@ impl Connection {
 /// Removes `USER:PASSWORD@` from a URL, which may lack its scheme.
 fn without_user_info(url: &str) -> String {
     let (scheme, rest) = url.split_at(url.find("://").map_or(0, |at| at + 3));
-    let authority = rest.split('/').next().unwrap_or(rest);
-    format!(
-        "{scheme}{}",
-        &rest[authority.rfind('@').map_or(0, |at| at + 1)..]
-    )
+    let address = rest.rsplit_once('@').map_or(rest, |(_, host)| host);
+    format!("{scheme}{address}")
 }
 
 impl fmt::Debug for Connection {

@@ -77,7 +77,7 @@ fn hidden_sources(settings: &Ensemble) -> Vec<Value> {
     [list(&json!(flags)), variables, volumes].concat()
 }
 
-/// Whether an update takes variables from a pod that someone else added, and that may set system
+/// Whether an update removes environment variables that someone else added, and that may set system
 /// properties. They may have left the pod template already.
 pub(crate) fn update_drops_foreign_source(seen: &Observed, force_conflicts: bool) -> bool {
     let mut fields = seen.foreign.iter().map(|it| &it.field);
