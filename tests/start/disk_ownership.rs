@@ -206,3 +206,26 @@ pub(crate) fn unshare() -> &'static [&'static str] {
 fn is_root() -> bool {
     Command::new("id").arg("-u").output().unwrap().stdout == b"0\n"
 }
+
+/// Returns a `PATH` whose `flock` lacks `-w`, like that of `busybox` in Chainguard's image. It is
+/// Toybox's, because Debian builds `busybox` without `flock`.
+pub(crate) fn path_with_minimal_flock(directory: &std::path::Path) -> String {
+    std::os::unix::fs::symlink("/usr/bin/toybox", directory.join("flock")).unwrap();
+    assert!(directory.join("flock").exists(), "install toybox");
+    format!("{}:{}", directory.display(), env!("PATH"))
+}
+
+#[test]
+fn the_lock_works_with_a_flock_that_has_no_timeout() {
+    let mut pod = Pod::new();
+    let path = path_with_minimal_flock(pod.root());
+    pod.set("PATH", &path);
+    pod.starts();
+    for wait in ["0", "0.2"] {
+        eventually("the disk is free", || pod.is_free());
+        pod.set("ZK_LOCK_WAIT", wait);
+        let other = fs::File::open(pod.path("lock")).unwrap();
+        other.lock().unwrap();
+        pod.refused("another process still uses this disk");
+    }
+}

@@ -175,3 +175,15 @@ fn reading_checks_the_disks_owner_and_sends_the_size() {
         "belongs to another ensemble",
     );
 }
+
+#[test]
+fn the_helpers_lock_the_disk_with_a_flock_that_has_no_timeout() {
+    let (tools, disk) = (disk(&[]), disk(&[]));
+    let path = crate::disk_ownership::path_with_minimal_flock(tools.path());
+    let swap = include_str!("../../src/manifest/files/swap.sh");
+    // `read.sh` ends at its first sleep.
+    for (script, code) in [(FILL, 0), (swap, 0), (READ, 9)] {
+        let output = run(script, disk.path(), &format!("PATH='{path}'"), SENT);
+        assert_eq!(output.status.code(), Some(code), "{output:?}");
+    }
+}

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Sends the data on the disk of a stopped server to whoever connects to port 9000: `ready`, the size in 20 digits, and a gzipped tar
-# archive of version-2. It changes no data.
+# Sends the data of a stopped server to each client of port 9000: the word `ready`, the size in 20
+# digits, and a gzipped tar archive of version-2. It changes no data.
+
 set -euo pipefail
 cd /data
 
@@ -9,13 +10,20 @@ refuse() {
   exit 1
 }
 
-pack() { if [[ -d version-2 ]]; then tar -c version-2; else tar -cT /dev/null; fi | gzip -1n; }
+pack() {
+  if [[ -d version-2 ]]; then
+    tar -c version-2
+  else
+    tar -cT /dev/null
+  fi | gzip -1n
+}
 
 command -v nc >/dev/null || refuse 'the image has no nc'
 if command -v flock >/dev/null && [[ -e lock ]]; then
-  flock -sw 30 lock true || refuse 'another process still uses this disk'
+  timeout 30 flock -s 9 9<lock || refuse 'another process still uses this disk'
 fi
-[[ ! -d version-2 || $(cat ensemble) == "$ENSEMBLE "* ]] || refuse 'the data on this disk belongs to another ensemble'
+[[ ! -d version-2 || $(cat ensemble) == "$ENSEMBLE "* ]] ||
+  refuse 'the data on this disk belongs to another ensemble'
 size=$(pack | wc -c)
 while sleep 0.1; do
   { printf 'ready%020d' "$size" && pack; } | nc -l 127.0.0.1 9000 || :

@@ -1,29 +1,48 @@
 #!/usr/bin/env bash
-# Runs a server that has TLS or SASL. The start script calls it with the path of zoo.cfg, once the disk is locked and prepared.
-# It builds the key stores and the JAAS file from the mounted Secrets, on a memory volume, and keeps the key stores current.
-# A changed Secret reaches all servers at once, so the server never sees content that it could not load.
-# Keys and passwords pass only through builtins and pipes, so no process list shows them.
+# Runs a server that has TLS or SASL. The start script calls it with the path of zoo.cfg, once the
+# disk is locked and prepared. It builds the key stores and the JAAS file from the mounted Secrets,
+# on a memory volume, and keeps the key stores current. A changed Secret reaches all servers at
+# once, so the server never sees content that it could not load. Keys and passwords pass only
+# through builtins and pipes, so no process list shows them.
 set -euo pipefail
 : "${ZK_SECRETS:=/kubectl-zk}" "${ZK_BASE:=/zk}" "${ZK_TLS:=off}" "${ZK_ENSEMBLE_NAME:=zk}"
 : "${ZK_TERMINATION_LOG:=/dev/termination-log}"
-config=$1 conf=${1%/*} stores=$ZK_SECRETS/stores
+config=$1
+conf=${1%/*}
+stores=$ZK_SECRETS/stores
 client_address=2181
 [[ $ZK_TLS != only ]] || client_address=127.0.0.1:2181
 
-refuse() { printf '%s\n' "$*" | tee "$ZK_TERMINATION_LOG" >&2 2>/dev/null || :; exit 78; }
+refuse() {
+  printf '%s\n' "$*" | tee "$ZK_TERMINATION_LOG" >&2 2>/dev/null || :
+  exit 78
+}
 
 # The plugin reads the lines about Secrets from the log.
-log() { printf 'kubectl-zk: %s\n' "$*" >&2; }
+log() {
+  printf 'kubectl-zk: %s\n' "$*" >&2
+}
 
-# load VARIABLE FILE [MAX_BYTES]: the variable is empty if the file is missing. Fails if the file is longer or has a NUL byte.
-load() { printf -v "$1" %s ''; ! IFS= read -rd '' ${3:+"-n$(($3 + 1))"} "$1" 2>/dev/null <"$2"; }
+# read_file VARIABLE FILE [MAX_BYTES]: the variable is empty if the file is missing. Fails if the
+# file is longer or has a NUL byte.
+read_file() {
+  printf -v "$1" %s ''
+  ! IFS= read -rd '' ${3:+"-n$(($3 + 1))"} "$1" 2>/dev/null <"$2"
+}
 
-has_text() { local current; load current "$1" && [[ $current == "$2" ]]; }
+has_text() {
+  local current
+  read_file current "$1" && [[ $current == "$2" ]]
+}
 
-# put FILE TEXT: replaces the file by a rename, which is also what makes ZooKeeper reload a store.
-put() { has_text "$1" "$2" || { printf %s "$2" >"$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }; }
+# write_atomically FILE TEXT: replaces the file by a rename, which is also what makes ZooKeeper
+# reload a store.
+write_atomically() {
+  has_text "$1" "$2" || { printf %s "$2" >"$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
+}
 
-# The TLS Secrets by their volume: the name, the content that was last examined, and why that is unusable.
+# The TLS Secrets by their volume: the name, the content that was last examined, and why that is
+# unusable.
 declare -A secrets=([quorum]=$ZK_ENSEMBLE_NAME-quorum-tls [client]=$ZK_ENSEMBLE_NAME-client-tls) examined=() problems=()
 [[ -z ${ZK_TLS_SECRET:-} ]] || secrets[external]=$ZK_TLS_SECRET
 # The stores that Java last rejected, and its reason.
@@ -33,10 +52,14 @@ next_report=0 next_retest=0
 # read_secret VOLUME: sets `key`, `chain`, `trusted` and `problem`, and `content` to all of them.
 read_secret() {
   problem='' trusted=''
-  load key "$ZK_SECRETS/$1/tls.key" 65536 || problem='tls.key is not PEM text of at most 64 KiB'
-  load chain "$ZK_SECRETS/$1/tls.crt" 65536 || problem='tls.crt is not PEM text of at most 64 KiB'
-  # The issuer of an external certificate is not trusted for clients: others could get a certificate with any name from it.
-  [[ $1 == external ]] || load trusted "$ZK_SECRETS/$1/ca.crt" 524288 || problem='ca.crt is not PEM text of at most 512 KiB'
+  read_file key "$ZK_SECRETS/$1/tls.key" 65536 ||
+    problem='tls.key is not PEM text of at most 64 KiB'
+  read_file chain "$ZK_SECRETS/$1/tls.crt" 65536 ||
+    problem='tls.crt is not PEM text of at most 64 KiB'
+  # The issuer of an external certificate is not trusted for clients: others could get a certificate
+  # with any name from it.
+  [[ $1 == external ]] || read_file trusted "$ZK_SECRETS/$1/ca.crt" 524288 ||
+    problem='ca.crt is not PEM text of at most 512 KiB'
   [[ -n $problem$key$chain ]] || problem='it does not exist, or lacks tls.key and tls.crt'
   content="$problem|$key|$chain|$trusted"
 }
@@ -45,27 +68,42 @@ read_secret() {
 is_from_plugin() {
   local issuer name
   name=$(printf %s "$ZK_ENSEMBLE_NAME $1 CA " | to_hex)
-  for issuer in "${issuers[@]}"; do [[ $issuer == *"$name"* ]] || return 1; done
+  for issuer in "${issuers[@]}"; do
+    [[ $issuer == *"$name"* ]] || return 1
+  done
 }
 
-# Each Secret has its last `usable` stores, and newer `untested` ones if Java could not be asked. These functions take the name of
-# such a pair, and work on `key_store` and `trust_store`.
-is_saved() { has_text "$stores/$1" "$key_store" && has_text "$stores/$1-ca" "$trust_store"; }
-save() { put "$stores/$1-ca" "$trust_store" && put "$stores/$1" "$key_store"; }
-discard() { rm -f "$stores/$1" "$stores/$1-ca"; }
+# Each Secret has its last `usable` stores, and newer `untested` ones if Java could not be asked.
+# These functions take the name of such a pair, and work on `key_store` and `trust_store`.
+is_saved() {
+  has_text "$stores/$1" "$key_store" && has_text "$stores/$1-ca" "$trust_store"
+}
 
-# test_stores VOLUME: saves the stores, or sets `problem`. The test trusts the leaf, and so ignores dates and issuers.
+save_stores() {
+  write_atomically "$stores/$1-ca" "$trust_store" && write_atomically "$stores/$1" "$key_store"
+}
+
+discard_stores() {
+  rm -f "$stores/$1" "$stores/$1-ca"
+}
+
+# test_stores VOLUME: saves the stores, or sets `problem`. The test trusts the leaf, and so ignores
+# dates and issuers.
 test_stores() {
   local result code=0 end=$'-----END CERTIFICATE-----\n' leaf=${key_store#*END PRIVATE KEY-----}
   result=$(try_handshake "$stores/test" "$key_store" "$trust_store${leaf%%"$end"*}$end") || code=$?
-  ((code != 1)) || rejected[$1]=$key_store$trust_store rejections[$1]=$result
+  if ((code == 1)); then
+    rejected[$1]=$key_store$trust_store
+    rejections[$1]=$result
+  fi
   if ((code == 0)); then
-    save "usable-$1" && discard "untested-$1"
+    save_stores "usable-$1" && discard_stores "untested-$1"
   elif [[ ${rejected[$1]:-} == "$key_store$trust_store" ]]; then
     problem="Java cannot use it: ${rejections[$1]}"
-  else # refusing every renewal would let the certificate expire
+  else
+    # Java could not be asked, and refusing every renewal would let the certificate expire.
     log "only the format of Secret ${secrets[$1]} was checked: $result"
-    save "untested-$1"
+    save_stores "untested-$1"
   fi
 }
 
@@ -74,21 +112,23 @@ accept_secret() {
   local key_store trust_store='' issuers=()
   build_key_store "$key" "$chain" && { [[ $1 == external ]] || build_trust_store "$trusted"; } || return 0
   if is_saved "usable-$1"; then
-    discard "untested-$1"
-  elif [[ ! -s $stores/usable-$1 ]] && is_from_plugin "$1"; then # a new pod does not wait for Java
-    save "usable-$1" && discard "untested-$1"
+    discard_stores "untested-$1"
+  elif [[ ! -s $stores/usable-$1 ]] && is_from_plugin "$1"; then
+    # A new pod does not wait for Java.
+    save_stores "usable-$1" && discard_stores "untested-$1"
   else
     is_saved "untested-$1" || test_stores "$1"
   fi
 }
 
-# retest VOLUME: asks Java about untested stores, and has a Secret that it rejected examined again, in case the cause has passed.
-retest() {
+# retest_stores VOLUME: asks Java about untested stores, and has a Secret that it rejected examined
+# again, in case the cause has passed.
+retest_stores() {
   local key_store trust_store problem=''
-  load key_store "$stores/untested-$1"
-  load trust_store "$stores/untested-$1-ca"
+  read_file key_store "$stores/untested-$1"
+  read_file trust_store "$stores/untested-$1-ca"
   [[ -z $key_store ]] || test_stores "$1"
-  [[ -z $problem ]] || discard "untested-$1"
+  [[ -z $problem ]] || discard_stores "untested-$1"
   [[ $problem${problems[$1]:-} != Java* ]] || examined[$1]=outdated
 }
 
@@ -98,35 +138,55 @@ examine_secret() {
   read_secret "$1"
   [[ $content != "${examined[$1]:-}" ]] || return 0
   # The kubelet may have replaced the Secret between two of its files.
-  until [[ $content == "$previous" ]]; do previous=$content; read_secret "$1"; done
+  until [[ $content == "$previous" ]]; do
+    previous=$content
+    read_secret "$1"
+  done
   [[ -n $problem ]] || accept_secret "$1" || return
-  if [[ -n $problem ]]; then next_report=0; elif [[ -n ${examined[$1]:-} ]]; then log "Secret ${secrets[$1]} is loaded"; fi
-  examined[$1]=$content problems[$1]=$problem
+  if [[ -n $problem ]]; then
+    next_report=0
+  elif [[ -n ${examined[$1]:-} ]]; then
+    log "Secret ${secrets[$1]} is loaded"
+  fi
+  examined[$1]=$content
+  problems[$1]=$problem
 }
 
-# install_store STORE CANDIDATE...: gives the server the first candidate that has ever been usable in this pod.
+# install_store STORE CANDIDATE...: gives the server the first candidate that has ever been usable
+# in this pod.
 install_store() {
   local name text
   for name in "${@:2}"; do
-    load text "$stores/untested-$name"
-    [[ -n $text ]] || load text "$stores/usable-$name"
-    [[ -z $text ]] || { put "$stores/$1.pem" "$text"; return; }
+    read_file text "$stores/untested-$name"
+    [[ -n $text ]] || read_file text "$stores/usable-$name"
+    [[ -z $text ]] || {
+      write_atomically "$stores/$1.pem" "$text"
+      return
+    }
   done
   return 1
 }
 
-# Without a client store, ZooKeeper would close the plaintext port too. The quorum never falls back to the clients' CA.
+# Without a client store, ZooKeeper would close the plaintext port too. The quorum never falls back
+# to the clients' CA.
 update_stores() {
   local -x LC_ALL=C
   local volume
-  if ((next_retest <= SECONDS)); then # also before the server starts, when the container has the most free memory
-    for volume in "${!secrets[@]}"; do retest "$volume"; done
+  # This also runs before the server starts, when the container has the most free memory.
+  if ((next_retest <= SECONDS)); then
+    for volume in "${!secrets[@]}"; do
+      retest_stores "$volume"
+    done
     next_retest=$((SECONDS + ${ZK_RETEST:-300}))
   fi
-  for volume in "${!secrets[@]}"; do examine_secret "$volume"; done
-  if ((next_report <= SECONDS)); then # repeated, so that the end of the log has the reasons
+  for volume in "${!secrets[@]}"; do
+    examine_secret "$volume"
+  done
+  # The reasons are repeated, so that the end of the log has them.
+  if ((next_report <= SECONDS)); then
     for volume in "${!problems[@]}"; do
-      [[ -z ${problems[$volume]} ]] || log "Secret ${secrets[$volume]} is not loaded: ${problems[$volume]}"
+      [[ -z ${problems[$volume]} ]] ||
+        log "Secret ${secrets[$volume]} is not loaded: ${problems[$volume]}"
     done
     next_report=$((SECONDS + 30))
   fi
@@ -137,7 +197,8 @@ update_stores() {
 # The syntax of RFC 3629. Java would replace other bytes, and so accept another password.
 is_utf8() {
   local more=$'[\x80-\xbf]' two=$'[\xc2-\xdf]' three four
-  three=$'\xe0[\xa0-\xbf]|\xed[\x80-\x9f]|[\xe1-\xec\xee\xef]'$more four=$'\xf0[\x90-\xbf]|\xf4[\x80-\x8f]|[\xf1-\xf3]'$more
+  three=$'\xe0[\xa0-\xbf]|\xed[\x80-\x9f]|[\xe1-\xec\xee\xef]'$more
+  four=$'\xf0[\x90-\xbf]|\xf4[\x80-\x8f]|[\xf1-\xf3]'$more
   local pattern=$'^([^\x80-\xff]|'"($two|$three|($four)$more)$more)*\$"
   [[ $1 =~ $pattern ]]
 }
@@ -147,42 +208,49 @@ build_jaas_file() {
   local file password quorum users='' backslash=\\ opening="\${" escaped_opening="\${kubectl-zk.dollar}{"
   for file in "$ZK_SECRETS"/users/*; do
     [[ -e $file ]] || continue
-    if ! { load password "$file" 16384 && [[ -n $password ]] && is_utf8 "$password"; }; then
+    if ! { read_file password "$file" 16384 && [[ -n $password ]] && is_utf8 "$password"; }; then
       log "user ${file##*/} is left out: its password is not UTF-8 text of 1 to 16384 bytes"
       continue
     fi
-    password=${password//"$backslash"/"$backslash$backslash"} password=${password//\"/"$backslash\""}
-    password=${password//$'\n'/"${backslash}n"} password=${password//$'\r'/"${backslash}r"}
-    # Java expands system properties and has no escape for them, but it does not expand their values again.
+    password=${password//"$backslash"/"$backslash$backslash"}
+    password=${password//\"/"$backslash\""}
+    password=${password//$'\n'/"${backslash}n"}
+    password=${password//$'\r'/"${backslash}r"}
+    # Java expands system properties and has no escape for them, but it does not expand their values
+    # again.
     password=${password//"$opening"/"$escaped_opening"}
     users+=$'\n'"    user_${file##*/}=\"$password\""
   done
-  load quorum "$ZK_SECRETS/quorum-login/jaas.conf" # exists only during an adoption
-  put "$stores/jaas.conf" "${quorum}Server {"$'\n'"  org.apache.zookeeper.server.auth.DigestLoginModule required$users;"$'\n};\n'
+  # This file exists only during an adoption.
+  read_file quorum "$ZK_SECRETS/quorum-login/jaas.conf"
+  write_atomically "$stores/jaas.conf" "${quorum}Server {"$'\n'"  org.apache.zookeeper.server.auth.DigestLoginModule required$users;"$'\n};\n'
 }
 
-# set_client_address FILE ID_PATTERN: Netty cannot move its client port to another address, so a server must start on the
-# address that the next reconfiguration will list.
+# set_client_address FILE ID_PATTERN: Netty cannot move its client port to another address, so a
+# server must start on the address that the next reconfiguration will list.
 set_client_address() {
   local text
   [[ -s $1 ]] || return 0
   text=$(sed -E "s/^(server\.$2=[^;]*);.*/\1;$client_address/" "$1")
-  put "$1" "$text"$'\n' || refuse "cannot write $1: is the disk full or read-only?"
+  write_atomically "$1" "$text"$'\n' || refuse "cannot write $1: is the disk full or read-only?"
 }
 
 active_member_list() {
   local line
-  while IFS= read -r line; do [[ $line != dynamicConfigFile=* ]] || member_list=${line#*=}; done <"$config"
+  while IFS= read -r line; do
+    [[ $line != dynamicConfigFile=* ]] || member_list=${line#*=}
+  done <"$config"
 }
 
-# A server that receives a member list with another client address loses its plaintext port until it restarts. That happens if
-# it joins with an empty disk during a change of the TLS mode.
+# A server that receives a member list with another client address loses its plaintext port until it
+# restarts. That happens if it joins with an empty disk during a change of the TLS mode.
 has_lost_client_port() {
   local line
   active_member_list
   while IFS= read -r line || [[ -n $line ]]; do
     [[ $line == "server.$ZK_SERVER_ID="* ]] || continue
-    line=${line#*;} line=${line/localhost/127.0.0.1}
+    line=${line#*;}
+    line=${line/localhost/127.0.0.1}
     [[ ${line%%:*} == 127.0.0.1 && $ZK_TLS != only || ${line%%:*} != 127.0.0.1 && $ZK_TLS == only ]] && return 0
   done <"$member_list"
   return 1
@@ -201,7 +269,11 @@ watch_server() {
 
 member_list=''
 active_member_list
-if [[ $member_list == *.dynamic ]]; then set_client_address "$member_list" '[0-9]+'; else set_client_address "$member_list" "$ZK_SERVER_ID"; fi
+if [[ $member_list == *.dynamic ]]; then
+  set_client_address "$member_list" '[0-9]+'
+else
+  set_client_address "$member_list" "$ZK_SERVER_ID"
+fi
 set_client_address "$conf/zoo.cfg.dynamic.next" "$ZK_SERVER_ID"
 
 flags=-XX:InitialRAMPercentage=25.0
@@ -210,7 +282,8 @@ if [[ -n ${ZK_SASL_USERS:-} ]]; then
   flags+=" -Djava.security.auth.login.config=$stores/jaas.conf -Dkubectl-zk.dollar=\$"
 fi
 logback=$(<"$ZK_BASE/logback.xml") || refuse "no $ZK_BASE/logback.xml: is the ConfigMap complete?"
-put "$conf/logback.xml" "$logback"$'\n' || refuse "cannot write $conf/logback.xml: is the disk full or read-only?"
+write_atomically "$conf/logback.xml" "$logback"$'\n' ||
+  refuse "cannot write $conf/logback.xml: is the disk full or read-only?"
 if [[ $ZK_TLS != off ]]; then
   # shellcheck source-path=SCRIPTDIR source=pem.sh
   source "$ZK_BASE/pem"

@@ -1,13 +1,21 @@
 #!/usr/bin/env bash
-# Puts what fill.sh wrote beside a server's data in its place, and the old data into the folder `before`. Killed anywhere, it goes
-# on; run too late, it does nothing. The UUID moves first: from then on, no server of the old ensemble takes the disk.
+# Replaces a server's data with the seed that fill.sh wrote, and keeps the old data in the directory
+# `before`. If the script is killed, the next run continues, and after a complete swap it does
+# nothing. The UUID moves first, so that from then on no server of the old ensemble accepts the
+# disk.
+
 set -euo pipefail
 data=${1:-/data}
 seed=$data/seed.$ENSEMBLE
 
+refuse() {
+  printf '%s\n' "$1" >&2
+  exit 1
+}
+
 if command -v flock >/dev/null; then
   exec 9>>"$data/lock"
-  flock -w 30 9 || { echo 'another process still uses this disk' >&2 && exit 1; }
+  timeout 30 flock 9 || refuse 'another process still uses this disk'
 fi
 if [[ -d $seed/old ]]; then
   for part in ensemble myid conf version-2; do
@@ -16,7 +24,8 @@ if [[ -d $seed/old ]]; then
     mv "$seed/$part" "$data/"
     sync "$data"
   done
-  # What an earlier restore wrote and no server used is not worth what that restore put aside.
+  # If no server used the data of an earlier restore, `before` keeps the data from before that
+  # restore.
   if [[ ! -d $data/before || -e $seed/old/conf/zoo.cfg ]] || compgen -G "$seed/old/version-2/log.*" >/dev/null; then
     rm -rf "$data/before"
     mv "$seed/old" "$data/before"
@@ -24,4 +33,4 @@ if [[ -d $seed/old ]]; then
 fi
 rm -rf "$seed"
 sync "$data"
-[[ $(cat "$data/ensemble") == "$ENSEMBLE 1" ]] || { echo 'the new data is not on this disk' >&2 && exit 1; }
+[[ $(cat "$data/ensemble") == "$ENSEMBLE 1" ]] || refuse 'the new data is not on this disk'
