@@ -3598,7 +3598,7 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --unset)
-                    COMPREPLY=($(compgen -W "image image-pull-policy image-pull-secret cpu cpu-limit memory heap jvm-flags config service-type service-annotation load-balancer-source-range allow-from anti-affinity topology-key topology-spread node-selector toleration priority-class shutdown-delay label annotation pod-label pod-annotation pod-template tls-secret tls-name" -- "${cur}"))
+                    COMPREPLY=($(compgen -W "image image-pull-policy image-pull-secret cpu cpu-limit memory heap jvm-flags config tls-secret tls-name service-type service-annotation load-balancer-source-range allow-from anti-affinity topology-key topology-spread node-selector toleration priority-class shutdown-delay label annotation pod-label pod-annotation pod-template" -- "${cur}"))
                     return 0
                     ;;
                 --output)
@@ -6245,7 +6245,7 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --unset)
-                    COMPREPLY=($(compgen -W "image image-pull-policy image-pull-secret cpu cpu-limit memory heap jvm-flags config service-type service-annotation load-balancer-source-range allow-from anti-affinity topology-key topology-spread node-selector toleration priority-class shutdown-delay label annotation pod-label pod-annotation pod-template tls-secret tls-name" -- "${cur}"))
+                    COMPREPLY=($(compgen -W "image image-pull-policy image-pull-secret cpu cpu-limit memory heap jvm-flags config tls-secret tls-name service-type service-annotation load-balancer-source-range allow-from anti-affinity topology-key topology-spread node-selector toleration priority-class shutdown-delay label annotation pod-label pod-annotation pod-template" -- "${cur}"))
                     return 0
                     ;;
                 --dry-run)

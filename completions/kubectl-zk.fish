@@ -132,7 +132,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l tls-sec
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l tls-name -d 'Additional DNS name or IP address for the certificate of the client port (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l sasl -d 'Let the ensemble\'s users log in with SASL DIGEST-MD5' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]' -r -f -a "sasl\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl turns SASL on [default: none]' -r -f -a "sasl\t''
 x509\t''
 none\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Backup to take the data and settings from; flags override its settings. Also accepts s3://BUCKET/KEY, a server\'s data directory, an archive of one, a snapshot, or - for standard input. Also requires the permissions of `restore`, and fails if the ensemble is already complete' -r -F
@@ -312,7 +312,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l tls-secr
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l tls-name -d 'Additional DNS name or IP address for the certificate of the client port (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l sasl -d 'Let the ensemble\'s users log in with SASL DIGEST-MD5' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]' -r -f -a "sasl\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl turns SASL on [default: none]' -r -f -a "sasl\t''
 x509\t''
 none\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s o -l output -d 'Output format: table, wide, json, yaml, jsonpath=…, custom-columns=…' -r
@@ -1379,7 +1379,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l tls-sec
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l tls-name -d 'Additional DNS name or IP address for the certificate of the client port (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l sasl -d 'Let the ensemble\'s users log in with SASL DIGEST-MD5' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]' -r -f -a "sasl\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl turns SASL on [default: none]' -r -f -a "sasl\t''
 x509\t''
 none\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l storage-class -d 'StorageClass to move the disks to; requires --replace-disks' -r
@@ -1392,6 +1392,8 @@ memory\t'1Gi'
 heap\t'60 % of the memory'
 jvm-flags\t'None'
 config\t'The plugin\'s defaults'
+tls-secret\t'The plugin\'s certificate'
+tls-name\t'None'
 service-type\t'Only inside the cluster'
 service-annotation\t'None'
 load-balancer-source-range\t'None'
@@ -1407,9 +1409,7 @@ label\t'None'
 annotation\t'None'
 pod-label\t'None'
 pod-annotation\t'None'
-pod-template\t'None'
-tls-secret\t'The plugin\'s certificate'
-tls-name\t'None'"
+pod-template\t'None'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"
@@ -1495,7 +1495,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l tls-secre
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l tls-name -d 'Additional DNS name or IP address for the certificate of the client port (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l sasl -d 'Let the ensemble\'s users log in with SASL DIGEST-MD5' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]' -r -f -a "sasl\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl turns SASL on [default: none]' -r -f -a "sasl\t''
 x509\t''
 none\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l storage-class -d 'StorageClass to move the disks to; requires --replace-disks' -r
@@ -1508,6 +1508,8 @@ memory\t'1Gi'
 heap\t'60 % of the memory'
 jvm-flags\t'None'
 config\t'The plugin\'s defaults'
+tls-secret\t'The plugin\'s certificate'
+tls-name\t'None'
 service-type\t'Only inside the cluster'
 service-annotation\t'None'
 load-balancer-source-range\t'None'
@@ -1523,9 +1525,7 @@ label\t'None'
 annotation\t'None'
 pod-label\t'None'
 pod-annotation\t'None'
-pod-template\t'None'
-tls-secret\t'The plugin\'s certificate'
-tls-name\t'None'"
+pod-template\t'None'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s o -l output -d 'Output format: table, json, yaml, name, jsonpath=…, custom-columns=…' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l context -d 'The kubeconfig context to use' -r
@@ -1730,7 +1730,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l tls-secr
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l tls-name -d 'Additional DNS name or IP address for the certificate of the client port (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l sasl -d 'Let the ensemble\'s users log in with SASL DIGEST-MD5' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]' -r -f -a "sasl\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl turns SASL on [default: none]' -r -f -a "sasl\t''
 x509\t''
 none\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
@@ -1828,7 +1828,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l tls-secr
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l tls-name -d 'Additional DNS name or IP address for the certificate of the client port (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l sasl -d 'Let the ensemble\'s users log in with SASL DIGEST-MD5' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl implies --sasl [default: none]' -r -f -a "sasl\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl turns SASL on [default: none]' -r -f -a "sasl\t''
 x509\t''
 none\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l kubeconfig -d 'Path to the kubeconfig file' -r -F

@@ -30,7 +30,9 @@ pub(crate) mod startup_failure;
 pub(crate) mod unmanaged_error;
 
 use crate::cluster::Cluster;
-use crate::ensemble::scope;
+use crate::ensemble::intent::name::EnsembleName;
+use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::suggestion::Suggestion;
 use crate::error::Error;
 use crate::ui::Ui;
 
@@ -57,8 +59,13 @@ impl Context<'_> {
     }
 
     /// Appends `-n NAMESPACE` and the connection flags to a command for use in a hint.
-    pub(crate) fn in_namespace(&self, command: &str) -> String {
-        format!("{command} {}", scope::flags(&self.cluster.namespace))
+    pub(crate) fn in_namespace(&self, command: &Suggestion) -> String {
+        command.in_namespace(&self.cluster.namespace)
+    }
+
+    /// Like `Observed::advice`, for a caller that has not read the ensemble's intent.
+    pub(crate) fn advice(&self, name: &EnsembleName, change: &SettingChange) -> String {
+        change.advice(name, &self.cluster.namespace, false)
     }
 }
 

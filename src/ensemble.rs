@@ -4,6 +4,7 @@
 //! [`Ensemble`] is the desired state, and [`Observed`] the actual state.
 
 pub(crate) mod adoption;
+mod ambient;
 pub mod announcement;
 pub(crate) mod assumptions;
 pub(crate) mod certificate;
@@ -21,19 +22,23 @@ pub(crate) mod java_properties;
 pub(crate) mod load_sample;
 pub(crate) mod max_buffer_errors;
 pub mod membership;
+pub(crate) mod notation;
 pub(crate) mod object_fields;
 pub(crate) mod object_ref;
 pub mod observed;
 pub(crate) mod ownership;
 pub mod permission;
 pub mod preexisting_objects;
-pub(crate) mod scope;
+pub(crate) mod redact;
 pub(crate) mod security;
 pub(crate) mod selectors;
 pub mod server_id;
 pub mod server_mode;
 pub mod service_address_drift;
+pub(crate) mod setting_change;
+pub(crate) mod settings;
 pub(crate) mod shell;
+pub(crate) mod suggestion;
 pub(crate) mod text_input;
 pub mod version;
 pub(crate) mod znode_path;

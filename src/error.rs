@@ -82,6 +82,14 @@ pub struct Error {
     pub lacks: Option<Box<Denied>>,
 }
 
+/// A cause that records who may not read an ensemble's Secret. It adds nothing to the message.
+#[derive(Debug, thiserror::Error)]
+#[error("")]
+pub(crate) struct SecretDenied {
+    pub(crate) user: Option<String>,
+    source: Option<Box<dyn std::error::Error + Send + Sync>>,
+}
+
 impl Error {
     /// An error without a cause and without hints.
     pub fn new(kind: Kind, message: impl Into<String>) -> Self {
@@ -146,8 +154,23 @@ impl Error {
     /// If a permission was missing, names the Role that adds it to the Role of the current verb.
     #[must_use]
     pub(crate) fn with_other_role(mut self, verb: &str) -> Self {
-        match self.lacks.take().and_then(|denied| denied.role(verb)) {
-Some(role) => self.hint(format!("an ensemble with TLS or logins needs access to its Secrets, which an administrator can grant: {role}")), None => self }
+        let Some(denied) = self.lacks.take() else {
+            return self;
+        };
+        let Some(role) = denied.role(verb) else {
+            return self;
+        };
+        let (user, source) = (denied.user, self.source.take());
+        self.caused_by(SecretDenied { user, source }).hint(format!(
+            "an ensemble with TLS or logins needs access to its Secrets, which an administrator \
+             can grant: {role}"
+        ))
+    }
+
+    /// Returns the first cause of this type.
+    pub(crate) fn find_cause<T: std::error::Error + 'static>(&self) -> Option<&T> {
+        std::iter::successors(std::error::Error::source(self), |it| it.source())
+            .find_map(|it| it.downcast_ref())
     }
 
     /// Returns the exit status for this error.
@@ -207,6 +230,7 @@ impl From<Fault> for Error {
         };
         match &fault {
             Fault::Forbidden(denied) => error.lacking(denied),
+            Fault::Conflict { .. } | Fault::AlreadyExists(_) => error.caused_by(fault),
             _ => error,
         }
     }

@@ -59,12 +59,13 @@ pub fn build(ensemble: &Ensemble) -> Objects {
     let config = config_maps::config(ensemble);
     let config_name = config.metadata.name.clone().unwrap_or_default();
     let server = |&id: &ServerId| {
+        let kept = ensemble.kept_config().and_then(|it| it.names.get(&id));
         stateful_set::build(
             ensemble,
             &pod::ServerParams {
                 id,
                 founders: &founders,
-                config: &config_name,
+                config: kept.unwrap_or(&config_name),
             },
         )
     };

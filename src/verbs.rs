@@ -32,6 +32,7 @@ pub(crate) mod znode;
 use clap::Subcommand;
 use futures::future::LocalBoxFuture;
 
+use crate::engine::Context;
 use crate::engine::invocation::Invocation;
 use crate::engine::member_lookup;
 use crate::ensemble::EnsembleName;
@@ -197,34 +198,34 @@ impl Command {
             member_lookup::resolve(&invocation.context().await?, name).await?;
         }
         let ui = invocation.ui;
-        let context = invocation.context();
+
         match self {
             Self::Create(args) => Box::pin(create::run(invocation, *args)).await,
             Self::Apply(args) => Box::pin(apply::run(invocation, *args)).await,
             Self::Backup(args) => Box::pin(backup::dispatch(invocation, *args)).await,
             Self::Clone(args) => Box::pin(clone::run(invocation, *args)).await,
-            Self::Status(args) => Box::pin(status::run(&context.await?, args)).await,
-            Self::Check(args) => Box::pin(check::execute(&context.await?, *args)).await,
-            Self::Exec(args) => Box::pin(exec::run(&context.await?, args)).await,
-            Self::Znode(args) => Box::pin(znode::run(&context.await?, *args)).await,
-            Self::Logs(args) => Box::pin(logs::run(&context.await?, *args)).await,
-            Self::Top(args) => Box::pin(top::run(&context.await?, args)).await,
-            Self::Monitoring(args) => Box::pin(monitoring::run(&context.await?, args)).await,
-            Self::Report(args) => Box::pin(report::run(&context.await?, args)).await,
-            Self::Export(args) => Box::pin(export::run(&context.await?, args)).await,
-            Self::Scale(args) => Box::pin(scale::run(&context.await?, *args)).await,
-            Self::Restart(args) => Box::pin(restart::run(&context.await?, *args)).await,
-            Self::Update(args) => Box::pin(update::run(&context.await?, *args)).await,
+            Self::Status(args) => with_context(invocation, status::run, args).await,
+            Self::Check(args) => with_context(invocation, check::execute, *args).await,
+            Self::Exec(args) => with_context(invocation, exec::run, args).await,
+            Self::Znode(args) => with_context(invocation, znode::run, *args).await,
+            Self::Logs(args) => with_context(invocation, logs::run, *args).await,
+            Self::Top(args) => with_context(invocation, top::run, args).await,
+            Self::Monitoring(args) => with_context(invocation, monitoring::run, args).await,
+            Self::Report(args) => with_context(invocation, report::run, args).await,
+            Self::Export(args) => with_context(invocation, export::run, args).await,
+            Self::Scale(args) => with_context(invocation, scale::run, *args).await,
+            Self::Restart(args) => with_context(invocation, restart::run, *args).await,
+            Self::Update(args) => with_context(invocation, update::run, *args).await,
             Self::Diff(args) => Box::pin(diff::dispatch(invocation, *args)).await,
-            Self::Replace(args) => Box::pin(replace::run(&context.await?, *args)).await,
-            Self::Repair(args) => Box::pin(repair::run(&context.await?, *args)).await,
-            Self::Restore(args) => Box::pin(restore::run(&context.await?, *args)).await,
-            Self::Adopt(args) => Box::pin(adopt::run(&context.await?, *args)).await,
-            Self::Tls(args) => Box::pin(tls::run(&context.await?, *args)).await,
-            Self::User(args) => Box::pin(user::run(&context.await?, *args)).await,
-            Self::Delete(args) => Box::pin(delete::run(&context.await?, args)).await,
+            Self::Replace(args) => with_context(invocation, replace::run, *args).await,
+            Self::Repair(args) => with_context(invocation, repair::run, *args).await,
+            Self::Restore(args) => with_context(invocation, restore::run, *args).await,
+            Self::Adopt(args) => with_context(invocation, adopt::run, *args).await,
+            Self::Tls(args) => with_context(invocation, tls::run, *args).await,
+            Self::User(args) => with_context(invocation, user::run, *args).await,
+            Self::Delete(args) => with_context(invocation, delete::run, args).await,
             Self::ConnectionString(args) => {
-                Box::pin(connection_string::run(&context.await?, *args)).await
+                with_context(invocation, connection_string::run, *args).await
             }
             Self::Rbac(args) => rbac::run(ui, args, &[ALL, SUBCOMMANDS].concat(), || {
                 invocation.namespace()
@@ -241,6 +242,15 @@ pub fn named(name: &str) -> Option<&'static VerbSpec> {
     ALL.iter().copied().find(|verb| verb.name == name)
 }
 
+/// Connects and runs a verb. Its future is built here, because an unoptimised `dispatch` would
+/// reserve stack for the futures of all verbs at once.
+async fn with_context<A>(
+    invocation: &Invocation<'_>,
+    run: impl AsyncFnOnce(&Context<'_>, A) -> Result<Exit, Error>,
+    args: A,
+) -> Result<Exit, Error> {
+    Box::pin(run(&invocation.context().await?, args)).await
+}
 #[cfg(test)]
 mod tests {
     use super::*;

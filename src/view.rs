@@ -10,7 +10,6 @@ pub mod exec_json;
 pub mod log_json_and_excerpts;
 pub(crate) mod monitoring;
 pub mod preflight;
-pub(crate) mod redact;
 pub mod schema;
 pub mod server_status;
 pub mod status;

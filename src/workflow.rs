@@ -8,6 +8,7 @@ pub(crate) mod create;
 pub(crate) mod guard;
 pub(crate) mod monitoring;
 mod new_server_quota;
+pub(crate) mod permissions;
 pub(crate) mod pod_admission;
 pub(crate) mod restore;
 pub(crate) mod scale;

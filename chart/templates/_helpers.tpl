@@ -111,6 +111,8 @@ template:
         env:
           - name: KUBECTL_ZK_IMAGE
             value: {{ quote $image }}
+          - name: KUBECTL_ZK_CHART
+            value: "true"
         {{- with $job.resources }}
         resources:
           {{- toYaml . | nindent 10 }}

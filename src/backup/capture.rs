@@ -39,7 +39,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Permission;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Pod;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
@@ -267,7 +267,8 @@ impl BackupCapture<'_> {
         };
         let command = disk_command(self.context, self.name, &leader.pod, directories);
         error.hint(format!(
-            "back up the server's files instead, and add any flags such as -o or --encrypt-to: {command}"
+            "back up the server's files instead, and add any flags such as -o or --encrypt-to: \
+             {command}"
         ))
     }
 
@@ -346,16 +347,17 @@ pub(crate) fn require_leaders_digest(backup: &Backup) -> Result<(), Error> {
             name, namespace, ..
         } = &backup.manifest;
         let next = match backup.manifest.ensemble {
-            Some(_) => {
-                format!("save and compare the tree of each server: kubectl zk repair {name} --data")
-            }
-            None => {
-                format!("see whether the other servers differ from it: kubectl zk check {name}")
-            }
+            Some(_) => command!("kubectl zk repair {} --data", name)
+                .purpose("save and compare the tree of each server"),
+            None => command!("kubectl zk check {}", name)
+                .purpose("see whether the other servers differ from it"),
         };
         return Err(Error::new(Kind::Cluster, text)
-            .hint("the leader's tree may be damaged; do not restart a server, which may have the only intact one")
-            .hint(format!("{next} {}", scope::flags(namespace))));
+            .hint(
+                "the leader's tree may be damaged; do not restart a server, which may have the \
+                 only intact one",
+            )
+            .hint(next.in_namespace(namespace)));
     }
     Ok(())
 }

@@ -209,7 +209,10 @@ impl<'a> BackupDestination<'a> {
             }
         ));
         if !manifest.exact {
-            self.ui.warning("this backup is not exact: clients wrote while it was made, or the server has no digest that would show it; restoring it needs --allow-inexact");
+            self.ui.warning(
+                "this backup is not exact: clients wrote while it was made, or the server has no \
+                 digest that would show it; restoring it needs --allow-inexact",
+            );
         }
     }
 

@@ -194,7 +194,10 @@ fn read_key_file(path: &Path) -> Result<Vec<Identity>, Error> {
         ));
     }
     parse_keys(&text_input::decode(&bytes).unwrap_or_default()).map_err(|why| {
-        unusable(why).hint(format!("name the file that age-keygen wrote, which has a line that starts with {PRIVATE_KEY_PREFIX}"))
+        unusable(why).hint(format!(
+            "name the file that age-keygen wrote, which has a line that starts with \
+             {PRIVATE_KEY_PREFIX}"
+        ))
     })
 }
 

@@ -159,9 +159,14 @@ impl<'a> Dataset<'a> {
             }
             (None, _) => None,
         };
-        diagnosis.warnings.extend(manifest.findings.iter().map(|id| {
-            format!("it was taken while the ensemble had the finding {id}, so an older backup may have data that it lacks")
-        }));
+        diagnosis
+            .warnings
+            .extend(manifest.findings.iter().map(|id| {
+                format!(
+                    "it was taken while the ensemble had the finding {id}, so an older backup may \
+                     have data that it lacks"
+                )
+            }));
         if !manifest.missing_secrets.is_empty() {
             diagnosis.warnings.push(format!(
                 "it lacks these Secrets, which an older backup may have: {}",
@@ -349,16 +354,25 @@ impl Summary {
         }
         match &self.manifest {
             Some(manifest) if self.is_fuzzy && !allow_inexact => {
-                let text = format!("the copy of {} is not exact: it may mix older and newer znodes", manifest.name);
+                let text = format!(
+                    "the copy of {} is not exact: it may mix older and newer znodes",
+                    manifest.name
+                );
                 return Err(Error::new(Kind::Refused, text).hint(ANYWAY));
             }
             Some(_) => {}
             None if self.is_fuzzy && !allow_inexact => {
-                let text = format!("{} is of no single moment: clients wrote while it was written", self.name);
-                return Err(Error::new(Kind::Usage, text).hint("use a backup, or the server's whole folder with its logs").hint(ANYWAY));
+                let text = format!(
+                    "{} is of no single moment: clients wrote while it was written",
+                    self.name
+                );
+                return Err(Error::new(Kind::Usage, text)
+                    .hint("use a backup, or the server's whole folder with its logs")
+                    .hint(ANYWAY));
             }
             None => ui.warning(&format!(
-                "{} is a snapshot without its logs: it lacks what clients wrote after the server began to write it",
+                "{} is a snapshot without its logs: it lacks what clients wrote after the server \
+                 began to write it",
                 self.name
             )),
         }

@@ -6,7 +6,7 @@
 //! never writes to stderr, which would garble the user's prompt.
 
 pub(crate) mod cluster_lookups;
-mod cursor;
+pub(super) mod cursor;
 mod flag_values;
 
 use std::ffi::OsString;
@@ -15,9 +15,7 @@ use std::time::Duration;
 
 use clap::Arg;
 use clap::ArgAction;
-use clap::Args as _;
 use clap::Command;
-use clap::FromArgMatches as _;
 
 use crate::cli::arguments::Cli;
 use crate::cli::complete::cluster_lookups::Candidate;
@@ -25,8 +23,6 @@ use crate::cli::complete::cluster_lookups::CandidateKind;
 use crate::cli::complete::cursor::PartialLine;
 use crate::cli::complete::cursor::Position;
 use crate::cli::complete::flag_values::ValueSource;
-use crate::cli::global_flags::Globals;
-use crate::cli::global_flags::normalize_bool_flags;
 use crate::cli::help::brief;
 use crate::cli::help::with_help_flags;
 use crate::cluster::Cluster;
@@ -179,7 +175,7 @@ async fn look_up(
     wanted: CandidateKind,
     reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
 ) -> Vec<Candidate> {
-    let Some(connection) = connection(typed) else {
+    let Some(connection) = cursor::connection(typed) else {
         return Vec::new();
     };
     let name = typed.value("name");
@@ -189,28 +185,6 @@ async fn look_up(
     tokio::time::timeout(DEADLINE, Box::pin(asked))
         .await
         .unwrap_or_default()
-}
-
-/// Parses the connection flags before the cursor, ignoring the rest of the line. Returns `None` if
-/// they are invalid.
-fn connection(typed: &PartialLine<'_>) -> Option<Connection> {
-    let reader =
-        Globals::augment_args(Command::new("flags").no_binary_name(true)).args_override_self(true);
-    let global = typed.given.iter().filter(|(arg, _)| arg.is_global_set());
-    let flags = global.filter_map(|(arg, value)| {
-        let long = arg.get_long()?;
-        // A boolean flag may have a value: `--insecure-skip-tls-verify=false`.
-        Some(if arg.get_action().takes_values() || !value.is_empty() {
-            format!("--{long}={value}")
-        } else {
-            format!("--{long}")
-        })
-    });
-    let flags: Vec<OsString> = flags.map(OsString::from).collect();
-    let matches = reader
-        .try_get_matches_from(normalize_bool_flags(flags))
-        .ok()?;
-    Some(Globals::from_arg_matches(&matches).ok()?.connection())
 }
 
 /// Formats a candidate. Control characters are escaped, since the text may come from the cluster.
@@ -274,7 +248,7 @@ async fn znodes(
         value.map(str::to_owned)
     };
     let lookup = async {
-        let cluster = reach(connection(typed)?).await.ok()?;
+        let cluster = reach(cursor::connection(typed)?).await.ok()?;
         path_completion::complete(&cluster, path, &flag).await
     };
     let paths = tokio::time::timeout(DEADLINE, Box::pin(lookup)).await;

@@ -47,12 +47,10 @@ pub(crate) fn with_help(command: Command) -> Command {
         .args_override_self(true)
         .mut_subcommands(|verb| {
             let about = verb.get_long_about().or(verb.get_about()).cloned();
-            let verb = verb
-                .about(about.unwrap_or_default())
-                .mut_args(|flag| {
-                    let hyphens = flag.is_allow_hyphen_values_set() || takes_a_number(&flag);
-                    flag.allow_hyphen_values(hyphens)
-                });
+            let verb = verb.about(about.unwrap_or_default()).mut_args(|flag| {
+                let hyphens = flag.is_allow_hyphen_values_set() || takes_a_number(&flag);
+                flag.allow_hyphen_values(hyphens)
+            });
             let verb = if VERBS_WITHOUT_DEFAULTS.contains(&verb.get_name()) {
                 verb.mut_args(|flag| without_default(flag, &of_create))
             } else {
@@ -64,7 +62,8 @@ pub(crate) fn with_help(command: Command) -> Command {
         .disable_help_flag(true)
         .arg(help_flag())
         .help_template(format!(
-            "{{about}}\n\n{verbs}{EXAMPLES}\n\nUsage:\n  kubectl zk VERB [NAME] [flags]\n\nUse \"kubectl zk VERB --help\" for more information about a verb.\n{OPTIONS}\n"
+            "{{about}}\n\n{verbs}{EXAMPLES}\n\nUsage:\n  kubectl zk VERB [NAME] [flags]\n\nUse \
+             \"kubectl zk VERB --help\" for more information about a verb.\n{OPTIONS}\n"
         ))
 }
 

@@ -8,6 +8,9 @@ use clap::error::ContextKind;
 use clap::error::ContextValue;
 use clap::error::ErrorKind;
 
+use crate::cli::complete::cursor;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::value_parsers::ensemble_or_member;
@@ -18,24 +21,6 @@ const PROGRAM: &str = "kubectl zk";
 
 /// Other tools' names for our commands. They take precedence over spelling suggestions.
 const VERB_SYNONYMS: [(&str, &str); 2] = [("remove", "delete"), ("upgrade", "update")];
-
-/// Flags that users try on the wrong verb, each with a hint.
-const MISPLACED_FLAGS: [(&str, &str); 5] = [
-    (
-        "--replicas",
-        "to change the number of voters: kubectl zk scale NAME --replicas N",
-    ),
-    (
-        "--observers",
-        "to change the number of observers: kubectl zk scale NAME --observers N",
-    ),
-    (
-        "--storage-class",
-        "to change it: kubectl zk update NAME --storage-class CLASS --replace-disks",
-    ),
-    ("--ephemeral", IMMUTABLE_HINT),
-    ("--run-as-user", IMMUTABLE_HINT),
-];
 
 const IMMUTABLE_HINT: &str =
     "it is fixed at creation: create another ensemble under a different name";
@@ -56,20 +41,37 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
         }
     }
     let verb = path[PROGRAM.len()..].trim_start();
+    // The lenient parser of tab completion finds the global flags, with its cursor after the line.
+    let texts = words
+        .iter()
+        .skip(1)
+        .map(|it| it.to_string_lossy().into_owned());
+    let texts = texts.chain([String::new()]).collect::<Vec<_>>();
+    let mut built = program.clone();
+    built.build();
+    let connection = cursor::connection(&cursor::read(&built, &texts)).unwrap_or_default();
+    let render = |command: Suggestion| {
+        let command = command.flag("-n", &connection.namespace);
+        connection.suggested_flags().during(|| command.in_cluster())
+    };
     let mut told = Error::new(Kind::Usage, message(error, &path));
     if verb.is_empty() && ["get", "ls", "list", "describe"].contains(&unknown.as_str()) {
-        told = told.hint("for ensembles: kubectl zk status");
+        told = told.hint(render(
+            command!("kubectl zk status").purpose("for ensembles"),
+        ));
     }
     if is_member_for_name(error) {
         told = told.hint(format!(
             "{verb} takes the name of an ensemble, not of its pod or StatefulSet"
         ));
         if matches!(verb, "restart" | "replace") {
-            told = told.hint(format!("for one server: {path} NAME --id N"));
+            told = told.hint(render(
+                command!("kubectl zk {} NAME --id N", verb).purpose("for one server"),
+            ));
         }
     }
     if let Some(hint) = znode_hint(error, verb) {
-        return told.hint(hint);
+        return told.hint(render(hint));
     }
     if is_unknown && let Some(meant) = similar_command(command, &unknown) {
         return Error::new(
@@ -77,15 +79,20 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
             format!("{}\n\nDid you mean this?\n\t{meant}", message(error, &path)),
         );
     }
-    if let Some(other) = misplaced_flag_hint(error) {
+    if let Some(other) = misplaced_flag_hint(error, render) {
         return told.hint(other);
     }
     if let Some(meant) = suggestion(error) {
         return told.hint(format!("did you mean {meant}?"));
     }
     match error.kind() {
-        ErrorKind::MissingRequiredArgument if context_values(error, ContextKind::InvalidArg) == ["--replace-disks"] => {
-            told.hint("a disk cannot change its class: add --replace-disks to move the servers to new disks, one at a time")
+        ErrorKind::MissingRequiredArgument
+            if context_values(error, ContextKind::InvalidArg) == ["--replace-disks"] =>
+        {
+            told.hint(
+                "a disk cannot change its class: add --replace-disks to move the servers to new \
+                 disks, one at a time",
+            )
         }
         ErrorKind::ValueValidation
             if matches!(verb, "znode set" | "znode rm" | "znode acl set")
@@ -210,13 +217,25 @@ fn missing(arguments: &[String]) -> String {
 }
 
 /// Returns the hint for an unknown flag that belongs to another verb.
-fn misplaced_flag_hint(error: &clap::Error) -> Option<&'static str> {
-    let argument = context_value(error, ContextKind::InvalidArg);
-    let is_unknown = error.kind() == ErrorKind::UnknownArgument;
-    let mut known = MISPLACED_FLAGS.iter().filter(|_| is_unknown);
-    known
-        .find(|(flag, _)| *flag == argument_name(&argument))
-        .map(|(_, what)| *what)
+fn misplaced_flag_hint(
+    error: &clap::Error,
+    render: impl Fn(Suggestion) -> String,
+) -> Option<String> {
+    let command = match argument_name(&context_value(error, ContextKind::InvalidArg)) {
+        _ if error.kind() != ErrorKind::UnknownArgument => return None,
+        "--replicas" => {
+            command!("kubectl zk scale NAME --replicas N").purpose("to change the number of voters")
+        }
+        "--observers" => command!("kubectl zk scale NAME --observers N")
+            .purpose("to change the number of observers"),
+        "--storage-class" => {
+            command!("kubectl zk update NAME --storage-class CLASS --replace-disks")
+                .purpose("to change it")
+        }
+        "--ephemeral" | "--run-as-user" => return Some(IMMUTABLE_HINT.to_owned()),
+        _ => return None,
+    };
+    Some(render(command))
 }
 
 /// Returns the flag or value that the user probably meant.
@@ -274,7 +293,7 @@ fn context_values(error: &clap::Error, kind: ContextKind) -> Vec<String> {
 }
 
 /// Points to `znode` if one of zkCli's commands was typed as a verb or as a four-letter word.
-fn znode_hint(error: &clap::Error, verb: &str) -> Option<String> {
+fn znode_hint(error: &clap::Error, verb: &str) -> Option<Suggestion> {
     let typed = match error.kind() {
         ErrorKind::InvalidSubcommand if verb.is_empty() => {
             context_value(error, ContextKind::InvalidSubcommand)
@@ -297,7 +316,7 @@ fn znode_hint(error: &clap::Error, verb: &str) -> Option<String> {
     };
     let command = match typed.as_str() {
         "shell" | "cli" | "zkcli" | "zkCli" | "zkCli.sh" => {
-            return Some("to read and change znodes: kubectl zk znode --help".to_owned());
+            return Some(command!("kubectl zk znode --help").purpose("to read and change znodes"));
         }
         "ls" | "tree" | "get" | "set" | "create" | "edit" | "rm" | "cp" | "find" | "du"
         | "watch" => &typed,
@@ -311,5 +330,10 @@ fn znode_hint(error: &clap::Error, verb: &str) -> Option<String> {
         path if path.starts_with('/') => "stat",
         _ => return None,
     };
-    Some(format!("for znodes: kubectl zk znode {command} NAME PATH"))
+    Some(
+        command!("kubectl zk znode")
+            .args(command.split(' '))
+            .args(["NAME", "PATH"])
+            .purpose("for znodes"),
+    )
 }

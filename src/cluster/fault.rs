@@ -17,8 +17,9 @@ use std::time::Duration;
 use crate::cluster::fault::config_error::BadConfig;
 use crate::cluster::fault::forbidden::Denied;
 use crate::cluster::fault::plugin_error::BadCredentials;
+use crate::ensemble::notation::Consent::ForceConflicts;
 use crate::ensemble::observed::trouble::admission::is_refused_user;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::command;
 
 /// A failed API request.
 ///
@@ -229,16 +230,17 @@ impl Fault {
             Self::Credentials(bad) => bad.hints(),
             Self::Forbidden(denied) => denied.hints(),
             Self::Conflict { owners, .. } if !owners.is_empty() => {
-                vec![
-                    "take the fields over with --force-conflicts, or leave them to their manager"
-                        .to_owned(),
-                ]
+                vec![format!(
+                    "take the fields over with {ForceConflicts}, or leave them to their manager"
+                )]
             }
             Self::NotFound { message, .. } if message.starts_with("namespaces \"") => {
                 let name = message.split('"').nth(1).unwrap_or_default();
-                vec![scope::in_cluster(&format!(
-                    "create it first: kubectl create namespace {name}"
-                ))]
+                vec![
+                    command!("kubectl create namespace {}", name)
+                        .purpose("create it first")
+                        .in_cluster(),
+                ]
             }
             other => other.hint().into_iter().collect(),
         }
@@ -247,11 +249,13 @@ impl Fault {
     fn hint(&self) -> Option<String> {
         Some(match self {
             Self::Refused { .. } | Self::TimedOut { .. } => {
-                scope::in_cluster("see which server this is: kubectl config view --minify")
+                command!("kubectl config view --minify")
+                    .purpose("see which server this is")
+                    .in_cluster()
             }
-            Self::Dns { .. } => {
-                scope::in_cluster("check the server's name: kubectl config view --minify")
-            }
+            Self::Dns { .. } => command!("kubectl config view --minify")
+                .purpose("check the server's name")
+                .in_cluster(),
             Self::Tls(detail) => return connection_hints::tls(detail).map(str::to_owned),
             Self::Unconnected(detail) | Self::Cut(detail) => {
                 return connection_hints::connection(detail);
@@ -259,15 +263,17 @@ impl Fault {
             Self::Proxy(_) => {
                 "check HTTPS_PROXY and NO_PROXY, or proxy-url in the kubeconfig".to_owned()
             }
-            Self::Unauthorized => {
-                scope::in_cluster("the credentials are wrong or expired: kubectl auth whoami")
-            }
+            Self::Unauthorized => command!("kubectl auth whoami")
+                .purpose("the credentials are wrong or expired")
+                .in_cluster(),
             Self::Conflict { .. } => {
                 "the object changed in the meantime: run the command again".to_owned()
             }
-            Self::TooManyRequests { budget: true, .. } => scope::in_cluster(
-                "a PodDisruptionBudget forbids it now: kubectl get poddisruptionbudget",
-            ),
+            Self::TooManyRequests { budget: true, .. } => {
+                command!("kubectl get poddisruptionbudget")
+                    .purpose("a PodDisruptionBudget forbids it now")
+                    .in_cluster()
+            }
             Self::TooManyRequests { .. } => {
                 "the API server is overloaded: run the command again later".to_owned()
             }

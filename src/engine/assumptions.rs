@@ -11,6 +11,7 @@ use crate::ensemble::assumptions::Action;
 use crate::ensemble::assumptions::Actions;
 use crate::ensemble::assumptions::violations;
 use crate::ensemble::observed::live_objects::LiveObjects;
+use crate::ensemble::suggestion::Suggestion;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::assumed_objects;
@@ -93,7 +94,7 @@ fn check(
         seen.name,
         reasons.join("; ")
     );
-    let cures: BTreeSet<&String> = found.iter().flat_map(|it| &it.cures).collect();
+    let cures: BTreeSet<&Suggestion> = found.iter().flat_map(|it| &it.cures).collect();
     let hints = cures.into_iter().map(|it| context.in_namespace(it));
     Err(hints
         .fold(Error::new(Kind::Refused, text), Error::hint)

@@ -19,6 +19,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::external_and_standalone::describe_standalone;
+use crate::ensemble::suggestion::command;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
@@ -85,7 +86,7 @@ pub(crate) async fn refuse_standalone(
         return Ok(());
     }
     let text = format!("cannot {action}: {}", describe_standalone(&found));
-    let status = context.in_namespace(&format!("kubectl zk status {}", seen.name));
+    let status = context.in_namespace(&command!("kubectl zk status {}", seen.name));
     Err(Error::new(Kind::Refused, text).hint(status))
 }
 
@@ -139,7 +140,7 @@ pub(crate) async fn first_session<'p>(
         };
         error = error.caused_by(format!("server {id}: {why}"));
     }
-    Err(error.hint(context.in_namespace(&format!("kubectl zk status {}", seen.name))))
+    Err(error.hint(context.in_namespace(&command!("kubectl zk status {}", seen.name))))
 }
 
 /// Explains a failure to read the plugin's own certificate or SASL password.

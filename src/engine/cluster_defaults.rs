@@ -5,10 +5,12 @@ use crate::engine::Context;
 use crate::engine::policy_detection::with_policy_mode;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
-use crate::ensemble::intent::recommended;
 use crate::ensemble::intent::variable_defaults;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::settings::pods::RUN_AS_USER;
+use crate::ensemble::settings::servers::CPU;
+use crate::ensemble::settings::servers::default_cpu;
 use crate::error::Error;
 use crate::plan::create::cpu_request;
 
@@ -30,10 +32,14 @@ pub(crate) async fn with_cluster_defaults(
         return Ok(ensemble);
     }
     match context.cluster.assigns_user_ids().await {
-        Ok(is_assigned) => ensemble.placement.run_as_user = variable_defaults::user(&ensemble, is_assigned),
-        Err(fault) if fault.is_forbidden() => context.ui.warning(
-            "API discovery is forbidden, so it is unknown whether this is OpenShift: if it is, create the ensemble with --run-as-user none",
-        ),
+        Ok(is_assigned) => {
+            ensemble.placement.run_as_user = variable_defaults::user(&ensemble, is_assigned);
+        }
+        Err(fault) if fault.is_forbidden() => context.ui.warning(&format!(
+            "API discovery is forbidden, so it is unknown whether this is OpenShift: if it is, \
+             create the ensemble with {}",
+            RUN_AS_USER.set("none")
+        )),
         Err(fault) => return Err(fault.into()),
     }
     Ok(ensemble)
@@ -44,7 +50,7 @@ async fn default_cpu_request(
     context: &Context<'_>,
     ensemble: &Ensemble,
 ) -> Result<Option<Quantity>, Error> {
-    let (ui, name, usual) = (context.ui, &ensemble.name, recommended::cpu());
+    let (ui, name, usual) = (context.ui, &ensemble.name, default_cpu());
     match context.cluster.intent(name).await {
         Err(fault) if !fault.is_forbidden() => return Err(fault.into()),
         // `restore` does not need the right to read the intent.
@@ -62,12 +68,16 @@ async fn default_cpu_request(
         _ if ensemble.cpu_limit.is_some() => {}
         Ok(Some(request)) if *request == usual => {}
         Ok(Some(request)) => ui.status(&format!(
-            "each server requests {request} of CPU instead of {usual}, to fit the namespace's LimitRange or ResourceQuota"
+            "each server requests {request} of CPU instead of {usual}, to fit the namespace's \
+             LimitRange or ResourceQuota"
         )),
         Ok(None) => ui.status("the namespace's LimitRange sets the servers' CPU request"),
         Err(right) => {
-            ui.warning(&format!("no CPU request is added, because it is unknown whether the namespace allows one; this right is missing: {right}"));
-            let update = context.in_namespace(&format!("kubectl zk update {name} --cpu {usual}"));
+            ui.warning(&format!(
+                "no CPU request is added, because it is unknown whether the namespace allows one; \
+                 this right is missing: {right}"
+            ));
+            let update = context.advice(name, &CPU.set(usual));
             ui.hint(&format!("to add it later: {update}"));
         }
     }

@@ -43,6 +43,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::members::scale::PERSIST_DELAY;
@@ -222,7 +223,7 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
 
     /// Adds context and hints to a timeout or an interruption.
     fn explain_error(&self, error: Error, state: DriverState) -> Error {
-        let status = format!("kubectl zk status {}", self.name);
+        let status = command!("kubectl zk status {}", self.name);
         let status = self.context.in_namespace(&status);
         let DriverState {
             last, missing, run, ..
@@ -304,7 +305,7 @@ impl<N, C> EnsembleReconciler<'_, N, C> {
                     let refusal = Refusal::Stuck(vec![(id, why)]);
                     let mut error =
                         refusal_error(context, seen, &refusal, &self.drive.attempt).await;
-                    let logs = format!("kubectl zk logs {} --id {id}", seen.name);
+                    let logs = command!("kubectl zk logs {} --id {}", seen.name, id);
                     error.hints.insert(0, context.in_namespace(&logs));
                     return Err(error);
                 }

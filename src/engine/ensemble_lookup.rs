@@ -12,7 +12,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::permission::listed;
 use crate::ensemble::permission::sorted_unique;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::refusal::Refusal;
@@ -49,9 +49,12 @@ pub(crate) async fn require_managed(
         Some(Refusal::Unseen(_)) => context.cluster.check_list_access(name).await?,
         Some(refusal @ Refusal::Relabelled(_)) => {
             let text = format!("cannot {verb} ensemble {name}: {refusal}");
-            let back = context.in_namespace(&seen.relabel_command().unwrap_or_default());
-            let error = Error::new(Kind::Refused, text);
-            return Err(error.hint(format!("to restore the labels: {back}")));
+            let back = seen
+                .relabel_command()
+                .map(|it| context.in_namespace(&it.purpose("to restore the labels")));
+            return Err(back
+                .into_iter()
+                .fold(Error::new(Kind::Refused, text), Error::hint));
         }
         _ => {}
     }
@@ -164,9 +167,11 @@ async fn not_found_with(
     let names: Vec<&str> = existing.iter().map(|seen| seen.name.as_str()).collect();
     match nearest(name.as_str(), names.iter().copied()) {
         Some(near) => error.hint(format!("did you mean {near}?")),
-        None if names.is_empty() => error.hint(scope::in_cluster(
-            "to list the ensembles of all namespaces: kubectl zk status -A",
-        )),
+        None if names.is_empty() => error.hint(
+            command!("kubectl zk status -A")
+                .purpose("to list the ensembles of all namespaces")
+                .in_cluster(),
+        ),
         None => error.hint(format!("existing ensembles: {}", names.join(", "))),
     }
 }
@@ -184,10 +189,9 @@ pub(crate) fn servers_with_pods(seen: &Observed, ids: &[ServerId]) -> Result<Vec
     let existing: Vec<ServerId> = existing.map(|member| member.id).collect();
     if existing.is_empty() {
         let error = Error::new(Kind::NotFound, format!("ensemble {name} has no pods"));
-        return Err(error.hint(format!(
-            "kubectl zk status {name} {}",
-            scope::flags(&seen.namespace)
-        )));
+        return Err(
+            error.hint(command!("kubectl zk status {}", name).in_namespace(&seen.namespace))
+        );
     }
     if let Some(id) = ids.iter().find(|id| !existing.contains(id)) {
         let what = format!("ensemble {name} has no server {id} with a pod");
@@ -204,7 +208,8 @@ pub(crate) fn servers_with_pods(seen: &Observed, ids: &[ServerId]) -> Result<Vec
 /// Builds the error for an ensemble that was deleted while the command ran.
 pub(crate) fn deleted_error(context: &Context<'_>, name: &EnsembleName) -> Error {
     let text = format!("ensemble {name} is gone: someone deleted it, or the whole namespace");
-    Error::new(Kind::Cluster, text).hint(context.in_namespace(&format!("kubectl zk create {name}")))
+    Error::new(Kind::Cluster, text)
+        .hint(context.in_namespace(&command!("kubectl zk create {}", name)))
 }
 
 /// Like `require_managed`, and also returns the intent, which must be readable.
@@ -217,7 +222,7 @@ pub(crate) async fn require_intent(
     let Some(ensemble) = seen.ensemble().cloned() else {
         context.cluster.check_list_access(name).await?;
         let look =
-            context.in_namespace(&format!("kubectl get configmap {} -o yaml", name.intent()));
+            context.in_namespace(&command!("kubectl get configmap {} -o yaml", name.intent()));
         return Err(Error::new(
             Kind::Refused,
             format!("cannot {action} ensemble {name}: its intent cannot be read"),

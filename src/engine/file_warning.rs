@@ -4,6 +4,7 @@ use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::declaration::APPLIED;
+use crate::ensemble::suggestion::command;
 use crate::observation::assemble::applied_record;
 
 pub(crate) fn warn_if_declared(context: &Context<'_>, seen: &Observed) {
@@ -35,10 +36,17 @@ pub(crate) fn warn_of_recreation(context: &Context<'_>, seen: &Observed) {
 }
 
 fn warn(context: &Context<'_>, name: &EnsembleName) {
-    let end = context.in_namespace(&format!(
-        "kubectl annotate configmap {} {APPLIED}-",
-        name.intent()
+    let end = context.in_namespace(&command!(
+        "kubectl annotate configmap {} {}-",
+        name.intent(),
+        APPLIED
     ));
-    context.ui.warning(&format!("a file manages ensemble {name}: unless the file gets this change too, the next `apply` will undo it or refuse to run"));
-    context.ui.hint(&format!("to manage the ensemble by hand, stop applying the file or uninstall its chart, and run: {end}"));
+    context.ui.warning(&format!(
+        "a file manages ensemble {name}: unless the file gets this change too, the next `apply` \
+         will undo it or refuse to run"
+    ));
+    context.ui.hint(&format!(
+        "to manage the ensemble by hand, stop applying the file or uninstall its chart, and run: \
+         {end}"
+    ));
 }

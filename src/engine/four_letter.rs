@@ -11,6 +11,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::settings::servers::CONFIG;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::format::serialize;
@@ -124,10 +125,10 @@ impl FourLetterClient<'_> {
         if self.seen.is_third_party() || pod.and_then(Pod::owner_ref) != Some(ours) {
             return "add the word to 4lw.commands.whitelist in zoo.cfg".to_owned();
         }
-        let update = format!("kubectl zk update {name} --config '4lw.commands.whitelist=*'");
+        let update = CONFIG.set_entry("4lw.commands.whitelist", "*");
         format!(
             "to allow all words, with a rolling restart: {}",
-            self.context.in_namespace(&update)
+            self.seen.advice(&update)
         )
     }
 

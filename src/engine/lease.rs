@@ -31,7 +31,9 @@ use crate::ensemble::announcement::LEASE_DURATION_SECS;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::change_state::ChangeState;
 use crate::ensemble::observed::change_state::classify_change;
-use crate::ensemble::observed::change_state::revert_command;
+use crate::ensemble::observed::change_state::revert_suggestion;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::conflict;
@@ -228,13 +230,13 @@ pub(crate) async fn announcement_for(
 /// Describes the conflicting change, with commands to finish or revert it.
 fn busy_refusal(context: &Context<'_>, seen: &Observed, why: &'static str) -> Refusal {
     let change = seen.change.clone().unwrap_or_else(Announcement::unreadable);
-    let typed = |command: Option<String>| command.map(|it| context.in_namespace(&it));
+    let typed = |command: Option<Suggestion>| command.map(|it| context.in_namespace(&it));
     Refusal::Busy {
         told: change.describe(seen.now),
         driven: change.is_lease_held(seen.now),
         why,
-        go_on: typed(change.aim.command(&seen.name)),
-        back: typed(revert_command(&change.aim, seen)),
+        go_on: typed(change.aim.suggestion(&seen.name)),
+        back: typed(revert_suggestion(&change.aim, seen)),
     }
 }
 
@@ -251,7 +253,7 @@ pub(crate) async fn preempted_error(
     };
     let refusal = preempted_refusal(announced.as_ref(), context.cluster.now());
     let text = format!("cannot {what} ensemble {name}: {refusal}");
-    let status = context.in_namespace(&format!("kubectl zk status {name}"));
+    let status = context.in_namespace(&command!("kubectl zk status {}", name));
     Error::new(Kind::Refused, text).hint(status)
 }
 

@@ -8,6 +8,7 @@ use crate::ensemble::Member;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 
@@ -57,13 +58,13 @@ async fn ensemble_of(context: &Context<'_>, kind: &str, name: &str) -> Result<En
                 cluster.namespace
             ),
         )
-        .hint(context.in_namespace("kubectl zk status"))
+        .hint(context.in_namespace(&command!("kubectl zk status")))
     })?;
     if labelled.iter().any(|it| hides(it, &ensemble)) {
         let text = format!(
             "{kind}/{name} belongs to the third-party ensemble {ensemble}, but another ensemble has the same name, and the command would act on that one"
         );
-        let status = context.in_namespace(&format!("kubectl zk status {ensemble}"));
+        let status = context.in_namespace(&command!("kubectl zk status {}", ensemble));
         return Err(Error::new(Kind::Refused, text).hint(format!("to see the other: {status}")));
     }
     Ok(ensemble)

@@ -5,6 +5,8 @@ use crate::engine::driver::DriveResult;
 use crate::engine::observation_for_reports::Depth;
 use crate::engine::observation_for_reports::add_details;
 use crate::ensemble::Observed;
+use crate::ensemble::diff::Naming;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -28,7 +30,7 @@ pub(crate) fn require_complete_plan(
     };
     let name = &seen.name;
     let text = format!("cannot tell what would be done to ensemble {name}: {reason}");
-    let status = context.in_namespace(&format!("kubectl zk status {name}"));
+    let status = context.in_namespace(&command!("kubectl zk status {}", name));
     Err(Error::new(Kind::Refused, text).hint(status))
 }
 
@@ -86,4 +88,13 @@ pub(crate) fn print_view(
 ) -> Result<(), Error> {
     let text = render(view, output, context.ui.headers(), context.ui.table_style())?;
     Ok(context.ui.data(&text)?)
+}
+
+/// Text has the names that users type, and the other formats have the released paths.
+pub(crate) fn naming(output: &Format) -> Naming {
+    if output.is_human_readable() {
+        Naming::User
+    } else {
+        Naming::Stored
+    }
 }

@@ -8,9 +8,13 @@ use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::network_policy::PolicyMode;
+use crate::ensemble::notation::Consent::Force;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
+use crate::ensemble::settings::access::ALLOW_FROM;
+use crate::ensemble::settings::access::NETWORK_POLICY;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest;
@@ -57,9 +61,10 @@ pub(crate) async fn with_updated_policy_mode(
                 desired.name
             ),
         );
-        return Err(error.hint(
-            "name the clients with --allow-from, or go ahead with --network-policy=isolated --force",
-        ));
+        return Err(error.hint(format!(
+            "name the clients with {ALLOW_FROM}, or go ahead with {} and {Force}",
+            NETWORK_POLICY.set("isolated")
+        )));
     }
     warn(context, &desired, &ingress).await;
     Ok(with_neutral_mode(desired, &ingress))
@@ -101,11 +106,11 @@ async fn with_default_policy(context: &Context<'_>, ensemble: Ensemble) -> Resul
             }
         }
     };
-    context.ui.warning(&format!("no NetworkPolicy is added to close ports {PEER_PORT} and {ELECTION_PORT} to other pods; {reason}"));
-    let update = context.in_namespace(&format!(
-        "kubectl zk update {} --network-policy=auto",
-        ensemble.name
+    context.ui.warning(&format!(
+        "no NetworkPolicy is added to close ports {PEER_PORT} and {ELECTION_PORT} to other pods; \
+         {reason}"
     ));
+    let update = context.advice(&ensemble.name, &NETWORK_POLICY.set("auto"));
     context.ui.hint(&format!("to add it later: {update}"));
     Ok(ensemble)
 }
@@ -124,7 +129,7 @@ async fn require_ingress(context: &Context<'_>, ensemble: &Ensemble) -> Result<I
     match obstacle(ensemble, &ingress) {
         Some(why) => Err(
             Error::new(Kind::Refused, format!("cannot add a NetworkPolicy: {why}"))
-                .hint(context.in_namespace("kubectl describe networkpolicy")),
+                .hint(context.in_namespace(&command!("kubectl describe networkpolicy"))),
         ),
         None => Ok(ingress),
     }
@@ -164,19 +169,28 @@ async fn warn(context: &Context<'_>, ensemble: &Ensemble, ingress: &Ingress) {
         .iter()
         .find(|it| ingress.isolating.contains(it))
     {
-        ui.warning(&format!("NetworkPolicy {policy} admits other pods to port {PEER_PORT} or {ELECTION_PORT}, and no policy can deny what another allows"));
+        ui.warning(&format!(
+            "NetworkPolicy {policy} admits other pods to port {PEER_PORT} or {ELECTION_PORT}, and \
+             no policy can deny what another allows"
+        ));
     }
     if blocks_all_clients(ensemble, ingress) {
         ui.warning(&format!(
-            "{NO_CLIENTS}; name your clients with --allow-from"
+            "{NO_CLIENTS}; name your clients with {ALLOW_FROM}"
         ));
     } else if ingress.admits_clients && !ensemble.allow_from.is_empty() {
-        ui.warning("another NetworkPolicy admits clients in addition to those of --allow-from");
+        ui.warning(&format!(
+            "another NetworkPolicy admits clients in addition to those of {ALLOW_FROM}"
+        ));
     }
     if ingress.neutral_mode() == PolicyMode::Open
         && let Some(group) = context.cluster.other_policy_apis().await.first()
     {
-        ui.warning(&format!("the ensemble's NetworkPolicy leaves its other ports open, and policies of {group} were not read; if one of those isolates the pods, use --network-policy=isolated"));
+        ui.warning(&format!(
+            "the ensemble's NetworkPolicy leaves its other ports open, and policies of {group} \
+             were not read; if one of those isolates the pods, use {}",
+            NETWORK_POLICY.set("isolated")
+        ));
     }
 }
 
@@ -189,6 +203,9 @@ async fn warn_of_address_ranges(context: &Context<'_>, ensemble: &Ensemble) {
     }
     let apis = Box::pin(context.cluster.other_policy_apis()).await;
     if apis.iter().any(|it| it == CILIUM_API) {
-        context.ui.warning("with Cilium's default settings, an address range in --allow-from admits no pod or node of this cluster; name such clients by namespace or label");
+        context.ui.warning(&format!(
+            "with Cilium's default settings, an address range in {ALLOW_FROM} admits no pod or \
+             node of this cluster; name such clients by namespace or label"
+        ));
     }
 }

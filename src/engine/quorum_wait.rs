@@ -30,6 +30,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::quorum;
 use crate::ensemble::observed::server_stage::Stage;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::plan::create::await_quorum;
 use crate::plan::create::await_quorum::Next;
@@ -168,9 +169,9 @@ async fn retry(context: &Context<'_>, member: &Member) -> bool {
     let tried = context.cluster.retry(member).await;
     if let Err(Fault::Forbidden(denied)) = &tried {
         context.ui.warning(&format!(
-            "server {} is not retried at once, but by Kubernetes within minutes; this right is missing: {}",
-            member.id,
-            denied.right
+            "server {} is not retried at once, but by Kubernetes within minutes; this right is \
+             missing: {}",
+            member.id, denied.right
         ));
     }
     !tried.is_err_and(|fault| fault.is_stale() || fault.is_transient())
@@ -229,7 +230,7 @@ fn missing_identity_error(context: &Context<'_>, name: &EnsembleName, fault: Fau
     if !gone {
         return error;
     }
-    error.hint(context.in_namespace(&format!("kubectl zk create {name}")))
+    error.hint(context.in_namespace(&command!("kubectl zk create {}", name)))
 }
 
 /// Returns a fingerprint of the servers' stages, used to detect progress.

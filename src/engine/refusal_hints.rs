@@ -11,6 +11,9 @@ use crate::ensemble::ServerId;
 use crate::ensemble::announcement::LEASE_DURATION_SECS;
 use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::service_address_drift::address_repair_command;
+use crate::ensemble::settings::servers::REPLICAS;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::durable_majority_checks;
@@ -67,41 +70,66 @@ pub(crate) async fn refusal_error(
         attempt.action, seen.name
     );
     let error = Error::new(Kind::Refused, text);
-    let in_namespace = |command: &str| context.in_namespace(command);
-    let status = in_namespace(&format!("kubectl zk status {}", seen.name));
+    let in_namespace = |command: &Suggestion| context.in_namespace(command);
+    let status = in_namespace(&command!("kubectl zk status {}", seen.name));
     match refusal {
         Refusal::Unseen(_) => match context.cluster.check_list_access(&seen.name).await {
             Err(fault) => fault.into(),
             Ok(()) => error.hint("run the same command again"),
         },
         Refusal::Relabelled(_) => {
-            let back = seen.relabel_command().unwrap_or_default();
-            error.hint(format!("to restore the labels: {}", in_namespace(&back)))
+            let back = seen
+                .relabel_command()
+                .map(|it| in_namespace(&it.purpose("to restore the labels")));
+            back.into_iter().fold(error, Error::hint)
         }
         Refusal::Unreadable(_) => {
             let intent = seen.name.intent();
-            error.hint(in_namespace(&format!(
-                "kubectl get configmap {intent} -o yaml"
+            error.hint(in_namespace(&command!(
+                "kubectl get configmap {} -o yaml",
+                intent
             )))
         }
-        Refusal::Busy { go_on, back, driven, .. } => {
+        Refusal::Busy {
+            go_on,
+            back,
+            driven,
+            ..
+        } => {
             let wait = driven.then(|| {
-                format!("wait until it is done; a command that was killed counts as gone after {LEASE_DURATION_SECS} seconds")
+                format!(
+                    "wait until it is done; a command that was killed counts as gone after \
+                     {LEASE_DURATION_SECS} seconds"
+                )
             });
-            let finish = go_on.iter().map(|command| format!("to finish that: {command}"));
-            let back = back.iter().map(|command| format!("or to revert it: {command}"));
-            wait.into_iter().chain(finish).chain(back).fold(error, Error::hint)
+            let finish = go_on
+                .iter()
+                .map(|command| format!("to finish that: {command}"));
+            let back = back
+                .iter()
+                .map(|command| format!("or to revert it: {command}"));
+            wait.into_iter()
+                .chain(finish)
+                .chain(back)
+                .fold(error, Error::hint)
         }
-        Refusal::DisksGo { going, lasting, voters } => {
-            let others_have_all = quorum(*voters) <= *lasting || durable_majority_checks::has_durable_majority(seen);
+        Refusal::DisksGo {
+            going,
+            lasting,
+            voters,
+        } => {
+            let others_have_all =
+                quorum(*voters) <= *lasting || durable_majority_checks::has_durable_majority(seen);
             with_data_rescue_hints(error, seen, going, others_have_all, in_namespace)
         }
         Refusal::Drifted(_) | Refusal::Alone(_) => error.hint(address_repair_command(seen)),
-        Refusal::Misled(_) | Refusal::OtherImage(_) => error.hint(in_namespace(&format!(
+        Refusal::Misled(_) | Refusal::OtherImage(_) => error.hint(in_namespace(&command!(
             "kubectl zk update {} --force-conflicts",
             seen.name
         ))),
-        Refusal::Unsynced { .. } if has_address_drift(seen) => error.hint(address_repair_command(seen)),
+        Refusal::Unsynced { .. } if has_address_drift(seen) => {
+            error.hint(address_repair_command(seen))
+        }
         Refusal::Stuck(stuck) => {
             let error = match stuck.iter().find_map(|(id, _)| fix(seen, *id)) {
                 Some(fix) => error.hint(in_namespace(&fix)),
@@ -110,14 +138,16 @@ pub(crate) async fn refusal_error(
             error.hint(status).hint(attempt.stuck_hint.clone())
         }
         Refusal::Scaling => error.hint(status).hint("finish that first, as status says"),
-        Refusal::NoMajority { voters: 1 | 2, .. } => error.hint(in_namespace(&format!(
-            "kubectl zk scale {} --replicas 3",
-            seen.name
-        ))),
-        Refusal::Ending { .. } => error.hint(status).hint("when it is back, run the same command again"),
-        Refusal::NoMajority { .. } => error
+        Refusal::NoMajority { voters: 1 | 2, .. } => {
+            error.hint(seen.advice(&REPLICAS.set(3).urgent()))
+        }
+        Refusal::Ending { .. } => error
             .hint(status)
-            .hint("bring another server back first: emptying this one now could destroy the last copy of some writes"),
+            .hint("when it is back, run the same command again"),
+        Refusal::NoMajority { .. } => error.hint(status).hint(
+            "bring another server back first: emptying this one now could destroy the last copy \
+             of some writes",
+        ),
         _ => error.hint(status),
     }
 }
@@ -129,13 +159,13 @@ fn with_data_rescue_hints(
     seen: &Observed,
     going: &BTreeSet<ServerId>,
     others_have_all: bool,
-    in_namespace: impl Fn(&str) -> String,
+    in_namespace: impl Fn(&Suggestion) -> String,
 ) -> Error {
     if others_have_all {
         let replace = |id| {
             format!(
                 "let server {id} rejoin with an empty disk: {}",
-                in_namespace(&format!("kubectl zk replace {} --id {id}", seen.name))
+                in_namespace(&command!("kubectl zk replace {} --id {}", seen.name, id))
             )
         };
         return going.iter().map(replace).fold(error, Error::hint);
@@ -150,9 +180,9 @@ fn with_data_rescue_hints(
 }
 
 /// Returns the command that fixes a server's startup failure.
-fn fix(seen: &Observed, id: ServerId) -> Option<String> {
+fn fix(seen: &Observed, id: ServerId) -> Option<Suggestion> {
     let member = seen.members.get(&id)?;
-    member.trouble(seen)?.fix
+    member.trouble(seen)?.suggestion()
 }
 
 fn has_address_drift(seen: &Observed) -> bool {

@@ -6,6 +6,7 @@ use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 
@@ -27,7 +28,14 @@ pub(crate) async fn refuse_relabelled(
     let text = format!(
         "cannot {verb} ensemble {name}: StatefulSet {set} exists, but is labelled {label}={instance}: someone relabelled its objects"
     );
-    let of_it = || format!("kubectl label --overwrite statefulset/{set} {label}={name}");
+    let of_it = || {
+        command!(
+            "kubectl label --overwrite statefulset/{} {}={}",
+            set,
+            label,
+            name
+        )
+    };
     Err(Error::new(Kind::Refused, text).hint(format!(
         "to restore the labels: {}",
         context.in_namespace(&back.unwrap_or_else(of_it))

@@ -81,7 +81,8 @@ pub(crate) fn warn_of_outage(context: &Context<'_>, seen: &Observed, steps: &[St
     if (1..=2).contains(&voters) && steps.iter().any(restarts) {
         let noun = if voters == 1 { "voter" } else { "voters" };
         context.ui.warning(&format!(
-            "with {voters} {noun}, nothing can be written while one restarts; with three voters, writes continue"
+            "with {voters} {noun}, nothing can be written while one restarts; with three voters, \
+             writes continue"
         ));
     }
 }

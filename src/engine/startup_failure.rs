@@ -12,6 +12,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::ensemble::observed::trouble::Trouble;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 
@@ -65,10 +66,10 @@ pub(crate) async fn startup_error(
     }
     for fix in stuck
         .iter()
-        .filter_map(|(_, trouble)| trouble.fix.as_ref())
+        .filter_map(|(_, trouble)| trouble.suggestion())
         .take(1)
     {
-        error = error.hint(context.in_namespace(fix));
+        error = error.hint(context.in_namespace(&fix));
     }
     with_leftover_hints(context, &seen.name, seen.may_be_bootstrapped(), error)
 }
@@ -100,7 +101,7 @@ pub(crate) fn explain_wait_error(
     error: Error,
     last: &str,
 ) -> Error {
-    let status = context.in_namespace(&format!("kubectl zk status {name}"));
+    let status = context.in_namespace(&command!("kubectl zk status {}", name));
     match error.kind {
         Kind::Deadline => Error::new(Kind::Deadline, timeout_message(name, last))
             .caused_by(error)

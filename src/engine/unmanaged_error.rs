@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use crate::engine::Context;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 
@@ -17,7 +18,7 @@ pub(crate) fn change_error(context: &Context<'_>, seen: &Observed, verb: &str) -
         let text = format!(
             "cannot {verb} ensemble {name}: ConfigMap {name} (the intent) is missing, but its StatefulSets exist"
         );
-        let status = context.in_namespace(&format!("kubectl zk status {name}"));
+        let status = context.in_namespace(&command!("kubectl zk status {}", name));
         return Error::new(Kind::Refused, text).hint(format!("see how to fix it: {status}"));
     }
     let managed_by = seen
@@ -31,7 +32,7 @@ pub(crate) fn change_error(context: &Context<'_>, seen: &Observed, verb: &str) -
     let text = format!(
         "cannot {verb} ensemble {name}: it {whose}, not by kubectl zk, which changes only what it created"
     );
-    let status = format!("kubectl zk status {name}");
+    let status = command!("kubectl zk status {}", name);
     let how = seen.maker.as_ref().and_then(|managed_by| managed_by.how);
     Error::new(Kind::Refused, text)
         .hint(how.map_or_else(|| context.in_namespace(&status), str::to_owned))
@@ -41,7 +42,7 @@ pub(crate) fn change_error(context: &Context<'_>, seen: &Observed, verb: &str) -
 pub(crate) fn delete_error(context: &Context<'_>, seen: &Observed) -> Error {
     let mut things = pod_owners(seen);
     things.extend(services(seen));
-    let delete = format!("kubectl delete --ignore-not-found {}", things.join(" "));
+    let delete = command!("kubectl delete --ignore-not-found").args(things);
     change_error(context, seen, "delete")
         .hint(format!(
             "to delete its known objects: {}",

@@ -16,6 +16,8 @@ use crate::ensemble::adoption::source::Source;
 use crate::ensemble::formatting;
 use crate::ensemble::intent::name::EnsembleName;
 use crate::ensemble::server_id::ServerId;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 /// The id of the first temporary server. It has two digits, because three would make the longest
 /// names invalid.
@@ -179,13 +181,9 @@ impl Adoption {
     }
 
     /// Returns the command that continues the adoption into ensemble `name`.
-    pub(crate) fn command(&self, name: &EnsembleName) -> String {
-        let undo = if self.phase == Phase::Undoing {
-            " --undo"
-        } else {
-            ""
-        };
-        format!("kubectl zk adopt {} --name {name}{undo}", self.source.name)
+    pub(crate) fn command(&self, name: &EnsembleName) -> Suggestion {
+        command!("kubectl zk adopt {} --name {}", self.source.name, name)
+            .arg_if(self.phase == Phase::Undoing, "--undo")
     }
 }
 

@@ -14,6 +14,8 @@ use crate::ensemble::ServerId;
 use crate::ensemble::announcement::user_goal::UserGoal;
 use crate::ensemble::formatting::format_member_counts;
 use crate::ensemble::formatting::servers;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 /// Seconds after its last renewal for which a change lease stays valid. This is longer than any
 /// single request may take.
@@ -319,32 +321,20 @@ impl ChangeGoal {
 
     /// Returns the command that resumes the change, or `None` if that needs a newer release.
     pub fn command(&self, name: &EnsembleName) -> Option<String> {
+        self.suggestion(name).map(|it| it.unscoped())
+    }
+
+    pub(crate) fn suggestion(&self, name: &EnsembleName) -> Option<Suggestion> {
         match self.detail() {
             ChangeDetail::Adoption(source) => {
-                return Some(format!("kubectl zk adopt {source} --name {name}"));
+                return Some(command!("kubectl zk adopt {} --name {}", source, name));
             }
             ChangeDetail::SuperuserRotation => {
-                return Some(format!("kubectl zk user passwd {name} --superuser"));
+                return Some(command!("kubectl zk user passwd {} --superuser", name));
             }
             ChangeDetail::User(goal) => return Some(goal.command(name)),
             ChangeDetail::Plain | ChangeDetail::NewDisks => {}
         }
-        let ids: Vec<String> = self
-            .servers
-            .iter()
-            .map(|id| format!(" --id {id}"))
-            .collect();
-        let ids = ids.concat();
-        let number = |flag: &str, number: Option<u8>| {
-            number.map_or_else(String::new, |number| format!(" --{flag} {number}"))
-        };
-        let data = if self.delete_data {
-            " --delete-data"
-        } else if self.replaces_disks() {
-            " --replace-disks"
-        } else {
-            ""
-        };
         let verb = match self.verb {
             Operation::Create => "create",
             Operation::Scale => "scale",
@@ -353,26 +343,24 @@ impl ChangeGoal {
             Operation::Update | Operation::Undo => "update",
             Operation::Replace => "replace",
             Operation::Repair => "repair",
-            Operation::Restore => return Some(format!("kubectl zk restore {name} --from FILE")),
+            Operation::Restore => return Some(command!("kubectl zk restore {} --from FILE", name)),
             Operation::Quorum => {
-                return Some(format!(
-                    "kubectl zk repair {name} --quorum{}",
-                    ids.replace("--id", "--lost")
-                ));
+                return Some(
+                    command!("kubectl zk repair {} --quorum", name).flag("--lost", &self.servers),
+                );
             }
             Operation::Delete => "delete",
             Operation::Other => return None,
         };
-        let voters = number("replicas", self.voters);
-        let observers = number("observers", self.observers.filter(|count| 0 < *count));
-        let addresses = if self.verb == Operation::Repair {
-            " --addresses"
-        } else {
-            ""
-        };
-        Some(format!(
-            "kubectl zk {verb} {name}{ids}{voters}{observers}{data}{addresses}"
-        ))
+        Some(
+            command!("kubectl zk {} {}", verb, name)
+                .flag("--id", &self.servers)
+                .flag("--replicas", self.voters)
+                .flag("--observers", self.observers.filter(|count| 0 < *count))
+                .arg_if(self.delete_data, "--delete-data")
+                .arg_if(self.replaces_disks(), "--replace-disks")
+                .arg_if(self.verb == Operation::Repair, "--addresses"),
+        )
     }
 }
 

@@ -16,6 +16,9 @@ use crate::ensemble::observed::live_objects::SetSpec;
 use crate::ensemble::observed::live_objects::patch_command;
 use crate::ensemble::observed::live_objects::reset_ordinals_command;
 use crate::ensemble::selectors::selects;
+use crate::ensemble::settings::servers::REPLICAS;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 /// What a step does to one server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -43,7 +46,7 @@ pub(crate) enum Action {
 pub(crate) type Actions = BTreeSet<(ServerId, Action)>;
 
 /// A description, in which `SERVERS` stands for the affected servers, and the command that cures it.
-type Broken = Option<(String, String)>;
+type Broken = Option<(String, Suggestion)>;
 
 /// The actions that make an assumption, and its test.
 type Assumption = (&'static [Action], fn(&Server<'_>) -> Broken);
@@ -73,7 +76,7 @@ pub(crate) struct Violation {
     pub(crate) what: String,
     pub(crate) servers: BTreeSet<ServerId>,
     /// The commands that make it hold, without a namespace.
-    pub(crate) cures: BTreeSet<String>,
+    pub(crate) cures: BTreeSet<Suggestion>,
 }
 
 /// Returns what these actions would wrongly assume if the ensemble had these objects.
@@ -153,7 +156,7 @@ impl Server<'_> {
 
     /// Returns the way back to the server's own claim if another claim may have writes that no
     /// quorum can give back.
-    fn copy_back_advice(&self) -> Option<String> {
+    fn copy_back_advice(&self) -> Option<Suggestion> {
         let (own, current) = (self.own_mount()?, self.last_mount()?);
         let is_bound = self
             .member
@@ -165,13 +168,16 @@ impl Server<'_> {
             !current.is_same_place(&own) && may_have_run && self.seen.leader().is_none()
         })?;
         let (own, set) = (own.claim?, self.seen.name.stateful_set(self.id));
-        Some(format!(
-            "copy any newer data from claim {other} to the root of claim {own}, and only then run: kubectl delete statefulset {set}"
-        ))
+        Some(
+            command!("kubectl delete statefulset {}", set).purpose(format!(
+                "copy any newer data from claim {other} to the root of claim {own}, and only then \
+                 run"
+            )),
+        )
     }
 
-    fn revert_command(&self) -> String {
-        format!("kubectl zk update {} --force-conflicts", self.seen.name)
+    fn revert_command(&self) -> Suggestion {
+        command!("kubectl zk update {} --force-conflicts", self.seen.name)
     }
 }
 
@@ -207,7 +213,7 @@ fn has_a_replica(server: &Server<'_>) -> Broken {
     let set = server.seen.name.stateful_set(server.id);
     Some((
         format!("StatefulSet {set} was scaled to 0, so it creates no pod"),
-        format!("kubectl scale statefulset {set} --replicas 1"),
+        command!("kubectl scale statefulset {} --replicas 1", set),
     ))
 }
 
@@ -238,7 +244,7 @@ fn next_pod_keeps_the_data(server: &Server<'_>) -> Broken {
     let cure = if current.is_same_place(&own) {
         server.revert_command()
     } else {
-        copy_back.unwrap_or_else(|| format!("kubectl zk scale {} --replicas 3", server.seen.name))
+        copy_back.unwrap_or_else(|| server.seen.cure(&REPLICAS.set(3)))
     };
     Some((what.to_owned(), cure))
 }
@@ -262,7 +268,7 @@ fn has_one_budget(server: &Server<'_>) -> Broken {
         format!(
             "PodDisruptionBudget {budget} also selects SERVERS, and Kubernetes evicts no pod that has two budgets"
         ),
-        format!("kubectl delete poddisruptionbudget {budget}"),
+        command!("kubectl delete poddisruptionbudget {}", budget),
     ))
 }
 
@@ -313,10 +319,9 @@ fn no_other_pod_uses_the_claim(server: &Server<'_>) -> Broken {
         format!(
             "pod {first} also uses claim {claim}, so the deletion of that disk would not finish"
         ),
-        format!(
-            "stop any controller that would recreate it, and run: kubectl delete pod {}",
-            pods.join(" ")
-        ),
+        command!("kubectl delete pod")
+            .args(pods)
+            .purpose("stop any controller that would recreate it, and run"),
     ))
 }
 
@@ -324,7 +329,10 @@ fn no_other_pod_uses_the_claim(server: &Server<'_>) -> Broken {
 fn pod_has_its_labels(server: &Server<'_>) -> Broken {
     server.member.workload.as_ref().filter(|it| it.unlabelled)?;
     let what = "the pod of SERVERS has lost its labels, so it would keep running on its disk";
-    Some((what.to_owned(), server.member.trouble(server.seen)?.fix?))
+    Some((
+        what.to_owned(),
+        server.member.trouble(server.seen)?.suggestion()?,
+    ))
 }
 
 /// During a change, a pod briefly outlives the StatefulSet that the change has deleted.
@@ -344,7 +352,7 @@ fn pod_has_its_stateful_set(server: &Server<'_>) -> Broken {
     let cure = if is_wanted {
         server.revert_command()
     } else {
-        format!("kubectl delete pod {}", pod.name)
+        command!("kubectl delete pod {}", pod.name)
     };
     Some((what.to_owned(), cure))
 }
@@ -382,8 +390,10 @@ fn no_claim_is_garbage_collected(server: &Server<'_>) -> Broken {
     let (kind, owner) = owners.first()?;
     Some((
         format!("{kind} {owner} owns claim {claim}, so Kubernetes deletes them together"),
-        format!(
-            r#"kubectl patch persistentvolumeclaim {claim} --type=merge -p '{{"metadata":{{"ownerReferences":null}}}}'"#
+        command!(
+            "kubectl patch persistentvolumeclaim {} --type=merge -p {}",
+            claim,
+            r#"{"metadata":{"ownerReferences":null}}"#
         ),
     ))
 }

@@ -89,7 +89,8 @@ impl Application {
     pub(crate) fn partial_restore_warning(&self) -> Option<String> {
         matches!(self, Self::Kafka(_)).then(|| {
             format!(
-                "Kafka uses {}: stop all its brokers first, or restart them all afterwards. A running controller does not bring restored topics online",
+                "Kafka uses {}: stop all its brokers first, or restart them all afterwards. A \
+                 running controller does not bring restored topics online",
                 self.path()
             )
         })

@@ -4,28 +4,113 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use serde_json::Value;
+use serde_json::json;
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::ensemble::redact;
+use crate::ensemble::redact::REDACTED;
+use crate::ensemble::setting_change::entry;
+use crate::ensemble::settings;
+use crate::ensemble::settings::access::TLS;
+use crate::ensemble::settings::definition::Secrecy;
+use crate::ensemble::settings::servers::CPU;
+
+/// The names by which a difference refers to fields.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Naming {
+    /// The names that users type, such as `tls` and `env[TZ]`.
+    #[default]
+    User,
+    /// The paths that programs rely on, such as `security.tls` and `env[7]`.
+    Stored,
+}
 
 impl Ensemble {
     /// Returns one entry for each field that differs: `image: zookeeper:3.9.4 -> zookeeper:3.9.5`.
     pub fn differences(&self, desired: &Self) -> Vec<Difference> {
-        let value = |intent: &Self| serde_json::to_value(intent).unwrap_or_default();
         compare(
-            &leaves(&value(self), ListMode::Atomic),
-            &leaves(&value(desired), ListMode::Atomic),
+            [self, desired].map(|it| json!(it)),
+            ListMode::Atomic,
+            |_| {},
         )
+    }
+
+    /// Like `differences`, for output: confidential values are redacted. It is empty exactly if `differences` is.
+    pub(crate) fn changes(&self, desired: &Self, naming: Naming) -> Vec<Difference> {
+        let stored = compare(
+            [self, desired].map(|it| json!(it)),
+            ListMode::Atomic,
+            redact_intent,
+        );
+        if naming == Naming::Stored || stored.is_empty() {
+            return stored;
+        }
+        let named = compare(
+            [self, desired].map(Self::shown_fields),
+            ListMode::ByName,
+            redact_fields,
+        );
+        // What the plugin records for itself has no other name.
+        if named.is_empty() { stored } else { named }
+    }
+
+    /// Returns the fields of a file, with the state that a file only implies.
+    fn shown_fields(&self) -> Value {
+        let mut fields = self.fields();
+        fields.retain(|_, value| value != "");
+        if let (None, Some(default)) = (&self.cpu, &self.defaults().cpu) {
+            fields.insert(CPU.field(), format!("{default} (default)").into());
+        }
+        let mut fields = Value::from(fields);
+        if let Some(goal) = self.security.tls_goal {
+            fields[TLS.field()] =
+                format!("{} (towards {})", self.security.tls.as_str(), goal.as_str()).into();
+        }
+        for (user, revision) in &self.security.sasl_users {
+            if user != PLUGIN_USER || 1 < *revision {
+                fields["users"][user] = format!("login revision {revision}").into();
+            }
+        }
+        fields
+    }
+}
+
+fn redact_intent(intent: &mut Value) {
+    for setting in settings::all() {
+        if let Secrecy::Confidential(pointer) = setting.secrecy
+            && let Some(value) = intent.pointer_mut(pointer)
+        {
+            *value = setting.redacted(value);
+        }
+    }
+}
+
+fn redact_fields(fields: &mut Value) {
+    for setting in settings::all() {
+        if let Some(value) = fields.get_mut(setting.name.field()) {
+            *value = setting.redacted(value);
+        }
     }
 }
 
 /// Returns one entry for each leaf that differs between two objects. Lists are compared element by
 /// element, and named elements are matched by name regardless of position.
 pub fn differences(current: &Value, want: &Value) -> Vec<Difference> {
-    let current = align_by_name(current, want);
     compare(
-        &leaves(&current, ListMode::PerElement),
-        &leaves(want, ListMode::PerElement),
+        [align_by_name(current, want), want.clone()],
+        ListMode::PerElement,
+        |_| {},
     )
+}
+
+/// Like `differences`, for output: values that look like secrets are redacted.
+pub(crate) fn object_changes(current: &Value, want: &Value, naming: Naming) -> Vec<Difference> {
+    let (current, lists) = match naming {
+        Naming::User => (current.clone(), ListMode::ByName),
+        Naming::Stored => (align_by_name(current, want), ListMode::PerElement),
+    };
+    compare([current, want.clone()], lists, redact::object)
 }
 
 /// Reorders the named list elements of `current` to match `want`. Elements that are only in `current`
@@ -57,15 +142,26 @@ fn are_named(list: &[Value]) -> bool {
     names.len() == list.len()
 }
 
-fn compare(current: &BTreeMap<String, String>, want: &BTreeMap<String, String>) -> Vec<Difference> {
+/// Compares the real values, and shows what `hide` leaves of them.
+fn compare(pair: [Value; 2], lists: ListMode, hide: fn(&mut Value)) -> Vec<Difference> {
+    let [(current, current_shown), (want, want_shown)] = pair.map(|mut value| {
+        let real = leaves(&value, lists);
+        hide(&mut value);
+        (real, leaves(&value, lists))
+    });
     let keys: BTreeSet<&String> = current.keys().chain(want.keys()).collect();
-    let show = |value: Option<&String>| value.cloned().unwrap_or_else(|| "<none>".to_owned());
+    let show = |real: Option<&String>, shown: Option<&String>| match (real, shown) {
+        (None, _) => "<none>".to_owned(),
+        (_, None) => REDACTED.to_owned(),
+        (_, Some(shown)) if shown.contains(REDACTED) => shown.clone(),
+        (Some(real), _) => real.clone(),
+    };
     keys.into_iter()
         .filter(|key| current.get(*key) != want.get(*key))
         .map(|key| Difference {
             field: key.clone(),
-            have: show(current.get(key)),
-            want: show(want.get(key)),
+            have: show(current.get(key), current_shown.get(key)),
+            want: show(want.get(key), want_shown.get(key)),
         })
         .collect()
 }
@@ -77,6 +173,18 @@ enum ListMode {
     Atomic,
     /// Element by element.
     PerElement,
+    /// Objects by name or else by position, and other elements as one value.
+    ByName,
+}
+
+impl ListMode {
+    fn numbers(self, list: &[Value]) -> bool {
+        match self {
+            Self::Atomic => false,
+            Self::PerElement => !list.is_empty(),
+            Self::ByName => list.iter().any(Value::is_object) && !are_named(list),
+        }
+    }
 }
 
 /// One field in which two intents differ.
@@ -119,23 +227,24 @@ fn leaves(value: &Value, lists: ListMode) -> BTreeMap<String, String> {
 }
 
 fn collect(path: &str, value: &Value, lists: ListMode, leaves: &mut BTreeMap<String, String>) {
-    let below = |key: &str| match (path.is_empty(), key.contains('.')) {
-        (_, true) => format!("{path}[{key}]"),
-        (true, false) => key.to_owned(),
-        (false, false) => format!("{path}.{key}"),
-    };
     match value {
         Value::Object(map) if !map.is_empty() => {
             for (key, value) in map {
-                collect(&below(key), value, lists, leaves);
+                collect(&entry(path, key), value, lists, leaves);
             }
         }
-        Value::Array(list) if !list.is_empty() && lists == ListMode::PerElement => {
+        Value::Array(list) if lists.numbers(list) => {
             for (index, value) in list.iter().enumerate() {
                 collect(&format!("{path}[{index}]"), value, lists, leaves);
             }
         }
-        Value::Null if lists == ListMode::PerElement => {}
+        Value::Array(list) if !list.is_empty() && lists == ListMode::ByName && are_named(list) => {
+            for value in list {
+                let name = value["name"].as_str().unwrap_or_default();
+                collect(&format!("{path}[{name}]"), value, lists, leaves);
+            }
+        }
+        Value::Null if lists != ListMode::Atomic => {}
         Value::String(text) => drop(leaves.insert(path.to_owned(), text.clone())),
         other => drop(leaves.insert(path.to_owned(), other.to_string())),
     }

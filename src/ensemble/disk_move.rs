@@ -4,6 +4,8 @@
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 impl EnsembleName {
     /// The ConfigMap that marks the unfinished update as one that replaces disks.
@@ -31,13 +33,9 @@ impl Observed {
     }
 
     /// Returns the command that continues an unfinished update.
-    pub(crate) fn continue_update_command(&self) -> String {
-        let update = format!("kubectl zk update {}", self.name);
-        if self.is_moving_disks() {
-            update + " --replace-disks"
-        } else {
-            update
-        }
+    pub(crate) fn continue_update_command(&self) -> Suggestion {
+        command!("kubectl zk update {}", self.name)
+            .arg_if(self.is_moving_disks(), "--replace-disks")
     }
 
     fn lists_config_map(&self, name: &str) -> bool {

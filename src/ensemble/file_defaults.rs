@@ -7,14 +7,15 @@ use serde::Deserialize;
 use serde::Serialize;
 use serde_json::Map;
 use serde_json::Value;
+use serde_json::json;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
 use crate::ensemble::declaration::AppliedRecord;
-use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::placement::DEFAULT_USER;
+use crate::ensemble::settings::servers::DEFAULT_IMAGE;
 
 /// The content of [`AppliedRecord::defaults`]. An optional default is forgotten while the file
 /// states its field, and is chosen anew when the field is removed.
@@ -23,9 +24,11 @@ use crate::ensemble::intent::placement::DEFAULT_USER;
 pub(crate) struct FileDefaults {
     pub(crate) image: Option<String>,
     pub(crate) storage_class: Option<String>,
+    /// `None` if the default is undecided. A decided default may be "no CPU request".
     pub(crate) requests: Option<Requests>,
     pub(crate) policy: Option<Policy>,
-    /// All other defaults, in the stored form of an intent.
+    /// All other defaults, in the stored form of an intent. They stay untyped because the record
+    /// lacks the name and the image, without which they are not an `Ensemble`.
     #[serde(flatten)]
     intent: Map<String, Value>,
 }
@@ -58,9 +61,10 @@ impl FileDefaults {
         record: Option<&AppliedRecord>,
     ) -> serde_json::Result<Self> {
         let mut defaults: Self = match record.filter(|it| !it.defaults.is_empty()) {
-            Some(record) => serde_json::from_value(serde_json::to_value(&record.defaults)?)?,
-            None => Self::first(current)?,
+            Some(record) => Self::from_record(&record.defaults)?,
+            None => Self::unrecorded(current)?,
         };
+        // A default request that the intent itself records takes precedence.
         if let Some(cpu) = &current.defaults().cpu {
             defaults.requests = Some(Requests {
                 cpu: Some(cpu.clone()),
@@ -69,10 +73,17 @@ impl FileDefaults {
         Ok(defaults)
     }
 
-    fn first(current: &Ensemble) -> serde_json::Result<Self> {
-        let usual = serde_json::to_value(Ensemble::recommended(current.name.clone()))?;
-        let mut intent: Map<String, Value> = serde_json::from_value(usual)?;
-        intent.retain(|key, _| !["name", "image", "defaults"].contains(&key.as_str()));
+    fn from_record(fields: &BTreeMap<String, Value>) -> serde_json::Result<Self> {
+        Self::deserialize(Map::from_iter(fields.clone()))
+    }
+
+    /// Chooses the defaults of an ensemble that no file has managed yet.
+    fn unrecorded(current: &Ensemble) -> serde_json::Result<Self> {
+        let mut intent = Map::deserialize(json!(Ensemble::recommended(current.name.clone())))?;
+        // `base` fills these in from the typed fields and from the ensemble.
+        for key in ["name", "image", "defaults"] {
+            intent.shift_remove(key);
+        }
         Ok(Self {
             image: Some(current.image.clone()),
             storage_class: current.named_storage_class().map(str::to_owned),
@@ -82,9 +93,9 @@ impl FileDefaults {
         })
     }
 
+    /// Returns the stored form, which omits the undecided defaults.
     pub(crate) fn to_record(&self) -> serde_json::Result<BTreeMap<String, Value>> {
-        let mut fields: BTreeMap<String, Value> =
-            serde_json::from_value(serde_json::to_value(self)?)?;
+        let mut fields = BTreeMap::<String, Value>::deserialize(json!(self))?;
         fields.retain(|_, value| !value.is_null());
         Ok(fields)
     }
@@ -115,14 +126,6 @@ impl FileDefaults {
 }
 
 impl Ensemble {
-    /// Returns the class of the disks, unless it is left to the cluster.
-    pub(crate) fn named_storage_class(&self) -> Option<&str> {
-        match &self.storage {
-            Storage::Claim { class, .. } => class.as_deref(),
-            Storage::Ephemeral => None,
-        }
-    }
-
     /// Takes over the parts of the intent that no file describes.
     pub(crate) fn keep_history_of(&mut self, current: &Self) {
         self.founders = if self.roles() == current.roles() {

@@ -31,21 +31,14 @@ use crate::ensemble::Quantity;
 use crate::ensemble::Size;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::intent::extension::IntentExtension;
+use crate::ensemble::intent::extension::KeptConfig;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::placement::Placement;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::service::Exposure;
 use crate::ensemble::intent::service::ServiceType;
-
-/// The default image. The name includes the registry because CRI-O rejects short names.
-pub(crate) const DEFAULT_IMAGE: &str = "docker.io/library/zookeeper:3.9.7";
-
-/// The shutdown delay of new ensembles, in seconds.
-pub(crate) const DEFAULT_SHUTDOWN_DELAY: u32 = 5;
-
-/// The default heap size as a percentage of memory. The rest is for the JVM and its buffers.
-const HEAP_PERCENT: i128 = 60;
+use crate::ensemble::notation::Name;
 
 /// The maximum heap size as a percentage of memory. Above it, the kernel kills the server before
 /// Java collects garbage.
@@ -190,7 +183,11 @@ pub enum InvalidIntent {
         request: Quantity,
     },
     /// Source ranges are set without a load balancer.
-    #[error("--load-balancer-source-range needs --service-type LoadBalancer")]
+    #[error(
+        "{} needs {}",
+        Name::plural("load-balancer-source-range"),
+        Name::of("service-type").set("LoadBalancer")
+    )]
     SourceRanges,
     /// A user label would override a label or selector of the plugin.
     #[error("the label {0} is reserved for the plugin")]
@@ -200,11 +197,6 @@ pub enum InvalidIntent {
 /// Whether a label of this key would replace a label or a selector of the plugin.
 pub(crate) fn is_reserved_label(key: &str) -> bool {
     key.starts_with("app.kubernetes.io/") || ["name", "server"].contains(&key)
-}
-
-/// Returns the default disk size.
-pub(crate) fn default_storage() -> Quantity {
-    Quantity::from_mebibytes(8 << 10)
 }
 
 #[expect(
@@ -224,41 +216,23 @@ fn is_zero(count: &u8) -> bool {
 }
 
 impl Ensemble {
-    /// An ensemble of three servers with the defaults that all releases share. `create` also records
-    /// a default CPU request and tuned settings.
-    pub fn new(name: EnsembleName) -> Self {
-        Self {
-            name,
-            replicas: Size::default(),
-            observers: 0,
-            founders: None,
-            image: DEFAULT_IMAGE.to_owned(),
-            image_pull_policy: None,
-            image_pull_secrets: Vec::new(),
-            storage: Storage::Claim {
-                size: default_storage(),
-                class: None,
-            },
-            cpu: None,
-            cpu_limit: None,
-            memory: Quantity::from_mebibytes(1 << 10),
-            heap: None,
-            jvm_flags: String::new(),
-            config: BTreeMap::new(),
-            service: Exposure::default(),
-            placement: Placement::default(),
-            labels: BTreeMap::new(),
-            annotations: BTreeMap::new(),
-            pod_labels: BTreeMap::new(),
-            pod_annotations: BTreeMap::new(),
-            pod_template: None,
-            network_policy: false,
-            network_policy_mode: None,
-            allow_from: Vec::new(),
-            shutdown_delay_seconds: Some(DEFAULT_SHUTDOWN_DELAY),
-            security: IntentExtension::default(),
-            adoption: None,
-        }
+    pub(crate) fn extension(&self) -> &IntentExtension {
+        &self.security
+    }
+
+    pub(crate) fn extension_mut(&mut self) -> &mut IntentExtension {
+        &mut self.security
+    }
+
+    pub(crate) fn kept_config(&self) -> Option<&KeptConfig> {
+        Some(&self.security.kept_config).filter(|it| !it.names.is_empty())
+    }
+
+    #[must_use]
+    pub(crate) fn with_kept_config(&self, kept: Option<&KeptConfig>) -> Self {
+        let mut ensemble = self.clone();
+        ensemble.security.kept_config = kept.cloned().unwrap_or_default();
+        ensemble
     }
 
     /// Returns the record of the adoption, which is empty if there was none.
@@ -274,11 +248,18 @@ impl Ensemble {
         }
     }
 
-    /// Java's heap in MiB.
-    pub(crate) fn heap_mebibytes(&self) -> i128 {
-        match &self.heap {
-            Some(heap) => heap.mebibytes(),
-            None => self.memory.mebibytes() * HEAP_PERCENT / 100,
+    pub(crate) fn disk_size(&self) -> Option<&Quantity> {
+        match &self.storage {
+            Storage::Claim { size, .. } => Some(size),
+            Storage::Ephemeral => None,
+        }
+    }
+
+    /// Returns the class of the disks, unless it is left to the cluster.
+    pub(crate) fn named_storage_class(&self) -> Option<&str> {
+        match &self.storage {
+            Storage::Claim { class, .. } => class.as_deref(),
+            Storage::Ephemeral => None,
         }
     }
 

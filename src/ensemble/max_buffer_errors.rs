@@ -1,7 +1,8 @@
 //! Recognises errors about `jute.maxbuffer`, ZooKeeper's record size limit, and computes the JVM
 //! flags that raise the limit.
 
-use crate::ensemble::shell;
+use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::settings::servers::set_jvm_flags;
 
 /// The system property as a flag of the JVM.
 const PROPERTY: &str = "-Djute.maxbuffer=";
@@ -35,11 +36,8 @@ pub(super) fn rejected_length(message: &str) -> Option<u32> {
 /// defaults to the same size again, but client requests and responses may not. The suggested limit
 /// therefore ignores that allowance. It is twice the length, rounded up to a power of two, because
 /// only the first oversized record is reported and others may be longer.
-pub(crate) fn update_flag(current: &str, length: u32) -> String {
-    format!(
-        "--jvm-flags={}",
-        shell::quote(&raised_jvm_flags(current, length))
-    )
+pub(crate) fn raise_limit(current: &str, length: u32) -> SettingChange {
+    set_jvm_flags(&raised_jvm_flags(current, length)).urgent()
 }
 
 /// Returns the JVM flags with the limit raised for a record of `length` bytes.
@@ -115,7 +113,7 @@ mod tests {
 
     #[test]
     fn flags_that_let_it_pass() {
-        let told = |current, length| update_flag(current, length);
+        let told = |current, length| raise_limit(current, length).to_string();
         assert_eq!(told("", 3_000_090), "--jvm-flags=-Djute.maxbuffer=8388608");
         assert_eq!(told("", 1 << 22), "--jvm-flags=-Djute.maxbuffer=8388608");
         assert_eq!(

@@ -68,6 +68,8 @@ use crate::ensemble::observed::security_state::SecurityState;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
 pub(crate) use crate::ensemble::observed::service_routing::Route;
 pub(crate) use crate::ensemble::observed::third_party::ManagedBy;
+use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::suggestion::Suggestion;
 
 /// The observed state of one ensemble.
 #[derive(Clone, Debug)]
@@ -275,6 +277,16 @@ impl Observed {
         self.security.get_or_insert_default()
     }
 
+    /// Says how to change settings: with a command, or in the file that manages the ensemble.
+    pub(crate) fn advice(&self, change: &SettingChange) -> String {
+        change.advice(&self.name, &self.namespace, self.applied_record().is_some())
+    }
+
+    /// Like `advice`, for an emergency, in which there is always a command.
+    pub(crate) fn cure(&self, change: &SettingChange) -> Suggestion {
+        change.cure(&self.name)
+    }
+
     pub(crate) fn live_objects(&self) -> Option<&LiveObjects> {
         Some(&self.extension()?.objects)
     }
@@ -292,7 +304,7 @@ impl Observed {
 
     /// The certificates and logins, if the ensemble has TLS or SASL and they were observed.
     pub(crate) fn security_state(&self) -> Option<&SecurityState> {
-        self.security.as_ref()?.security.as_ref()
+        self.extension()?.security.as_ref()
     }
 
     /// Whether a TLS server has the script of an earlier release, which neither tests nor normalises

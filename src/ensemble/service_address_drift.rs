@@ -9,7 +9,7 @@ use crate::ensemble::Membership;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::membership::ServerLine;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::command;
 
 /// Returns the servers whose entry differs from their Service's address, or differs between member
 /// lists of the same version.
@@ -58,11 +58,8 @@ pub(crate) fn address_repair_command(seen: &Observed) -> String {
         Some(pod) if is_ephemeral || 1 < seen.members.len() => {
             pod.kill_container_command(namespace)
         }
-        Some(_) => format!("kubectl zk restart {name} {}", scope::flags(namespace)),
-        None => format!(
-            "kubectl zk repair {name} --addresses {}",
-            scope::flags(namespace)
-        ),
+        Some(_) => command!("kubectl zk restart {}", name).in_namespace(namespace),
+        None => command!("kubectl zk repair {} --addresses", name).in_namespace(namespace),
     }
 }
 

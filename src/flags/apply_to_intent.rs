@@ -9,13 +9,14 @@ use crate::ensemble::intent::harmful_settings;
 use crate::ensemble::intent::jvm_flags;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::setting;
+use crate::ensemble::settings::servers::STORAGE;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::config_file;
 use crate::flags::disks::DiskFlags;
 use crate::flags::file_argument;
+use crate::flags::generated::Unset;
 use crate::flags::pod_template;
-use crate::flags::unset::Unset;
 use crate::flags::update::UpdateFlags;
 use crate::flags::value_parsers::Edit;
 use crate::flags::value_parsers::check_image;
@@ -31,9 +32,10 @@ impl UpdateFlags {
         let heap = self.jvm_flags.is_some() || self.memory.is_some() || self.heap.is_some();
         let sets = self.config_file.is_some() || !self.config.is_empty();
         set_some(&mut desired.pod_template, self.read_pod_template()?);
-        if let Some(is_enabled) = self.policy.metrics {
-            desired.set_metrics(is_enabled);
-        }
+        self.policy
+            .generated
+            .apply(&mut desired)
+            .map_err(usage_error)?;
         self.apply_settings(&mut desired.config)?;
         if let Some(name) = &self.service_account {
             desired.pod_template = Some(PodTemplate::with_service_account(
@@ -170,7 +172,9 @@ fn set_disk_size(storage: &mut Storage, desired: Quantity) -> Result<(), Error> 
         }
         Storage::Ephemeral => Err(Error::new(
             Kind::Usage,
-            "--storage sets the size of a disk, but this ensemble keeps its data in its pods",
+            format!(
+                "{STORAGE} sets the size of a disk, but this ensemble keeps its data in its pods"
+            ),
         )),
     }
 }
@@ -214,27 +218,21 @@ pub(crate) fn apply_update(
     unset: &[Unset],
     disks: &DiskFlags,
 ) -> Result<Ensemble, Error> {
-    let size = disk_size(&current)
+    let size = current
+        .disk_size()
         .filter(|_| !disks.replace_disks)
         .cloned();
     disks.apply(&mut current)?;
     for flag in unset {
-        flag.reset(&mut current);
+        (flag.reset)(&mut current);
     }
     let desired = change.over(current)?;
-    match (size, disk_size(&desired)) {
+    match (size, desired.disk_size()) {
         (Some(before), Some(after)) if *after < before => Err(Error::new(
             Kind::Usage,
             format!("a disk of {before} cannot shrink to {after}"),
         )
         .hint("add --replace-disks to move the servers to smaller disks, one at a time")),
         _ => Ok(desired),
-    }
-}
-
-pub(crate) fn disk_size(ensemble: &Ensemble) -> Option<&Quantity> {
-    match &ensemble.storage {
-        Storage::Claim { size, .. } => Some(size),
-        Storage::Ephemeral => None,
     }
 }

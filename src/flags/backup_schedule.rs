@@ -8,6 +8,7 @@ use clap::Parser;
 use crate::cluster::bucket::s3_url::Address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
+use crate::ensemble::notation::Name;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::backup::S3EndpointFlags;
@@ -75,16 +76,23 @@ pub(crate) fn parse(arguments: &[String]) -> Result<ScheduleFlags, Error> {
 impl ScheduleFlags {
     /// Refuses flags with which no job could succeed.
     pub(crate) fn check(&self) -> Result<(), Error> {
+        let [endpoint, secret, to, timeout] =
+            ["s3-endpoint", "s3-secret", "to", "timeout"].map(Name::of);
         if matches!(self.to, Store::Claim(_))
             && (self.endpoint.url.is_some() || self.s3_secret.is_some())
         {
-            let text = "--s3-endpoint and --s3-secret need --to s3://BUCKET/FOLDER/";
+            let text = format!(
+                "{endpoint} and {secret} need {}",
+                to.set("s3://BUCKET/FOLDER/")
+            );
             return Err(Error::new(Kind::Usage, text));
         }
         if self.timeout.as_secs() == 0 {
-            let text = "with a --timeout below 1s, every scheduled backup would fail";
-            return Err(Error::new(Kind::Usage, text)
-                .hint("give the jobs enough time, for example --timeout 1h"));
+            let text = format!("with a {timeout} below 1s, every scheduled backup would fail");
+            return Err(Error::new(Kind::Usage, text).hint(format!(
+                "give the jobs enough time, for example {}",
+                timeout.set("1h")
+            )));
         }
         Ok(())
     }

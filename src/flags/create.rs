@@ -5,16 +5,16 @@ use clap::Args;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Size;
-use crate::ensemble::intent;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::roles::MAX_OBSERVERS;
 use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
+use crate::ensemble::settings::servers::default_storage;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::security::SecurityFlags;
-pub(crate) use crate::flags::unset::Unset;
+
 pub use crate::flags::update::UpdateFlags;
 use crate::flags::value_parsers::User;
 use crate::flags::value_parsers::check_release;
@@ -75,7 +75,7 @@ impl EnsembleFlags {
                 class: self.storage_class.or(class),
             },
             Storage::Ephemeral => Storage::Claim {
-                size: intent::default_storage(),
+                size: default_storage(),
                 class: self.storage_class,
             },
         };

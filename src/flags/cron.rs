@@ -31,7 +31,11 @@ const WEEKDAY: Field = Field::new("day of the week", 0, 6, "sun mon tue wed thu 
 /// Parses five fields, or a macro such as `@daily`.
 pub(crate) fn schedule(text: &str) -> Result<String, String> {
     if text.contains("TZ=") {
-        return Err("Kubernetes takes no time zone in a schedule; give the time in the cluster's zone, usually UTC".to_owned());
+        return Err(
+            "Kubernetes takes no time zone in a schedule; give the time in the cluster's zone, \
+             usually UTC"
+                .to_owned(),
+        );
     }
     if text.starts_with('@') {
         check_macro(text)?;

@@ -18,7 +18,7 @@ use std::path::PathBuf;
 
 use walkdir::WalkDir;
 
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 pub(crate) use crate::flags::ensemble_file::declare::check_new_settings;
@@ -114,9 +114,11 @@ fn no_ensemble(paths: &[PathBuf], recursive: bool) -> Error {
     if !recursive && paths.iter().any(|it| it.is_dir()) {
         error.hint("only .yaml, .yml and .json files are read; add -R to read subdirectories too")
     } else {
-        error.hint(scope::in_cluster(
-            "to print the file of an existing ensemble: kubectl zk export NAME",
-        ))
+        error.hint(
+            command!("kubectl zk export NAME")
+                .purpose("to print the file of an existing ensemble")
+                .in_cluster(),
+        )
     }
 }
 

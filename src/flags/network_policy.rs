@@ -1,4 +1,4 @@
-//! `--network-policy`, `--allow-from` and `--metrics`.
+//! `--network-policy` and `--allow-from`.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -14,8 +14,11 @@ use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::network_policy::parse_cidr;
+use crate::ensemble::settings::access::ALLOW_FROM;
+use crate::ensemble::settings::access::NETWORK_POLICY;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::generated::GeneratedFlags;
 use crate::flags::value_parsers;
 
 /// The flags that decide which of an ensemble's ports are open, and to whom.
@@ -30,9 +33,9 @@ pub struct PolicyFlags {
     /// NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)
     #[arg(long, value_name = "SOURCE", value_parser = client_source, help_heading = "Network options")]
     allow_from: Vec<ClientSource>,
-    /// Serve Prometheus metrics; without them, the servers are faster [default: true]
-    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "BOOL", help_heading = "Network options")]
-    pub(super) metrics: Option<bool>,
+    // They are here because the released `UpdateFlags` cannot gain a field.
+    #[command(flatten)]
+    pub(super) generated: GeneratedFlags,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -73,11 +76,15 @@ impl PolicyFlags {
             Some(PolicyChoice::True) => (true, None),
             Some(PolicyChoice::False) if desired.allow_from.is_empty() => (false, None),
             Some(PolicyChoice::False) => {
-                let error = Error::new(
-                    Kind::Usage,
-                    "--network-policy=false would remove the restriction of --allow-from",
+                let text = format!(
+                    "{} would remove the restriction of {ALLOW_FROM}",
+                    NETWORK_POLICY.set(false)
                 );
-                return Err(error.hint("to admit every client, leave out --allow-from; with update, add --unset allow-from"));
+                let hint = format!(
+                    "to admit every client, leave out {ALLOW_FROM}{}",
+                    ALLOW_FROM.unset().for_update()
+                );
+                return Err(Error::new(Kind::Usage, text).hint(hint));
             }
         };
         Ok(())

@@ -12,6 +12,7 @@ use crate::ensemble::intent::pod_template::InvalidTemplate;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::pod_template::SERVER;
 use crate::ensemble::security::RESERVED_PORTS;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file_argument;
@@ -93,10 +94,9 @@ pub(super) fn parse(mut document: Value) -> Result<PodTemplate, Error> {
 
 fn single_document(mut documents: Vec<Value>) -> Result<Value, String> {
     match documents.len() {
-        0 => Err(
-            "it is empty; to remove a pod template: kubectl zk update NAME --unset pod-template"
-                .to_owned(),
-        ),
+        0 => Err(command!("kubectl zk update NAME --unset pod-template")
+            .purpose("it is empty; to remove a pod template")
+            .in_cluster()),
         1 => Ok(documents.remove(0)),
         count => Err(format!(
             "it has {count} objects; keep only the one with the pod template, and create any others with kubectl apply"
@@ -172,7 +172,12 @@ fn misnamed_servers(template: &Value) -> Vec<String> {
         .filter(is_server)
         .filter_map(|container| container["name"].as_str())
         .filter(|name| *name != SERVER)
-        .map(|name| format!("container {name:?} would run as a second server; remove it, or name it {SERVER} and keep only its env and volumeMounts"))
+        .map(|name| {
+            format!(
+                "container {name:?} would run as a second server; remove it, or name it {SERVER} \
+                 and keep only its env and volumeMounts"
+            )
+        })
         .collect()
 }
 

@@ -13,8 +13,16 @@ use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::intent::setting::keys::PORT_KEYS;
 use crate::ensemble::intent::variable_defaults::OmittedSecurity;
+use crate::ensemble::notation::Notation;
 use crate::ensemble::security::SUPERUSER;
 use crate::ensemble::security::TLS_CLIENT_PORT;
+use crate::ensemble::settings::access::REQUIRE_AUTH;
+use crate::ensemble::settings::access::SASL;
+use crate::ensemble::settings::access::TLS;
+use crate::ensemble::settings::access::TLS_NAMES;
+use crate::ensemble::settings::access::TLS_SECRET;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::settings::servers::JVM_FLAGS;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::value_parsers;
@@ -37,7 +45,7 @@ pub struct SecurityFlags {
     /// Let the ensemble's users log in with SASL DIGEST-MD5
     #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "BOOL", help_heading = "Security options")]
     sasl: Option<bool>,
-    /// Close the sessions of clients that do not authenticate this way; sasl implies --sasl
+    /// Close the sessions of clients that do not authenticate this way; sasl turns SASL on
     /// [default: none]
     #[arg(
         long,
@@ -118,18 +126,25 @@ pub(crate) fn check_security(desired: &Ensemble) -> Result<(), Error> {
     let has_tls = security.tls.is_on();
     match (&security.tls_secret, security.tls_names.is_empty()) {
         (Some(_), _) | (_, false) if !has_tls => {
-            return fail("--tls-secret and --tls-name need TLS", "add --tls");
+            return fail(
+                &format!("{TLS_SECRET} and {TLS_NAMES} need TLS"),
+                &format!("add {}", TLS.enable("both")),
+            );
         }
         (Some(_), false) => {
             return fail(
-                "--tls-name cannot add a name to the certificate of --tls-secret",
-                "leave out one of them; with update, add --unset tls-name or --unset tls-secret",
+                &format!("{TLS_NAMES} cannot add a name to the certificate of {TLS_SECRET}"),
+                if Notation::is_declarative() {
+                    "leave out one of them"
+                } else {
+                    "leave out one of them; with update, add --unset tls-name or --unset tls-secret"
+                },
             );
         }
         (Some(name), _) if TrustDomain::all_secrets(&desired.name).any(|it| it == *name) => {
             return fail(
                 &format!("the plugin keeps a certificate of its own in Secret {name}"),
-                "give the Secret of --tls-secret another name",
+                &format!("give the Secret of {TLS_SECRET} another name"),
             );
         }
         _ => {}
@@ -137,22 +152,30 @@ pub(crate) fn check_security(desired: &Ensemble) -> Result<(), Error> {
     match security.require_auth {
         Some(AuthScheme::X509) if !has_tls => {
             return fail(
-                "--require-auth x509 needs TLS",
-                "use --tls, or --require-auth none",
+                &format!("{} needs TLS", REQUIRE_AUTH.set("x509")),
+                &format!(
+                    "use {}, or {}",
+                    TLS.enable("both"),
+                    REQUIRE_AUTH.set("none")
+                ),
             );
         }
         Some(AuthScheme::Sasl) if !security.has_sasl() => {
             return fail(
-                "--require-auth sasl needs SASL",
-                "use --sasl, or --require-auth none",
+                &format!("{} needs SASL", REQUIRE_AUTH.set("sasl")),
+                &format!(
+                    "use {}, or {}",
+                    SASL.enable("true"),
+                    REQUIRE_AUTH.set("none")
+                ),
             );
         }
         _ => {}
     }
     if security.has_sasl() && desired.jvm_flags.contains(JAAS_FLAG) {
         return fail(
-            &format!("--sasl would replace the JAAS file that {JAAS_FLAG} names"),
-            "leave out --sasl to keep your file, or remove that flag from --jvm-flags",
+            &format!("{SASL} would replace the JAAS file that {JAAS_FLAG} names"),
+            &format!("leave out {SASL} to keep your file, or remove that flag from {JVM_FLAGS}"),
         );
     }
     let is_overridden =
@@ -160,7 +183,10 @@ pub(crate) fn check_security(desired: &Ensemble) -> Result<(), Error> {
     if let Some((key, value)) = security.fixed_keys().into_iter().find(is_overridden) {
         return fail(
             &format!("the security flags need {key}={value}, but it is set to another value"),
-            &format!("remove it from --config and --jvm-flags; with update, add --config {key}-"),
+            &format!(
+                "remove it from {CONFIG} and {JVM_FLAGS}{}",
+                CONFIG.remove_entry(&key).for_update()
+            ),
         );
     }
     let takes_tls_port = |key: &str| {
@@ -170,8 +196,8 @@ pub(crate) fn check_security(desired: &Ensemble) -> Result<(), Error> {
     };
     match PORT_KEYS.iter().find(|it| takes_tls_port(it)) {
         Some(key) => fail(
-            &format!("--tls needs port {TLS_CLIENT_PORT}, which {key} uses"),
-            &format!("choose another port with --config {key}=PORT"),
+            &format!("{TLS} needs port {TLS_CLIENT_PORT}, which {key} uses"),
+            &format!("choose another port with {}", CONFIG.set_entry(key, "PORT")),
         ),
         None => Ok(()),
     }

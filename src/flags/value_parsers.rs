@@ -12,12 +12,13 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Version;
 use crate::ensemble::chroot::Chroot;
 use crate::ensemble::chroot::InvalidChroot;
-use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::ensemble::intent::image;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::name::InvalidName;
 use crate::ensemble::intent::network_policy::parse_cidr;
 use crate::ensemble::intent::placement::Toleration;
+use crate::ensemble::settings::servers::DEFAULT_IMAGE;
+use crate::ensemble::settings::servers::IMAGE;
 use crate::error::Error;
 use crate::error::Kind;
 
@@ -81,7 +82,7 @@ pub(crate) fn check_image(image: &str) -> Result<(), Error> {
     if !image::is_valid(image) {
         return Err(
             Error::new(Kind::Usage, format!("{image:?} is not a valid image name"))
-                .hint(format!("for example --image {DEFAULT_IMAGE}")),
+                .hint(format!("for example {}", IMAGE.set(DEFAULT_IMAGE))),
         );
     }
     Ok(())
@@ -109,7 +110,7 @@ pub(crate) fn check_release(image: &str) -> Result<(), Error> {
     let text = format!(
         "ZooKeeper {old} is too old: its release line gets no more fixes, and has known defects that lose data and were fixed later"
     );
-    Err(Error::new(Kind::Refused, text).hint(format!("for example --image {DEFAULT_IMAGE}")))
+    Err(Error::new(Kind::Refused, text).hint(format!("for example {}", IMAGE.set(DEFAULT_IMAGE))))
 }
 
 /// A key and its new value. `None` removes the key, as in `kubectl label`.

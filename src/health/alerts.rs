@@ -177,7 +177,9 @@ const ALERTS: &[Alert] = &[
         severity: Severity::Critical,
         minutes: 1,
         condition: || {
-            "increase(proposal_count@OWN[2m]) > 0 and increase(commit_count@OWN[2m]) == 0 and leader_uptime@OWN".to_owned()
+            "increase(proposal_count@OWN[2m]) > 0 and increase(commit_count@OWN[2m]) == 0 and \
+             leader_uptime@OWN"
+                .to_owned()
         },
         summary: "The leader, server {{ $labels.server }}, proposes writes but commits none",
         command: "status @NAME",

@@ -5,7 +5,8 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::incident::Incident;
-use crate::health::resource_limits::update_command;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::health::resource_limits::update_advice;
 use crate::health::rule::Case;
 use crate::health::running;
 
@@ -40,8 +41,10 @@ fn timing(seen: &Observed, id: ServerId) -> (u64, u64) {
 }
 
 fn raise_sync_limit(seen: &Observed, ticks: u64) -> Option<String> {
-    let flag = format!(" --config syncLimit={}", ticks.max(USUAL_SYNC_LIMIT));
-    seen.ensemble().and(update_command(seen, &flag))
+    let flag = CONFIG
+        .set_entry("syncLimit", ticks.max(USUAL_SYNC_LIMIT))
+        .urgent();
+    seen.ensemble().and(update_advice(seen, flag))
 }
 
 /// Reports the longest disk stall, if it outlasted `syncLimit`. The cure allows half as long again.
@@ -73,11 +76,8 @@ pub(super) fn from_logs(seen: &Observed) -> Option<Case> {
             );
             let flag = seen
                 .ensemble()
-                .map(|it| max_buffer_errors::update_flag(&it.jvm_flags, bytes));
-            Some(
-                Case::new(what)
-                    .with_fix(flag.and_then(|flag| update_command(seen, &format!(" {flag}")))),
-            )
+                .map(|it| max_buffer_errors::raise_limit(&it.jvm_flags, bytes));
+            Some(Case::new(what).with_fix(flag.and_then(|flag| update_advice(seen, flag))))
         }
         Some((Incident::SilentLeader, id)) => {
             let what = format!(

@@ -4,7 +4,8 @@ use schemars::JsonSchema;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 /// The severity of a finding, from most to least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, JsonSchema)]
@@ -40,7 +41,7 @@ pub struct Finding {
     pub servers: Vec<ServerId>,
     /// A one-sentence description, without a final period.
     pub what: String,
-    /// The command that fixes or diagnoses the problem.
+    /// The command that fixes or diagnoses the problem, or the edit of the ensemble's file.
     pub fix: Option<String>,
 }
 
@@ -48,15 +49,14 @@ pub struct Finding {
 /// current settings, or those recorded on the claims.
 pub(crate) fn recreate_command(seen: &Observed) -> String {
     // Without the flag, an externally edited field causes a conflict.
-    let force = if seen.foreign.is_empty() {
-        ""
-    } else {
-        " --force-conflicts"
-    };
-    in_namespace(seen, &format!("kubectl zk create {}{force}", seen.name))
+    let create = command!("kubectl zk create {}", seen.name);
+    in_namespace(
+        seen,
+        &create.arg_if(!seen.foreign.is_empty(), "--force-conflicts"),
+    )
 }
 
 /// Appends the ensemble's namespace and the connection flags to a command.
-pub(crate) fn in_namespace(seen: &Observed, command: &str) -> String {
-    format!("{command} {}", scope::flags(&seen.namespace))
+pub(crate) fn in_namespace(seen: &Observed, command: &Suggestion) -> String {
+    command.in_namespace(&seen.namespace)
 }

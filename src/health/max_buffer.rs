@@ -7,7 +7,7 @@ use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::inspection::Znode;
 use crate::health::danger::record_limits;
-use crate::health::resource_limits::update_command;
+use crate::health::resource_limits::update_advice;
 use crate::health::running;
 
 /// The assumed bytes per child in a list that could not be measured. Corresponds to a long name.
@@ -67,6 +67,6 @@ pub(super) fn raise_buffer_command(seen: &Observed) -> Option<String> {
     }
     let largest = u32::try_from(sizes.into_iter().max()?).unwrap_or(u32::MAX);
     // Cap the size so that its double, a power of two, fits in 32 bits.
-    let flag = max_buffer_errors::update_flag(&seen.ensemble()?.jvm_flags, largest.min(1 << 30));
-    update_command(seen, &format!(" {flag}"))
+    let flag = max_buffer_errors::raise_limit(&seen.ensemble()?.jvm_flags, largest.min(1 << 30));
+    update_advice(seen, flag)
 }

@@ -6,11 +6,15 @@ use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::heap;
+use crate::ensemble::notation::Consent::ForceConflicts;
 use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::trouble::Trouble;
-use crate::health::finding::in_namespace;
+use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::settings::servers::CPU_LIMIT;
+use crate::ensemble::settings::servers::HEAP;
+use crate::ensemble::settings::servers::MEMORY;
 
 /// The lowest usable CPU limit, in millicores. A server needs over a second of CPU time to start.
 const MIN_CPU_MILLIS: i128 = 100;
@@ -66,7 +70,8 @@ pub(super) fn raise_command(member: &Member, trouble: &Trouble, seen: &Observed)
         let is_down = !member.pod.as_ref()?.ready && !trouble.lasting;
         return raise_cpu_command(seen).filter(|_| is_down);
     }
-    let pod = out_of_memory(member).filter(|pod| trouble.fix == Some(pod.crash_logs_command()))?;
+    let pod = out_of_memory(member)
+        .filter(|pod| trouble.suggestion() == Some(pod.crash_logs_command()))?;
     oom_fix(pod, seen)
 }
 
@@ -74,11 +79,12 @@ pub(super) fn raise_command(member: &Member, trouble: &Trouble, seen: &Observed)
 /// the ensemble's own setting.
 fn raise_cpu_command(seen: &Observed) -> Option<String> {
     if has_resource_drift(seen) {
-        return update_command(seen, "");
+        return update_advice(seen, SettingChange::default());
     }
     let ensemble = seen.ensemble()?;
     let mut own = ensemble.cpu.iter().chain(&ensemble.cpu_limit);
-    update_command(seen, " --cpu-limit 500m").filter(|_| own.all(|it| it.millis() < MIN_CPU_MILLIS))
+    update_advice(seen, CPU_LIMIT.set("500m").urgent())
+        .filter(|_| own.all(|it| it.millis() < MIN_CPU_MILLIS))
 }
 
 /// Returns the fix for a pod that ran out of memory. If its limit is below the desired one, raising
@@ -86,7 +92,7 @@ fn raise_cpu_command(seen: &Observed) -> Option<String> {
 pub(super) fn oom_fix(pod: &Pod, seen: &Observed) -> Option<String> {
     let desired = &seen.ensemble()?.memory;
     if pod.memory_limit.as_ref().is_some_and(|it| it < desired) {
-        return update_command(seen, "").filter(|_| has_resource_drift(seen));
+        return update_advice(seen, SettingChange::default()).filter(|_| has_resource_drift(seen));
     }
     raise_memory_command(seen)
 }
@@ -101,16 +107,15 @@ pub(super) fn raise_memory_command(seen: &Observed) -> Option<String> {
     let most = limits.fold(&ensemble.memory, Ord::max);
     let twice = |size: &Quantity| Quantity::from_mebibytes(2 * size.mebibytes());
     let heap = ensemble.heap.as_ref();
-    let heap = heap.map_or_else(String::new, |it| format!(" --heap {}", twice(it)));
-    update_command(seen, &format!(" --memory {}{heap}", twice(most)))
+    let heap = heap.map(|it| HEAP.set(twice(it)));
+    update_advice(seen, MEMORY.set(twice(most)).and(heap).urgent())
         .filter(|_| heap::max_from_flags(&ensemble.jvm_flags).is_none())
 }
 
-/// Returns `kubectl zk update` with `flags`, or `None` during an unfinished update.
-pub(super) fn update_command(seen: &Observed, flags: &str) -> Option<String> {
-    let force = has_resource_drift(seen).then_some(" --force-conflicts");
-    let (name, force) = (&seen.name, force.unwrap_or_default());
-    (!seen.updating).then(|| in_namespace(seen, &format!("kubectl zk update {name}{flags}{force}")))
+/// Says how to make the change. Returns `None` during an unfinished update.
+pub(super) fn update_advice(seen: &Observed, change: SettingChange) -> Option<String> {
+    let force = has_resource_drift(seen).then_some(ForceConflicts);
+    (!seen.updating).then(|| seen.advice(&change.with(force)))
 }
 
 pub(super) fn has_resource_drift(seen: &Observed) -> bool {

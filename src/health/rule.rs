@@ -163,7 +163,7 @@ impl Rule {
         // valid fix is to resume it.
         let seeding = seen.change.as_ref().filter(|it| it.aim.verb.reseeds_data());
         let only = seeding
-            .and_then(|it| it.aim.command(&seen.name))
+            .and_then(|it| it.aim.suggestion(&seen.name))
             .or(adoption.map(|it| it.command(&seen.name)))
             .map(|it| in_namespace(seen, &it));
         let finding = |case: Case| Finding {
@@ -213,7 +213,7 @@ pub struct Case {
     pub servers: Vec<ServerId>,
     /// A one-sentence description, without a final period.
     pub what: String,
-    /// The command that fixes or diagnoses the problem.
+    /// The command that fixes or diagnoses the problem, or the edit of the ensemble's file.
     pub fix: Option<String>,
     /// Overrides the rule's severity.
     pub severity: Option<Severity>,

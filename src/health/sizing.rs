@@ -10,7 +10,12 @@ use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::heap;
 use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::inspection::LargestSession;
-use crate::ensemble::shell;
+use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::settings::servers::HEAP;
+use crate::ensemble::settings::servers::MEMORY;
+use crate::ensemble::settings::servers::STORAGE;
+use crate::ensemble::settings::servers::set_jvm_flags;
 use crate::health::checks::CHECKS;
 use crate::health::checks::admin_server::reports;
 use crate::health::checks::heap::metrics_bytes;
@@ -126,38 +131,31 @@ pub(crate) fn resolved(
     ensemble
 }
 
-/// The flags of `create` or `update` that resolve these mismatches, quoted for a shell.
-pub(crate) fn flags(data: &DataProfile, old: &Ensemble, mismatches: &[Mismatch]) -> String {
+/// Returns the change of settings that resolves these mismatches.
+pub(crate) fn change(data: &DataProfile, old: &Ensemble, mismatches: &[Mismatch]) -> SettingChange {
     let new = resolved(data, old, mismatches);
     let storage = match &new.storage {
-        Storage::Claim { size, .. } if new.storage != old.storage => {
-            Some(format!("--storage {size}"))
-        }
+        Storage::Claim { size, .. } if new.storage != old.storage => Some(STORAGE.set(size)),
         _ => None,
     };
     let config = |setting: Setting| {
         let (key, value) = new.config.get_key_value(setting.name())?;
-        (old.config.get(key) != Some(value)).then(|| format!("--config {key}={value}"))
+        (old.config.get(key) != Some(value)).then(|| CONFIG.set_entry(key, value))
     };
     let flags = [
-        (new.jvm_flags != old.jvm_flags)
-            .then(|| format!("--jvm-flags={}", shell::quote(&new.jvm_flags))),
-        (new.memory != old.memory).then(|| format!("--memory {}", new.memory)),
+        (new.jvm_flags != old.jvm_flags).then(|| set_jvm_flags(&new.jvm_flags)),
+        (new.memory != old.memory).then(|| MEMORY.set(&new.memory)),
         new.heap
             .as_ref()
             .filter(|_| new.heap != old.heap)
-            .map(|it| format!("--heap {it}")),
+            .map(|it| HEAP.set(it)),
         storage,
         config(Setting::Ttl),
         config(Setting::OldTtl),
         config(Setting::MaxClientCnxns),
         config(Setting::MaxCnxns),
     ];
-    flags
-        .into_iter()
-        .flatten()
-        .collect::<Vec<String>>()
-        .join(" ")
+    flags.into_iter().flatten().collect()
 }
 
 /// Describes the znodes that no client of these servers could change. No flag resolves that, as a login needs credentials.
@@ -180,7 +178,13 @@ pub(crate) fn locked_out(data: &DataProfile, ensemble: &Ensemble) -> Vec<String>
         .iter()
         .filter(|(schemes, _)| !schemes.iter().any(is_offered));
     locked
-        .map(|(_, it)| format!("{}, and these servers offer no such login: clients will get NoAuth. See \"Logins\" in docs/backup.md", it.describe()))
+        .map(|(_, it)| {
+            format!(
+                "{}, and these servers offer no such login: clients will get NoAuth. See \
+                 \"Logins\" in docs/backup.md",
+                it.describe()
+            )
+        })
         .collect()
 }
 
@@ -274,7 +278,7 @@ mod tests {
             4
         );
         assert_eq!(
-            flags(&data, &old, &found),
+            change(&data, &old, &found).to_string(),
             "--jvm-flags='-Da=b -Djute.maxbuffer=8388608' --memory 30976Mi --storage 51Gi --config extendedTypesEnabled=true"
         );
     }

@@ -14,6 +14,10 @@ use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Placement;
 use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::room::ZONE;
+use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::settings::pods::ANTI_AFFINITY;
+use crate::ensemble::settings::pods::TOPOLOGY_KEYS;
+use crate::ensemble::suggestion::command;
 use crate::health::failure_domains::Domain;
 use crate::health::failure_domains::grouped;
 use crate::health::failure_domains::has_majority_without;
@@ -103,7 +107,7 @@ fn first_plan<'a>(seen: &'a Observed, room: &'a Room) -> Option<Plan<'a>> {
                 crowd,
                 ends_quorum,
                 placement: ensemble.placement.clone(),
-                flags: String::new(),
+                flags: SettingChange::default(),
                 nodes: seen
                     .members
                     .values()
@@ -129,7 +133,7 @@ struct Plan<'a> {
     ends_quorum: bool,
     placement: Placement,
     /// The flags of `update` that set this placement.
-    flags: String,
+    flags: SettingChange,
     nodes: BTreeMap<ServerId, &'a str>,
     restarted: Vec<ServerId>,
     replaced: Vec<ServerId>,
@@ -155,14 +159,13 @@ impl<'a> Plan<'a> {
         } = &mut self.placement;
         if *anti_affinity == AntiAffinity::None {
             *anti_affinity = AntiAffinity::Preferred;
-            self.flags += " --anti-affinity preferred";
+            self.flags = ANTI_AFFINITY.set("preferred");
         }
         let mut missing = Placement::default().topology_keys;
         missing.retain(|it| !keys.contains(it));
         if !missing.is_empty() {
             keys.extend(missing);
-            self.flags
-                .extend(keys.iter().flat_map(|it| [" --topology-key ", it]));
+            self.flags = self.flags.and(TOPOLOGY_KEYS.set_list(keys));
         }
         self
     }
@@ -307,25 +310,19 @@ impl<'a> Plan<'a> {
 
     /// An update restarts every server, so it takes the place of `restart`.
     fn command(&self) -> String {
-        let flag = |id: &ServerId| format!(" --id {id}");
+        let (seen, name) = (self.seen, &self.seen.name);
         let first = if self.flags.is_empty() {
-            ("restart", self.restarted.iter().map(flag).collect())
+            let restart = command!("kubectl zk restart {}", name).flag("--id", &self.restarted);
+            (!self.restarted.is_empty()).then_some(restart)
         } else {
-            ("update", self.flags.clone())
+            Some(seen.cure(&self.flags))
         };
-        let steps = [first]
-            .into_iter()
-            .chain(self.replaced.iter().map(|id| ("replace", flag(id))));
-        let commands: Vec<String> = steps
-            .filter(|(_, flags)| !flags.is_empty())
-            .map(|(verb, flags)| {
-                in_namespace(
-                    self.seen,
-                    &format!("kubectl zk {verb} {}{flags}", self.seen.name),
-                )
-            })
-            .collect();
-        commands.join(" && ")
+        let replace = |id: &ServerId| command!("kubectl zk replace {} --id {}", name, id);
+        let steps = first.into_iter().chain(self.replaced.iter().map(replace));
+        steps
+            .map(|it| in_namespace(seen, &it))
+            .collect::<Vec<_>>()
+            .join(" && ")
     }
 }
 

@@ -60,19 +60,10 @@ pub(crate) fn with_announcement(mut intent: ConfigMap, change: &str) -> ConfigMa
 /// Builds the immutable ConfigMap with the servers' configuration. Different content gets a
 /// different name, so it reaches a server only when that server is switched to it.
 pub fn config(ensemble: &Ensemble) -> ConfigMap {
-    let files = [
-        ("zoo.cfg", zoo_cfg(ensemble)),
-        ("logback.xml", LOGBACK.to_owned()),
-        ("start", START_SCRIPT.to_owned()),
-    ];
-    let mut data: BTreeMap<String, String> =
-        files.map(|(name, text)| (name.to_owned(), text)).into();
-    if ensemble.security.needs_secrets() {
-        data.insert("secure".to_owned(), SECURE_SCRIPT.to_owned());
-    }
-    if ensemble.security.tls.is_on() {
-        data.extend(TLS_SCRIPTS.map(|(name, text)| (name.to_owned(), text.to_owned())));
-    }
+    let data = match ensemble.kept_config() {
+        Some(kept) => kept.files.clone(),
+        None => files(ensemble),
+    };
     let name = ensemble.name.config_prefix() + &hash(&data);
     ConfigMap {
         immutable: Some(true),
@@ -81,6 +72,31 @@ pub fn config(ensemble: &Ensemble) -> ConfigMap {
             data,
         )
     }
+}
+
+fn files(ensemble: &Ensemble) -> BTreeMap<String, String> {
+    let mut scripts = vec![("start", START_SCRIPT)];
+    if ensemble.security.needs_secrets() {
+        scripts.push(("secure", SECURE_SCRIPT));
+    }
+    if ensemble.security.tls.is_on() {
+        scripts.extend(TLS_SCRIPTS);
+    }
+    let mut files = embed(&scripts);
+    files.insert("zoo.cfg".to_owned(), zoo_cfg(ensemble));
+    files.insert("logback.xml".to_owned(), LOGBACK.to_owned());
+    files
+}
+
+/// Leaves out the comments and empty lines of each script, so that correcting one restarts nothing.
+pub(super) fn embed(scripts: &[(&str, &str)]) -> BTreeMap<String, String> {
+    let is_code =
+        |line: &&str| line.starts_with("#!") || line.trim_start().starts_with(|it| it != '#');
+    let code = |text: &str| text.split_inclusive('\n').filter(is_code).collect();
+    scripts
+        .iter()
+        .map(|(name, text)| ((*name).to_owned(), code(text)))
+        .collect()
 }
 
 /// Builds the seal. Once it exists, servers only join the ensemble and never bootstrap it.

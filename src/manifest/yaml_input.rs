@@ -31,7 +31,9 @@ pub(crate) fn explain(error: &Error) -> String {
         | Error::AliasReplayLimitExceeded { .. }
         | Error::AliasExpansionLimitExceeded { .. }
         | Error::AliasReplayStackDepthExceeded { .. } => {
-            "the YAML has too many values, aliases or levels of nesting; check that it is the right file".to_owned()
+            "the YAML has too many values, aliases or levels of nesting; check that it is the \
+             right file"
+                .to_owned()
         }
         _ => {
             let rendered = error.render_with_formatter(&UserMessageFormatter);

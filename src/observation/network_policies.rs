@@ -49,7 +49,7 @@ pub(crate) fn effect(
     let labels = &pod_labels(&objects);
     let blocking = ["Ingress", "Egress"]
         .into_iter()
-        .flat_map(|way| blocking_names(policies, labels, way));
+        .flat_map(|direction| blocking_names(policies, labels, direction));
     let servers = objects
         .stateful_sets
         .iter()
@@ -69,6 +69,7 @@ fn client_ports(ensemble: &Ensemble) -> impl Iterator<Item = NamedPort> {
     named.chain(unnamed.map(|port| ("", port)))
 }
 
+/// Evaluates the policies for one server, whose pod has these labels.
 fn ingress(policies: &[NetworkPolicy], ensemble: &Ensemble, labels: &Labels) -> Ingress {
     let (name, mut ingress) = (&ensemble.name, Ingress::default());
     let mut is_reachable = false;
@@ -103,19 +104,20 @@ fn ingress(policies: &[NetworkPolicy], ensemble: &Ensemble, labels: &Labels) -> 
     ingress
 }
 
-/// The kubelet's probes are no clients either.
+/// Whether a rule admits no client: each of its peers is either the ensemble's own pods, or the
+/// address from which a service mesh forwards the kubelet's probes.
 fn admits_only_members(peers: Option<&Vec<NetworkPolicyPeer>>, name: &EnsembleName) -> bool {
     let is_member = |peer: &NetworkPolicyPeer| {
         let required = peer
             .pod_selector
             .as_ref()
             .and_then(|it| it.match_labels.as_ref());
-        let has_all = |it: &Labels| {
+        let has_ensemble_labels = |it: &Labels| {
             labels::selector(name)
                 .iter()
                 .all(|(key, value)| it.get(key) == Some(value))
         };
-        peer.namespace_selector.is_none() && required.is_some_and(has_all)
+        peer.namespace_selector.is_none() && required.is_some_and(has_ensemble_labels)
     };
     let is_probe = |peer: &NetworkPolicyPeer| {
         peer.ip_block
@@ -127,6 +129,7 @@ fn admits_only_members(peers: Option<&Vec<NetworkPolicyPeer>>, name: &EnsembleNa
     })
 }
 
+/// Adds the result for one server to that for the servers before it.
 fn combine(mut all: Ingress, server: Ingress) -> Ingress {
     all.is_uneven |= all.neutral_mode() != server.neutral_mode();
     all.admits_clients &= server.admits_clients;
@@ -160,19 +163,23 @@ fn template_labels(set: &StatefulSet) -> Labels {
         .unwrap_or_default()
 }
 
+/// Names the policies that keep the servers from reaching each other. `direction` is `Ingress` or `Egress`.
 pub(crate) fn blocking_names(
     policies: &[NetworkPolicy],
     labels: &Labels,
-    way: &str,
+    direction: &str,
 ) -> Vec<String> {
     let with_spec = policies
         .iter()
         .filter_map(|it| Some((it, it.spec.as_ref()?)));
-    let governing = with_spec
-        .filter(|(_, spec)| selects(spec.pod_selector.as_ref(), labels) && governs(spec, way));
+    let governing = with_spec.filter(|(_, spec)| {
+        selects(spec.pod_selector.as_ref(), labels) && governs(spec, direction)
+    });
     let governing: Vec<(&NetworkPolicy, &NetworkPolicySpec)> = governing.collect();
     let is_open = |port| {
-        let mut rules = governing.iter().flat_map(|(_, spec)| rules(spec, way));
+        let mut rules = governing
+            .iter()
+            .flat_map(|(_, spec)| rules(spec, direction));
         rules.any(|(peers, ports)| allows_peer(peers, labels) && allows_port(ports, port))
     };
     if is_open(PEER) && is_open(ELECTION) {
@@ -185,10 +192,10 @@ pub(crate) fn blocking_names(
     }
 }
 
-fn rules<'a>(spec: &'a NetworkPolicySpec, way: &str) -> Vec<Rule<'a>> {
+fn rules<'a>(spec: &'a NetworkPolicySpec, direction: &str) -> Vec<Rule<'a>> {
     let inwards = spec.ingress.iter().flatten();
     let outwards = spec.egress.iter().flatten();
-    match way {
+    match direction {
         "Ingress" => inwards
             .map(|it| (it.from.as_ref(), it.ports.as_ref()))
             .collect(),
@@ -198,29 +205,31 @@ fn rules<'a>(spec: &'a NetworkPolicySpec, way: &str) -> Vec<Rule<'a>> {
     }
 }
 
+/// Whether the peers of a rule may include a pod with these labels. Any address range may.
 fn allows_peer(peers: Option<&Vec<NetworkPolicyPeer>>, labels: &Labels) -> bool {
-    let is_it = |peer: &NetworkPolicyPeer| {
+    let may_match = |peer: &NetworkPolicyPeer| {
         peer.ip_block.is_some() || selects(peer.pod_selector.as_ref(), labels)
     };
-    peers.is_none_or(|peers| peers.is_empty() || peers.iter().any(is_it))
+    peers.is_none_or(|peers| peers.is_empty() || peers.iter().any(may_match))
 }
 
+/// Whether the ports of a rule include this TCP port, by name or number. No ports means all ports.
 pub(crate) fn allows_port(
     ports: Option<&Vec<NetworkPolicyPort>>,
     (name, number): (&str, i32),
 ) -> bool {
-    let is_it = |port: &NetworkPolicyPort| {
+    let matches = |port: &NetworkPolicyPort| {
         let is_tcp = port.protocol.as_deref().is_none_or(|it| it == "TCP");
-        let is_it = match &port.port {
+        let is_same_port = match &port.port {
             None => true,
             Some(IntOrString::String(port)) => port == name,
             Some(IntOrString::Int(first)) => {
                 (*first..=port.end_port.unwrap_or(*first)).contains(&number)
             }
         };
-        is_tcp && is_it
+        is_tcp && is_same_port
     };
-    ports.is_none_or(|ports| ports.is_empty() || ports.iter().any(is_it))
+    ports.is_none_or(|ports| ports.is_empty() || ports.iter().any(matches))
 }
 
 /// A client, as NetworkPolicies see it.
@@ -247,23 +256,29 @@ impl Peer {
         namespace: &str,
         server: &Labels,
     ) -> Admission {
-        let of_rule = |(peers, _): Rule<'_>| {
+        let admission_by_rule = |(peers, _): Rule<'_>| {
             let each = peers
                 .into_iter()
                 .flatten()
                 .map(|peer| self.matches(peer, namespace));
             each.max().unwrap_or(Admission::Allowed)
         };
-        let of_policy = |spec: &NetworkPolicySpec| {
+        let admission_by_policy = |spec: &NetworkPolicySpec| {
             let rules = rules(spec, "Ingress")
                 .into_iter()
                 .filter(|(_, ports)| allows_port(*ports, self.port));
-            rules.map(of_rule).max().unwrap_or(Admission::Denied)
+            rules
+                .map(admission_by_rule)
+                .max()
+                .unwrap_or(Admission::Denied)
         };
         let specs = policies.iter().filter_map(|policy| policy.spec.as_ref());
         let governing = specs
             .filter(|spec| selects(spec.pod_selector.as_ref(), server) && governs(spec, "Ingress"));
-        governing.map(of_policy).max().unwrap_or(Admission::Allowed)
+        governing
+            .map(admission_by_policy)
+            .max()
+            .unwrap_or(Admission::Allowed)
     }
 
     fn matches(&self, peer: &NetworkPolicyPeer, namespace: &str) -> Admission {
@@ -325,12 +340,12 @@ pub(crate) fn egress_policy_for_only(
             .into_iter()
             .any(|(peers, ports)| allows_peer(peers, labels) && allows_port(ports, CLIENT))
     };
-    let is_of_clients = |spec: &NetworkPolicySpec| {
+    let may_select_clients = |spec: &NetworkPolicySpec| {
         !selects(spec.pod_selector.as_ref(), old) || selects(spec.pod_selector.as_ref(), new)
     };
     let policy = policies.iter().find(|it| {
         it.spec.as_ref().is_some_and(|it| {
-            governs(it, "Egress") && is_of_clients(it) && allows(it, old) && !allows(it, new)
+            governs(it, "Egress") && may_select_clients(it) && allows(it, old) && !allows(it, new)
         })
     })?;
     Some(object_name(&policy.metadata))
@@ -343,14 +358,14 @@ mod tests {
     use serde_json::json;
 
     #[track_caller]
-    fn found(specs: &[Value], way: &str) -> Vec<String> {
+    fn found(specs: &[Value], direction: &str) -> Vec<String> {
         let policy = |(number, spec)| {
             let name = format!("p{number}");
             serde_json::from_value(json!({"metadata": {"name": name}, "spec": spec})).unwrap()
         };
         let policies: Vec<NetworkPolicy> = specs.iter().enumerate().map(policy).collect();
         let labels = [("app".to_owned(), "zk".to_owned())].into();
-        blocking_names(&policies, &labels, way)
+        blocking_names(&policies, &labels, direction)
     }
 
     #[test]

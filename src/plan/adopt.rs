@@ -217,7 +217,9 @@ impl Planner<'_> {
             is_held_back && self.has_certainly_not_swapped(),
         )?;
         wait_unless(!is_held_back || self.newest_member_list().is_some(), || {
-            "no new server serves, and a scheduling gate holds back old pods; if this lasts, see docs/migrate.md#if-it-does-not-finish".to_owned()
+            "no new server serves, and a scheduling gate holds back old pods; if this lasts, see \
+             docs/migrate.md#if-it-does-not-finish"
+                .to_owned()
         })?;
         self.servers_are_in_sync()?;
         if self.has_swapped() {

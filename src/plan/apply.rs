@@ -2,7 +2,6 @@
 
 pub(crate) mod consent;
 pub(crate) mod ownership;
-pub(crate) mod weakening;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;

@@ -16,6 +16,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::Version;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::data_profile::DataProfile;
+use crate::ensemble::settings::access::TLS;
 use crate::health::danger::Mismatch;
 use crate::health::danger::Setting;
 use crate::health::danger::Severity;
@@ -118,7 +119,11 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
             }
             let reads_less = |it: &Ensemble| record_limits(wanted).1 < record_limits(it).1;
             if running.values().any(reads_less) && 0 < data.znodes && review.mismatches.is_empty() {
-                review.warnings.push("the znodes fit the lower jute.maxbuffer, but a server whose disk still has a larger record will not start until the limit is raised again".to_owned());
+                review.warnings.push(
+                    "the znodes fit the lower jute.maxbuffer, but a server whose disk still has a \
+                     larger record will not start until the limit is raised again"
+                        .to_owned(),
+                );
             }
         }
         Data::Restored(data) => {
@@ -146,8 +151,11 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
     }
     if transition.closes_plaintext_port() && !evidence.inherited_services.is_empty() {
         review.warnings.push(format!(
-            "the inherited Services and their pod names lead only to the plaintext port, and will serve no client: {}; give their clients the address that `connection-string` prints, or use --tls=both; `status` reports these Services until you retire them",
-            evidence.inherited_services.join(", ")
+            "the inherited Services and their pod names lead only to the plaintext port, and will \
+             serve no client: {}; give their clients the address that `connection-string` prints, \
+             or use {}; `status` reports these Services until you retire them",
+            evidence.inherited_services.join(", "),
+            TLS.set("both")
         ));
     }
     review
@@ -326,10 +334,16 @@ fn version_warnings(transition: &Transition, reported: Option<Version>) -> Vec<S
         return Vec::new();
     };
     let downgrade = reported.filter(|from| to < *from).map(|from| {
-        format!("{from} -> {to} is a downgrade: between 3.8 and 3.9 it loses no data, but settings that {to} does not know must be removed first")
+        format!(
+            "{from} -> {to} is a downgrade: between 3.8 and 3.9 it loses no data, but settings \
+             that {to} does not know must be removed first"
+        )
     });
     let defects = to.has_data_loss_bugs().then(|| {
-        format!("ZooKeeper {to} can lose committed transactions because of known defects (ZOOKEEPER-4785, 4394, 4643, 4646, 4712, 4925), which 3.9.4 and 3.8.5 fix")
+        format!(
+            "ZooKeeper {to} can lose committed transactions because of known defects \
+             (ZOOKEEPER-4785, 4394, 4643, 4646, 4712, 4925), which 3.9.4 and 3.8.5 fix"
+        )
     });
     downgrade.into_iter().chain(defects).collect()
 }

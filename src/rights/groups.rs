@@ -2,6 +2,7 @@
 
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
+use crate::rights::requirement::IfDenied;
 use crate::rights::requirement::NETWORK_POLICIES;
 use crate::rights::requirement::Need;
 use crate::rights::requirement::PORT_FORWARD;
@@ -67,22 +68,42 @@ pub(crate) const fn each<const N: usize>(
     all
 }
 
-/// Joins groups that have `N` permissions in all. The macro `needs` computes `N`.
-pub(crate) const fn join<const N: usize>(mut groups: &[&[Need]]) -> [Need; N] {
-    let mut all = [required("", "", ""); N];
-    let mut free = all.as_mut_slice();
-    while let [group, others @ ..] = groups {
-        let (target, rest) = free.split_at_mut(group.len());
-        target.copy_from_slice(group);
-        (free, groups) = (rest, others);
+/// Joins groups that have `N` permissions in all, and returns how many are distinct. Those come
+/// first. A permission keeps its first reason, and is required if any group requires it.
+pub(crate) const fn join<const N: usize>(mut groups: &[&[Need]]) -> ([Need; N], usize) {
+    let (mut all, mut count) = ([required("", "", ""); N], 0);
+    while let [group, other_groups @ ..] = groups {
+        let mut rest = *group;
+        while let [need, others @ ..] = rest {
+            let mut index = 0;
+            while index < count && !is_same_rule(&all[index], need) {
+                index += 1;
+            }
+            if index == count {
+                all[index] = *need;
+                count += 1;
+            } else if let (IfDenied::Less, IfDenied::Fails) = (all[index].without, need.without) {
+                all[index] = *need;
+            }
+            rest = others;
+        }
+        groups = other_groups;
     }
-    all
+    (all, count)
 }
 
-/// Joins constant slices of permissions into one.
+/// `==` is not available in constants.
+const fn is_same_rule(one: &Need, other: &Need) -> bool {
+    one.right.eq_ignore_ascii_case(other.right) && one.resource.eq_ignore_ascii_case(other.resource)
+}
+
+/// Returns the union of constant slices of permissions.
 macro_rules! needs {
-    ($($group:expr),+ $(,)?) => {
-        &$crate::rights::groups::join::<{ 0 $(+ $group.len())+ }>(&[$($group),+])
-    };
+    ($($group:expr),+ $(,)?) => {{
+        const TOTAL: usize = 0 $(+ $group.len())+;
+        const JOINED: &([$crate::rights::requirement::Need; TOTAL], usize) =
+            &$crate::rights::groups::join(&[$($group),+]);
+        JOINED.0.split_at(JOINED.1).0
+    }};
 }
 pub(crate) use needs;

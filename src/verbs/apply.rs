@@ -4,10 +4,13 @@ use std::path::PathBuf;
 
 use clap::Args;
 
+use crate::cluster::api_client::env::Env;
 use crate::engine::Context;
 use crate::engine::invocation::Invocation;
+use crate::engine::plan_output::naming;
 use crate::engine::plan_output::print_view;
 use crate::ensemble::declaration::Action;
+use crate::ensemble::notation::Notation;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -22,6 +25,9 @@ use crate::workflow::apply::options::ApplyFlags;
 use crate::workflow::apply::permissions::APPLY_NEEDS;
 use crate::workflow::apply::rounds;
 use crate::workflow::apply::targets;
+
+/// The environment variable that the chart sets in its Jobs, so that hints name its values.
+const CHART_VARIABLE: &str = "KUBECTL_ZK_CHART";
 
 /// Examples and required permissions of `apply`.
 pub(crate) const VERB: VerbSpec = VerbSpec {
@@ -102,7 +108,12 @@ pub(crate) async fn run(invocation: &Invocation<'_>, args: ApplyArgs) -> Result<
 }
 
 async fn apply(context: &Context<'_>, file: &EnsembleFile, args: &ApplyArgs) -> Result<(), Error> {
-    let (changes, result) = rounds::run(context, file, &args.flags).await;
+    let notation = match Env::from_process().any(&[CHART_VARIABLE]) {
+        Some(_) => Notation::Chart,
+        None => Notation::File,
+    };
+    let run = rounds::run(context, file, &args.flags, naming(&args.output));
+    let (changes, result) = notation.apply_to(run).await;
     let subject = format!("ensemble/{}", file.name);
     let word = match changes.first() {
         None => "unchanged",

@@ -28,9 +28,11 @@ use crate::engine::invocation::Invocation;
 use crate::engine::member_lookup;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::backup_schedule::LastBackup;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::error::SecretDenied;
 use crate::flags::dry_run::DryRun;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
@@ -229,7 +231,7 @@ async fn record_doubts(
     }
     for finding in doubts.findings {
         ui.warning(&format!("the backup may lack data: {}", finding.what));
-        let check = || context.in_namespace(&format!("kubectl zk check {name}"));
+        let check = || context.in_namespace(&command!("kubectl zk check {}", name));
         ui.hint(&finding.fix.unwrap_or_else(check));
         manifest.findings.insert(finding.id.to_owned());
     }
@@ -311,14 +313,18 @@ fn prefixed(outcome: &str, error: Error) -> Error {
 /// Replaces the advice to grant a Role if a schedule's job was denied. Such a Role would open every
 /// Secret of the namespace to the job.
 fn with_job_hint(context: &Context<'_>, name: &EnsembleName, records: bool, error: Error) -> Error {
-    let account = format!("{}:{} ", context.cluster.namespace, name.backup_job());
-    let advises_role =
-        |hint: &String| hint.contains("kubectl zk rbac ") && (records || hint.contains(&account));
-    if !error.hints.iter().any(advises_role) {
+    let account = format!(
+        "system:serviceaccount:{}:{}",
+        context.cluster.namespace,
+        name.backup_job()
+    );
+    let is_job = |denied: &SecretDenied| records || denied.user == Some(account);
+    if !error.find_cause().is_some_and(is_job) {
         return error;
     }
-    let hint = format!(
-        "the schedule's Role is out of date; to see the `backup --schedule` command that repairs it: kubectl zk check {name}"
+    let hint = command!("kubectl zk check {}", name).purpose(
+        "the schedule's Role is out of date; to see the `backup --schedule` command that repairs \
+         it",
     );
     Error {
         hints: vec![context.in_namespace(&hint)],

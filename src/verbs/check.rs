@@ -9,7 +9,7 @@ use crate::engine::observation_for_reports::Depth;
 use crate::engine::observation_for_reports::observe;
 use crate::engine::server_log::down_server_warnings;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -136,7 +136,7 @@ async fn sole_ensemble(context: &Context<'_>) -> Result<EnsembleName, Error> {
             Kind::NotFound,
             format!("no ensemble found in namespace {namespace:?}"),
         )
-        .hint(scope::in_cluster("kubectl zk status -A"))),
+        .hint(command!("kubectl zk status -A").in_cluster())),
         _ => Err(Error::new(
             Kind::Usage,
             format!("name one of the ensembles: {}", names.join(", ")),

@@ -22,26 +22,17 @@ use crate::flags::create::EnsembleFlags;
 use crate::flags::dry_run::StepFlags;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::duration;
-use crate::rights::requirement::BUDGETS;
-use crate::rights::requirement::DISKS;
-use crate::rights::requirement::NETWORK_POLICIES;
-use crate::rights::requirement::PORT_FORWARD;
-use crate::rights::requirement::STATEFUL_SETS;
-use crate::rights::requirement::WHY_PROBE;
-use crate::rights::requirement::required;
+use crate::rights::groups::needs;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
-use crate::workflow::create::permissions::LIST_LIMIT_RANGES;
-use crate::workflow::create::permissions::LIST_QUOTAS;
+use crate::workflow::backup_schedule::objects::BACKUP_NEEDS;
+use crate::workflow::create::permissions::CREATE_NEEDS;
 use crate::workflow::restore::new_ensemble;
+use crate::workflow::restore::permissions::RESTORE_NEEDS;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::workflow::restore::safety_backup;
 use crate::workflow::restore::step_report::StepReport;
-
-const CHECKS_NAME: &str = "whether the new name is free";
-const CREATES_OBJECTS: &str = "the new ensemble's objects";
-const RUNS_HELPER_POD: &str = "a pod that fills the first disk";
 
 /// Examples and required permissions of `clone`.
 pub const VERB: VerbSpec = VerbSpec {
@@ -59,40 +50,7 @@ pub const VERB: VerbSpec = VerbSpec {
             "clone zk zk --to-context staging",
         ),
     ],
-    needs: &[
-        required("pods", "list", "the servers"),
-        required(PORT_FORWARD, "get", WHY_PROBE),
-        required(PORT_FORWARD, "create", WHY_PROBE),
-        required("configmaps", "get", "the settings of the original"),
-        required(STATEFUL_SETS, "list", CHECKS_NAME),
-        required("services", "list", CHECKS_NAME),
-        required(NETWORK_POLICIES, "list", CHECKS_NAME),
-        required(NETWORK_POLICIES, "get", CHECKS_NAME),
-        required(BUDGETS, "list", CHECKS_NAME),
-        required(BUDGETS, "get", CHECKS_NAME),
-        required(DISKS, "list", CHECKS_NAME),
-        required("secrets", "get", CHECKS_NAME),
-        required("configmaps", "list", CHECKS_NAME),
-        required(DISKS, "get", "whether an earlier run made the first disk"),
-        required(DISKS, "create", "the first disk"),
-        required("pods", "get", RUNS_HELPER_POD),
-        required("pods", "create", RUNS_HELPER_POD),
-        required("pods", "delete", RUNS_HELPER_POD),
-        required(DISKS, "patch", "marks the disks"),
-        required("configmaps", "create", CREATES_OBJECTS),
-        required("configmaps", "patch", CREATES_OBJECTS),
-        required(BUDGETS, "patch", CREATES_OBJECTS),
-        required(BUDGETS, "create", CREATES_OBJECTS),
-        required(NETWORK_POLICIES, "patch", CREATES_OBJECTS),
-        required(NETWORK_POLICIES, "create", CREATES_OBJECTS),
-        required("services", "patch", CREATES_OBJECTS),
-        required("services", "create", CREATES_OBJECTS),
-        required("secrets", "create", CREATES_OBJECTS),
-        required(STATEFUL_SETS, "patch", CREATES_OBJECTS),
-        required(STATEFUL_SETS, "create", CREATES_OBJECTS),
-        LIST_LIMIT_RANGES,
-        LIST_QUOTAS,
-    ],
+    needs: needs![BACKUP_NEEDS, RESTORE_NEEDS, CREATE_NEEDS],
     formats: STEP_FORMATS,
 };
 

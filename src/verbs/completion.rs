@@ -107,7 +107,10 @@ pub(crate) fn install(ui: &Ui, place: LinkLocation) -> Result<Exit, Error> {
     };
     ui.data(&format!("{} {did}{}\n", at.display(), dry_run.suffix()))?;
     warn_unless_in_path(ui, &dir, &at);
-    ui.hint("tab completion then works wherever kubectl's own does: see `kubectl completion --help` for how to enable it in the shell");
+    ui.hint(
+        "tab completion then works wherever kubectl's own does: see `kubectl completion --help` \
+         for how to enable it in the shell",
+    );
     Ok(Exit::Success)
 }
 

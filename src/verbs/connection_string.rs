@@ -390,16 +390,25 @@ fn warn_of_trackers(context: &Context<'_>, args: &ConnectionStringArgs, found: &
     );
     let is_tls_only = |service: &ClientService| service.is_tls && service.plaintext.is_none();
     if uses_curator && found.services.iter().any(is_tls_only) {
-        context.ui.warning("Curator follows the servers' own list, which has only loopback addresses under --tls=only: build its client with .ensembleTracker(false), or use --tls=both");
+        context.ui.warning(
+            "Curator follows the servers' own list, which has only loopback addresses under \
+             --tls=only: build its client with .ensembleTracker(false), or use --tls=both",
+        );
         return;
     }
     // Such a client works at first, and loses its session only when it reconnects.
     if args.external && (uses_curator || is_unknown) {
-        context.ui.warning("Curator follows the servers' own list, whose addresses answer only inside the cluster: outside, build its client with .ensembleTracker(false)");
+        context.ui.warning(
+            "Curator follows the servers' own list, whose addresses answer only inside the \
+             cluster: outside, build its client with .ensembleTracker(false)",
+        );
         return;
     }
     let is_exposed = |service: &ClientService| !service.exposure.is_internal();
     if args.form == Some(ClientFormat::Curator) && found.services.iter().any(is_exposed) {
-        context.ui.status("note: this ensemble is exposed: a client outside the cluster needs --external, and .ensembleTracker(false)");
+        context.ui.status(
+            "note: this ensemble is exposed: a client outside the cluster needs --external, and \
+             .ensembleTracker(false)",
+        );
     }
 }

@@ -16,7 +16,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::ensemble::observed::Intent;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -271,7 +271,10 @@ pub async fn print(
                 ensemble = *current;
             }
             Ok(Ok(Intent::Absent)) => {}
-            _ => ui.status(&format!("the settings of an existing ensemble {name}, if there is one, could not be read: these are the defaults")),
+            _ => ui.status(&format!(
+                "the settings of an existing ensemble {name}, if there is one, could not be read: \
+                 these are the defaults"
+            )),
         }
     }
     let objects = manifest::build(&ensemble);
@@ -293,9 +296,13 @@ pub async fn print(
         ));
     }
     if secrets.is_empty() {
-        let existing = namespace.map_or(String::new(), |namespace| format!(" -n {namespace}"));
-        let existing = scope::in_cluster(&existing);
-        ui.hint(&format!("the Secret {} is not printed: --with-identity prints a fresh one, and `kubectl zk create {}{existing}` creates one", ensemble.name.identity(), ensemble.name));
+        let create = command!("kubectl zk create {}", ensemble.name).flag("-n", namespace);
+        ui.hint(&format!(
+            "the Secret {} is not printed: --with-identity prints a fresh one, and `{}` creates \
+             one",
+            ensemble.name.identity(),
+            create.in_cluster()
+        ));
         if ensemble.security.needs_secrets() {
             ui.hint("the same goes for the Secrets with certificates and SASL passwords");
         }

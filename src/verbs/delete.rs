@@ -28,6 +28,7 @@ use crate::ensemble::Permission;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -201,15 +202,17 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
         ));
     }
     if has_monitoring {
-        let remove = context.in_namespace(&format!(
-            "kubectl delete podmonitor,prometheusrule,configmap -l {MONITORS}={name}"
+        let remove = context.in_namespace(&command!(
+            "kubectl delete podmonitor,prometheusrule,configmap -l {}={}",
+            MONITORS,
+            name
         ));
         context.ui.hint(&format!(
             "its alerts stay, and will fire; to remove them: {remove}"
         ));
     }
     if has_schedule {
-        let end = context.in_namespace(&format!("kubectl zk backup {name} --schedule none"));
+        let end = context.in_namespace(&command!("kubectl zk backup {} --schedule none", name));
         context
             .ui
             .hint(&format!("its backup schedule stays; to end it: {end}"));
@@ -292,8 +295,8 @@ async fn report_retained(context: &Context<'_>, name: &EnsembleName, staying: &[
     if lost.is_empty() {
         context.ui.hint(&format!(
             "the disks and the identity are kept: `{}` reuses them, `{}` deletes them and all data",
-            context.in_namespace(&format!("kubectl zk create {name}")),
-            context.in_namespace(&format!("kubectl zk delete {name} --delete-data"))
+            context.in_namespace(&command!("kubectl zk create {}", name)),
+            context.in_namespace(&command!("kubectl zk delete {} --delete-data", name))
         ));
     } else {
         context.ui.warning(&format!(
@@ -328,11 +331,11 @@ async fn nothing_to_delete(
     )
     .hint(format!(
         "to reuse them: {}",
-        context.in_namespace(&format!("kubectl zk create {name}"))
+        context.in_namespace(&command!("kubectl zk create {}", name))
     ))
     .hint(format!(
         "or to delete them and all data: {}",
-        context.in_namespace(&format!("kubectl zk delete {name} --delete-data"))
+        context.in_namespace(&command!("kubectl zk delete {} --delete-data", name))
     ))
 }
 
@@ -418,13 +421,20 @@ fn check_adoption(context: &Context<'_>, seen: &Observed) -> Result<(), Error> {
     };
     let (name, source) = (&seen.name, &adoption.source.name);
     if adoption.can_undo() {
-        let undo = context.in_namespace(&format!("kubectl zk adopt {source} --name {name} --undo"));
+        let undo = context.in_namespace(&command!(
+            "kubectl zk adopt {} --name {} --undo",
+            source,
+            name
+        ));
         return Err(Error::new(
             Kind::Refused,
             format!("cannot delete ensemble {name}: it is adopting ensemble {source}"),
         )
         .hint(format!("to remove it and leave {source} as it was: {undo}")));
     }
-    context.ui.warning(&format!("the clients of {source} use these servers too, and the old disks lack the later writes; the inherited Services are not deleted"));
+    context.ui.warning(&format!(
+        "the clients of {source} use these servers too, and the old disks lack the later writes; \
+         the inherited Services are not deleted"
+    ));
     Ok(())
 }

@@ -13,21 +13,24 @@ use crate::engine::Context;
 use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::invocation::Invocation;
+use crate::engine::plan_output::naming;
 use crate::engine::plan_output::print_view;
 use crate::engine::policy_detection::with_updated_policy_mode;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Permission;
+use crate::ensemble::diff::Naming;
 use crate::ensemble::intent::network_policy::PolicyDetection;
+use crate::ensemble::notation::Notation;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::apply_to_intent::apply_update;
-use crate::flags::create::Unset;
 use crate::flags::create::UpdateFlags;
 use crate::flags::disks::DiskFlags;
 use crate::flags::ensemble_file;
 use crate::flags::ensemble_file::EnsembleFile;
+use crate::flags::generated::Unset;
 use crate::flags::value_parsers;
 use crate::plan::apply::Stage;
 use crate::rights::requirement::BUDGETS;
@@ -161,7 +164,13 @@ async fn diff_files(
         .iter()
         .enumerate()
     {
-        let view = Box::pin(diff_file(&Context { ui, cluster }, file)).await?;
+        let view = Notation::File
+            .apply_to(diff_file(
+                &Context { ui, cluster },
+                file,
+                naming(&args.output),
+            ))
+            .await?;
         if 0 < index && matches!(args.output, Format::Yaml) {
             ui.data("---\n")?;
         }
@@ -173,13 +182,19 @@ async fn diff_files(
     Ok(exit)
 }
 
-async fn diff_file(context: &Context<'_>, file: &EnsembleFile) -> Result<DiffView, Error> {
+async fn diff_file(
+    context: &Context<'_>,
+    file: &EnsembleFile,
+    naming: Naming,
+) -> Result<DiffView, Error> {
     let survey = Survey::take(context, file, observe(context, &file.name).await?).await?;
-    let mut intent = survey.origin().differences(&survey.declaration.ensemble);
+    let mut intent = survey
+        .origin()
+        .changes(&survey.declaration.ensemble, naming);
     intent.retain(|it| it.field != "founders");
     let mut objects = Vec::new();
     if survey.seen.is_some() && survey.stages.contains(&Stage::Update) {
-        objects = compare(context, &survey.settings()).await?;
+        objects = compare(context, &survey.settings(), naming).await?;
         objects.retain(|it| it.state != State::Differs || !it.fields.is_empty());
     }
     // A creation or an unfinished change has no field that shows it.
@@ -188,7 +203,7 @@ async fn diff_file(context: &Context<'_>, file: &EnsembleFile) -> Result<DiffVie
         .iter()
         .filter(|it| **it == Stage::Create || intent.is_empty());
     let changes = unlisted
-        .map(|it| survey.describe(*it))
+        .map(|it| survey.describe(*it, naming))
         .chain(survey.upkeep().cloned())
         .collect();
     Ok(DiffView::of_file(
@@ -217,13 +232,14 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
     let desired = apply_update(current.clone(), args.change, &args.unset, &args.disks)?;
     let desired = with_updated_policy_mode(context, desired, detection).await?;
     let desired = required_secrets::with_current_users(context, current, desired).await?;
-    let mut compared = compare(context, &desired).await?;
+    let naming = naming(&args.output);
+    let mut compared = compare(context, &desired, naming).await?;
     if args.disks.replace_disks || seen.is_moving_disks() {
         compared.extend(context.cluster.compare_disks(&desired).await?);
     }
     let shows = |it: &Compared| it.state != State::Differs || !it.fields.is_empty();
     let compared = compared.into_iter().filter(shows).collect();
-    let view = DiffView::new(&seen, current.differences(&desired), compared);
+    let view = DiffView::new(&seen, current.changes(&desired, naming), compared);
     let differs = view.differs();
     context.ui.data(&render(
         &view,
@@ -240,10 +256,15 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
 
 /// Compares by server-side dry run. That needs write permissions, so without them it falls back to
 /// reading the objects.
-async fn compare(context: &Context<'_>, desired: &Ensemble) -> Result<Vec<Compared>, Fault> {
-    let asked = context
-        .cluster
-        .compare(desired, CompareMethod::DryRun { force: true });
+async fn compare(
+    context: &Context<'_>,
+    desired: &Ensemble,
+    naming: Naming,
+) -> Result<Vec<Compared>, Fault> {
+    let asked =
+        context
+            .cluster
+            .compare_with(desired, CompareMethod::DryRun { force: true }, naming);
     match Box::pin(asked).await {
         Err(fault) if fault.is_forbidden() => {
             let policies = ("networking.k8s.io", "networkpolicies");
@@ -260,7 +281,12 @@ async fn compare(context: &Context<'_>, desired: &Ensemble) -> Result<Vec<Compar
                         NETWORK_POLICIES,
                     )]));
             }
-            Box::pin(context.cluster.compare(desired, CompareMethod::Reading)).await
+            Box::pin(
+                context
+                    .cluster
+                    .compare_with(desired, CompareMethod::Reading, naming),
+            )
+            .await
         }
         asked => asked,
     }

@@ -13,7 +13,11 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::declaration::Declaration;
+use crate::ensemble::diff::Naming;
 use crate::ensemble::file_defaults::FileDefaults;
+use crate::ensemble::settings;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -30,7 +34,6 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::format::serialize;
-use crate::view::redact;
 use crate::workflow::apply::certificates;
 use crate::workflow::apply::desired;
 use crate::workflow::apply::monitoring;
@@ -124,12 +127,14 @@ pub(crate) async fn run(context: &Context<'_>, args: ExportArgs) -> Result<Exit,
     if let Some(problem) = round_trip_problem(&spec, base, &state.ensemble) {
         context.ui.warning(&problem);
     }
-    for field in ["jvmFlags", "config", "podTemplate"] {
-        let value = &file["spec"][field];
-        let mut redacted = value.clone();
-        redact::object(&mut redacted);
-        if redacted != *value {
-            context.ui.warning(&format!("spec.{field} has a literal value that may be confidential; check it before you commit the file"));
+    for setting in settings::all() {
+        let field = setting.name.field();
+        let value = &file["spec"][&field];
+        if setting.redacted(value) != *value {
+            context.ui.warning(&format!(
+                "spec.{field} has a literal value that may be confidential; check it before you \
+                 commit the file"
+            ));
         }
     }
     Ok(Exit::Success)
@@ -138,20 +143,20 @@ pub(crate) async fn run(context: &Context<'_>, args: ExportArgs) -> Result<Exit,
 /// Returns the intent as it is at the end of any TLS migration.
 fn goal(context: &Context<'_>, seen: &Observed) -> Result<Ensemble, Error> {
     let name = &seen.name;
-    let refuse = |why: &str, hint: String| {
+    let refuse = |why: &str, hint: Suggestion| {
         let text = format!("cannot export ensemble {name}: {why}");
         Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&hint)))
     };
     let Some(mut ensemble) = seen.ensemble().cloned() else {
         return refuse(
             "its intent cannot be read",
-            format!("kubectl get configmap {} -o yaml", name.intent()),
+            command!("kubectl get configmap {} -o yaml", name.intent()),
         );
     };
     if let Some(adoption) = ensemble.adoption.as_ref().filter(|it| it.is_in_progress()) {
         return refuse(
             "its adoption is unfinished, and may still change its settings",
-            format!("finish that first: {}", adoption.command(name)),
+            adoption.command(name).purpose("finish that first"),
         );
     }
     *ensemble.security = ensemble.security.at_goal();
@@ -162,7 +167,7 @@ fn goal(context: &Context<'_>, seen: &Observed) -> Result<Ensemble, Error> {
 fn round_trip_problem(spec: &Spec, base: Ensemble, current: &Ensemble) -> Option<String> {
     match desired::declare(spec, base, current) {
         Ok(declared) => {
-            let differences = current.differences(&declared.ensemble);
+            let differences = current.changes(&declared.ensemble, Naming::User);
             let fields: Vec<String> = differences.into_iter().map(|it| it.field).collect();
             (!fields.is_empty())
                 .then(|| format!("applying this file would change {}", fields.join(", ")))

@@ -14,6 +14,8 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -135,7 +137,7 @@ pub(crate) async fn run(context: &Context<'_>, args: MonitoringArgs) -> Result<E
 }
 
 async fn read_intent(context: &Context<'_>, name: &EnsembleName) -> Result<Ensemble, Error> {
-    let refusal = |why: &str, hint: String| {
+    let refusal = |why: &str, hint: Suggestion| {
         Error::new(
             Kind::Refused,
             format!("cannot print the monitoring of ensemble {name}: {why}"),
@@ -144,11 +146,11 @@ async fn read_intent(context: &Context<'_>, name: &EnsembleName) -> Result<Ensem
     };
     match context.cluster.intent(name).await?.0 {
         Intent::Known(ensemble) => Ok(*ensemble),
-        Intent::Unreadable(why) => Err(refusal(&why, format!("kubectl zk status {name}"))),
+        Intent::Unreadable(why) => Err(refusal(&why, command!("kubectl zk status {}", name))),
         Intent::Absent => Err(match Box::pin(context.cluster.observe_pods(name)).await {
             Ok(Some(_)) => refusal(
                 "kubectl zk does not manage it, so its labels and its metrics port are unknown",
-                format!("for a live view: kubectl zk top {name}"),
+                command!("kubectl zk top {}", name).purpose("for a live view"),
             ),
             _ => not_found_for_verb(context, name, VERB.needs).await,
         }),
@@ -177,11 +179,22 @@ async fn certificate_expiry(
 async fn check_selection(context: &Context<'_>, labels: &Labels) {
     let ui = context.ui;
     let all = match context.cluster.prometheus_matches(labels).await {
-Ok(all) => all,
-// The API server answers for an unknown group with plain text instead of a Status.
-        Err(Fault::NotFound { .. } | Fault::Server { code: 404, .. }) => { ui.warning("this cluster has no Prometheus resource of prometheus-operator"); return ui.hint("--for prometheus-scrape, --for prometheus-rules and --for grafana print plain files"); }
-Err(_) => return ui.status("it is unknown whether a Prometheus selects these objects, because the Prometheus objects of all namespaces cannot be listed"),
-};
+        Ok(all) => all,
+        // The API server answers for an unknown group with plain text instead of a Status.
+        Err(Fault::NotFound { .. } | Fault::Server { code: 404, .. }) => {
+            ui.warning("this cluster has no Prometheus resource of prometheus-operator");
+            return ui.hint(
+                "--for prometheus-scrape, --for prometheus-rules and --for grafana print plain \
+                 files",
+            );
+        }
+        Err(_) => {
+            return ui.status(
+                "it is unknown whether a Prometheus selects these objects, because the Prometheus \
+                 objects of all namespaces cannot be listed",
+            );
+        }
+    };
     let mut hints: BTreeSet<String> = BTreeSet::new();
     for (kind, prefix) in SELECTED_KINDS {
         let candidates = || all.iter().filter(|it| it.kind == kind);
@@ -200,11 +213,25 @@ Err(_) => return ui.status("it is unknown whether a Prometheus selects these obj
             continue;
         }
         ui.warning(&format!("no Prometheus would select the {kind}"));
-        hints.extend(candidates().map(|it| { let prometheus = &it.prometheus; match &it.missing_labels {
-_ if it.namespace_matches == Some(false) => format!("the {prefix}NamespaceSelector of Prometheus {prometheus} excludes this namespace"),
-Some(missing) => { let flags: Vec<String> = missing.iter().map(|(key, value)| format!("--label {key}={value}")).collect(); format!("for Prometheus {prometheus}, add {}", flags.join(" ")) }
-None => format!("the {prefix}Selector of Prometheus {prometheus} excludes these labels"),
-} }));
+        hints.extend(candidates().map(|it| {
+            let prometheus = &it.prometheus;
+            match &it.missing_labels {
+                _ if it.namespace_matches == Some(false) => format!(
+                    "the {prefix}NamespaceSelector of Prometheus {prometheus} excludes this \
+                     namespace"
+                ),
+                Some(missing) => {
+                    let flags: Vec<String> = missing
+                        .iter()
+                        .map(|(key, value)| format!("--label {key}={value}"))
+                        .collect();
+                    format!("for Prometheus {prometheus}, add {}", flags.join(" "))
+                }
+                None => {
+                    format!("the {prefix}Selector of Prometheus {prometheus} excludes these labels")
+                }
+            }
+        }));
     }
     for hint in hints {
         ui.hint(&hint);

@@ -100,7 +100,12 @@ pub fn run(
     let holder = holder.map(|(kind, name)| subject(kind, name, &namespace));
     let adopts = verbs.iter().any(|it| it.changes_other_tools_objects());
     if adopts && args.ensemble.is_some() {
-        return Err(Error::new(Kind::Usage, "the Role of adopt cannot be restricted to one ensemble, because it changes the objects of two").hint("leave out --ensemble"));
+        return Err(Error::new(
+            Kind::Usage,
+            "the Role of adopt cannot be restricted to one ensemble, because it changes the \
+             objects of two",
+        )
+        .hint("leave out --ensemble"));
     }
     let everything = resolve_verbs(&[], all)?;
     let grant = Grant {
@@ -123,7 +128,10 @@ pub fn run(
             it.name == "user" || it.name.starts_with("apply") || it.name.starts_with("tls")
         })
     {
-        ui.warning("RBAC cannot match names by prefix: add the Secrets of users, of `tls client` and of --tls-secret to the Role's resourceNames");
+        ui.warning(
+            "RBAC cannot match names by prefix: add the Secrets of users, of `tls client` and of \
+             --tls-secret to the Role's resourceNames",
+        );
     }
     if grant.holder.is_none() {
         ui.hint(

@@ -24,6 +24,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -220,7 +221,7 @@ async fn certify_addresses(context: &Context<'_>, ensemble: &Ensemble) -> Result
             ui.warning(&format!(
                 "the servers' certificate may lack the new addresses: {why}"
             ));
-            ui.hint(&context.in_namespace(&format!("kubectl zk tls rotate {name}")));
+            ui.hint(&context.in_namespace(&command!("kubectl zk tls rotate {}", name)));
             Ok(())
         }
         result => result,

@@ -27,7 +27,7 @@ use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::scope::ConnectionFlags;
+use crate::ensemble::suggestion::ConnectionFlags;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::file_argument::write_error;

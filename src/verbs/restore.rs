@@ -22,6 +22,7 @@ use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::ensemble::intent::variable_defaults::OmittedSecurity;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -235,7 +236,7 @@ async fn restore(
             .hint("this only fills the first disk; `create` then starts the servers");
         return Ok(Exit::Success);
     }
-    let create = context.in_namespace(&format!("kubectl zk create {}", args.name));
+    let create = context.in_namespace(&command!("kubectl zk create {}", args.name));
     context
         .ui
         .hint(&format!("create the ensemble from it: {create}"));

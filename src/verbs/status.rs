@@ -296,7 +296,8 @@ async fn warn_of_missing_permissions(
 fn warn_of_unread_schedule(context: &Context<'_>, seen: &Observed) {
     if seen.has_backup_schedule() && seen.backups == Fact::Unknown {
         context.ui.warning(&format!(
-            "it is not known whether scheduled backups are made: CronJob {} in namespace {} could not be looked at (get cronjobs)",
+            "it is not known whether scheduled backups are made: CronJob {} in namespace {} could \
+             not be looked at (get cronjobs)",
             seen.name.backup_job(),
             seen.namespace
         ));

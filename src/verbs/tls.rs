@@ -14,6 +14,7 @@ use crate::engine::member_lookup;
 use crate::engine::plan_output::print_view;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::settings::access::TLS;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -21,37 +22,13 @@ use crate::flags::value_parsers;
 use crate::health::checks::GROUPS;
 use crate::health::checks::security;
 use crate::health::finding::Finding;
-use crate::rights::groups::LIST_OBJECTS;
-use crate::rights::groups::needs;
-use crate::rights::requirement::Need;
-use crate::rights::requirement::PORT_FORWARD;
-use crate::rights::requirement::optional;
-use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::view::tls_status::TlsStatus;
-
-const NEEDS: &[Need] = needs![
-    LIST_OBJECTS,
-    &[
-        required(PORT_FORWARD, "get", "performs handshakes with the servers"),
-        required(
-            PORT_FORWARD,
-            "create",
-            "performs handshakes with the servers",
-        ),
-        required("secrets", "get", "the certificates and keys"),
-        required("secrets", "create", "a missing certificate, or a client's"),
-        required("secrets", "patch", "a new certificate"),
-        optional(
-            "pods",
-            "patch",
-            "makes the kubelet update mounted Secrets at once",
-        )
-    ],
-];
+use crate::workflow::permissions::READ_CERTIFICATES;
+use crate::workflow::permissions::TLS_NEEDS;
 
 pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "tls",
@@ -80,13 +57,12 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
             "tls client zk kafka --secret-name zookeeper-tls --secret-namespace kafka",
         ),
     ],
-    needs: NEEDS,
+    needs: TLS_NEEDS,
     formats: STEP_FORMATS,
 };
 
-/// `tls status` has the permissions of the verb without its last three, which write.
-pub(crate) const STATUS: VerbSpec =
-    VerbSpec::subcommand("tls.status", NEEDS.split_at(NEEDS.len() - 3).0);
+/// `tls status` only reads.
+pub(crate) const STATUS: VerbSpec = VerbSpec::subcommand("tls.status", READ_CERTIFICATES);
 
 /// Show and rotate an ensemble's certificates, and issue certificates for clients
 ///
@@ -135,10 +111,7 @@ pub(crate) async fn run(context: &Context<'_>, mut args: TlsArgs) -> Result<Exit
     member_lookup::resolve(context, name).await?;
     let name = &name.clone();
     let (mut seen, ensemble) = require_intent(context, name, "manage the certificates of").await?;
-    let enable = format!(
-        "to turn it on: {}",
-        context.in_namespace(&format!("kubectl zk update {name} --tls"))
-    );
+    let enable = format!("to turn it on: {}", seen.advice(&TLS.enable("both")));
     match &args.command {
         TlsCommand::Status(args) => {
             seen.extension_mut().registered_secrets =
@@ -162,7 +135,10 @@ pub(crate) async fn run(context: &Context<'_>, mut args: TlsArgs) -> Result<Exit
                 .security_state()
                 .is_some_and(|it| matches!(it.certificates, Fact::Unknown))
             {
-                context.ui.warning("the Secrets could not be read, so it is unknown what a server will present after a restart");
+                context.ui.warning(
+                    "the Secrets could not be read, so it is unknown what a server will present \
+                     after a restart",
+                );
             } else if let Some(why) = seen
                 .security_state()
                 .and_then(|it| it.clients.unknown_reason())

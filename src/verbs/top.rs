@@ -12,6 +12,7 @@ use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::engine::ensemble_lookup::servers_with_pods;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::load_sample::Breakdown;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -136,7 +137,7 @@ pub(crate) async fn run(context: &Context<'_>, args: TopArgs) -> Result<Exit, Er
             Kind::Cluster,
             format!("no server of ensemble {} reported its load", args.name),
         )
-        .hint(context.in_namespace(&format!("kubectl zk status {}", args.name))));
+        .hint(context.in_namespace(&command!("kubectl zk status {}", args.name))));
     }
     ui.data(&render(
         &view,

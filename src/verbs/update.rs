@@ -13,22 +13,12 @@ use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::value_parsers::check_release;
-use crate::rights::groups::AWAIT_RESTART;
-use crate::rights::groups::LIST_OBJECTS;
-use crate::rights::groups::PROBE_SERVERS;
-use crate::rights::groups::RESTART_PODS;
-use crate::rights::groups::needs;
-use crate::rights::requirement::BUDGETS;
-use crate::rights::requirement::DISKS;
-use crate::rights::requirement::NETWORK_POLICIES;
-use crate::rights::requirement::STATEFUL_SETS;
-use crate::rights::requirement::optional;
-use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 pub(crate) use crate::verbs::update::args::UpdateArgs;
 pub(crate) use crate::verbs::update::desired_state::desired_ensemble;
+use crate::workflow::permissions::UPDATE_NEEDS;
 use crate::workflow::pod_admission::MissingRights;
 use crate::workflow::update;
 use crate::workflow::update::options::UpdateOptions;
@@ -62,107 +52,7 @@ pub const VERB: VerbSpec = VerbSpec {
         ),
         ("Roll back the last update", "update zk --undo"),
     ],
-    needs: needs![
-        LIST_OBJECTS,
-        PROBE_SERVERS,
-        &[
-            required(
-                "configmaps",
-                "get",
-                "the intent, and the one before; configurations",
-            ),
-            required(BUDGETS, "get", "its current state"),
-            required(
-                NETWORK_POLICIES,
-                "get",
-                "its current state, or that there is none",
-            ),
-            required("services", "get", "their current state"),
-            required(STATEFUL_SETS, "get", "their current state"),
-            required(
-                "controllerrevisions.apps",
-                "get",
-                "which servers run the new template already and need no restart",
-            ),
-            required(DISKS, "get", "whether they must grow"),
-            required(
-                "configmaps",
-                "create",
-                "the seal, if it is missing; a configuration, applied for the first time",
-            ),
-            required(
-                "configmaps",
-                "patch",
-                "the intent; a configuration, applied",
-            ),
-            required("secrets", "get", "the identity of the disks"),
-            required(
-                "secrets",
-                "patch",
-                "its labels and annotations, with --label or --annotation",
-            ),
-            required(BUDGETS, "patch", "compared and applied"),
-            required("services", "patch", "compared and applied"),
-            required(STATEFUL_SETS, "patch", "compared and applied"),
-            required(
-                NETWORK_POLICIES,
-                "patch",
-                "compared and applied, with --network-policy",
-            ),
-            required(
-                NETWORK_POLICIES,
-                "create",
-                "applied for the first time, with --network-policy",
-            ),
-            required(
-                NETWORK_POLICIES,
-                "list",
-                "the mode, with --network-policy=auto; to be removed, with --network-policy=false",
-            ),
-            required(
-                NETWORK_POLICIES,
-                "delete",
-                "removed, with --network-policy=false",
-            ),
-            required(
-                DISKS,
-                "patch",
-                "written to, as they are relied on; grown, with --storage; a copy of the intent, in case the ensemble is deleted",
-            ),
-            required(
-                STATEFUL_SETS,
-                "delete",
-                "recreated, with --storage, --label or --annotation",
-            ),
-            required(
-                STATEFUL_SETS,
-                "create",
-                "recreated with the same flags, or if missing",
-            ),
-            required("services", "create", "if one is missing"),
-            required(BUDGETS, "create", "if it is missing"),
-            required(
-                "configmaps",
-                "delete",
-                "configurations that no server runs any more",
-            )
-        ],
-        RESTART_PODS,
-        &[
-            required(
-                "pods",
-                "get",
-                "the time of the last restart, if a StatefulSet was recreated",
-            ),
-            optional(
-                "pods",
-                "create",
-                "a dry run of the new pod, before an old one is stopped",
-            ),
-            optional("resourcequotas", "list", "whether all of the new pods fit")
-        ],
-        AWAIT_RESTART,
-    ],
+    needs: UPDATE_NEEDS,
     formats: STEP_FORMATS,
 };
 

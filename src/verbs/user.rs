@@ -31,66 +31,16 @@ use crate::flags::security::user_name;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::duration;
 use crate::health::checks::users;
-use crate::rights::groups::AWAIT_RESTART;
-use crate::rights::groups::HOLD_LEASE;
-use crate::rights::groups::LIST_OBJECTS;
-use crate::rights::groups::READ_POLICIES;
-use crate::rights::groups::needs;
-use crate::rights::requirement::BUDGETS;
-use crate::rights::requirement::DISKS;
-use crate::rights::requirement::NETWORK_POLICIES;
-use crate::rights::requirement::Need;
-use crate::rights::requirement::PORT_FORWARD;
-use crate::rights::requirement::STATEFUL_SETS;
-use crate::rights::requirement::WHY_FENCE;
-use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::view::users::UserList;
 use crate::view::users::UserView;
+use crate::workflow::permissions::USER_NEEDS;
 use crate::workflow::security::superuser_rotation;
 use crate::workflow::user;
 use crate::workflow::user::account::UserChange;
-
-const WHY_ROLL: &str = "the rolling restart with SASL or --superuser";
-
-const NEEDS: &[Need] = needs![
-    LIST_OBJECTS,
-    &[
-        required(PORT_FORWARD, "get", "queries the servers and changes ACLs"),
-        required(
-            PORT_FORWARD,
-            "create",
-            "queries the servers and changes ACLs",
-        ),
-        required("secrets", "get", "the users and the superuser's password"),
-        required("secrets", "create", "a new user"),
-        required("secrets", "patch", "a new password; the list of users"),
-        required("secrets", "delete", "a deleted user")
-    ],
-    HOLD_LEASE,
-    &[
-        required("configmaps", "create", WHY_ROLL),
-        required("configmaps", "delete", WHY_ROLL),
-        required(BUDGETS, "get", WHY_ROLL),
-        required(BUDGETS, "patch", WHY_ROLL),
-        required(NETWORK_POLICIES, "get", WHY_ROLL),
-        required(NETWORK_POLICIES, "patch", WHY_ROLL),
-        required("services", "get", WHY_ROLL),
-        required("services", "patch", WHY_ROLL),
-        required(STATEFUL_SETS, "get", WHY_ROLL),
-        required(STATEFUL_SETS, "patch", WHY_ROLL),
-        required("controllerrevisions.apps", "get", WHY_ROLL),
-        required(DISKS, "get", WHY_ROLL),
-        required(DISKS, "patch", WHY_FENCE),
-        required("pods/eviction", "create", WHY_ROLL),
-        required("pods", "delete", WHY_ROLL)
-    ],
-    AWAIT_RESTART,
-    &[READ_POLICIES],
-];
 
 pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "user",
@@ -113,7 +63,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
         ),
         ("Delete a user", "user delete zk solr"),
     ],
-    needs: NEEDS,
+    needs: USER_NEEDS,
     formats: STEP_FORMATS,
 };
 

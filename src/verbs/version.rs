@@ -5,7 +5,7 @@ use clap::ValueEnum;
 
 use crate::cluster::Cluster;
 use crate::cluster::api_client::client::platform;
-use crate::ensemble::intent::DEFAULT_IMAGE;
+use crate::ensemble::settings::servers::DEFAULT_IMAGE;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::rights::verb_spec::Group;

@@ -3,13 +3,13 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::ensemble::redact;
 use crate::ui::Table;
 use crate::ui::TextOptions;
 use crate::ui::View;
 use crate::ui::format::wrap;
 use crate::view::API_VERSION;
 use crate::view::backup_summary::BackupView;
-use crate::view::redact;
 use crate::view::subtree_usage::SubtreeUsage;
 
 /// A znode of a backup and its subtree.

@@ -68,7 +68,7 @@ pub struct CheckedView {
     pub servers: Vec<u8>,
     /// The verified condition, the problem, or the reason why the check has no result.
     pub message: String,
-    /// The command that fixes or diagnoses the problem.
+    /// The command that fixes or diagnoses the problem, or the edit of the ensemble's file.
     pub fix: Option<String>,
     /// The location of the rule's documentation.
     pub documentation: String,

@@ -108,7 +108,7 @@ pub struct FindingView {
     pub servers: Vec<u8>,
     /// A description of the problem.
     pub message: String,
-    /// The command that fixes or diagnoses the problem.
+    /// The command that fixes or diagnoses the problem, or the edit of the ensemble's file.
     pub fix: Option<String>,
     /// The server's latest log warnings. Text output only.
     #[serde(skip)]

@@ -47,9 +47,24 @@ impl TopView {
         after: &LoadSamples,
     ) -> Self {
         let warnings = after.iter().filter_map(|(id, sample)| match sample {
-Err(why) => Some(format!("server {id}: {why}")),
-Ok(it) if by == Breakdown::Path && it.metric("uptime").is_none() => Some(format!("server {id}: traffic by znode needs ZooKeeper 3.6")),
-Ok(it) => { let interval = before.get(id)?.as_ref().ok().and_then(|before| LoadInterval::new(before, it)); interval.is_none().then(|| format!("server {id}: its rates are unknown, because it did not serve or answer throughout the interval")) } });
+            Err(why) => Some(format!("server {id}: {why}")),
+            Ok(it) if by == Breakdown::Path && it.metric("uptime").is_none() => {
+                Some(format!("server {id}: traffic by znode needs ZooKeeper 3.6"))
+            }
+            Ok(it) => {
+                let interval = before
+                    .get(id)?
+                    .as_ref()
+                    .ok()
+                    .and_then(|before| LoadInterval::new(before, it));
+                interval.is_none().then(|| {
+                    format!(
+                        "server {id}: its rates are unknown, because it did not serve or answer \
+                         throughout the interval"
+                    )
+                })
+            }
+        });
         Self {
             api_version: API_VERSION,
             kind: "EnsembleLoad",

@@ -42,6 +42,7 @@ use crate::ensemble::adoption::observed::AdoptionState;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -192,7 +193,7 @@ async fn print_result(
     if options.observe_only {
         context.ui.hint(&format!(
             "to move the votes and the clients: {}",
-            options.command(context, name, &options.flags(false))
+            options.rerun_command(context, name, false)
         ));
         context.ui.hint(&format!(
             "to remove the new servers: {}",
@@ -240,7 +241,7 @@ pub(crate) async fn run_undo(context: &Context<'_>, options: &AdoptOptions) -> R
                 options.source
             ),
         )
-        .hint(context.in_namespace("kubectl zk status")));
+        .hint(context.in_namespace(&command!("kubectl zk status"))));
     };
     let (name, adoption) = (&ensemble.name, ensemble.adoption_record());
     if !adoption.can_undo() {
@@ -320,7 +321,7 @@ async fn require_permissions(context: &Context<'_>) -> Result<(), Error> {
     )
     .hint(format!(
         "this Role has all that it takes: {}",
-        context.in_namespace("kubectl zk rbac adopt")
+        context.in_namespace(&command!("kubectl zk rbac adopt"))
     )))
 }
 
@@ -347,8 +348,14 @@ async fn check_resumable(
     }
     // An object that was created again may belong to a new ensemble, with data of its own.
     let recreated = |what: String| {
-        options.refusal(&format!("ensemble {name} adopted it, and {what} has been created again since"))
-        .hint(format!("if that was a mistake, give it the label {ADOPTED_BY}={name} and run the same command again; to adopt it as a different ensemble, use another --name"))
+        options
+            .refusal(&format!(
+                "ensemble {name} adopted it, and {what} has been created again since"
+            ))
+            .hint(format!(
+                "if that was a mistake, give it the label {ADOPTED_BY}={name} and run the same \
+                 command again; to adopt it as a different ensemble, use another --name"
+            ))
     };
     for workload in adoption.source.workloads() {
         if cluster
@@ -561,7 +568,7 @@ async fn after_failure(
 ) -> Error {
     let resume = format!(
         "to continue: {}",
-        options.command(context, name, &options.flags(options.observe_only))
+        options.rerun_command(context, name, options.observe_only)
     );
     let adoption = match tokio::time::timeout(
         context.cluster.deadline(),
@@ -596,7 +603,10 @@ async fn after_failure(
             "the old server is stopped, and its clients have no server until you continue or undo",
         );
     } else if adoption.has_pinned_names() {
-        error = error.hint("the old server serves, but its pod's name leads only to its client port until you undo");
+        error = error.hint(
+            "the old server serves, but its pod's name leads only to its client port until you \
+             undo",
+        );
     }
     error.hint(resume).hint(format!(
         "to undo: {}",

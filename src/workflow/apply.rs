@@ -2,13 +2,13 @@
 
 pub(crate) mod certificates;
 pub(crate) mod desired;
-mod hints;
 pub(crate) mod monitoring;
 pub(crate) mod options;
 pub(crate) mod permissions;
 mod preflight;
 pub(crate) mod rounds;
 pub(crate) mod schedule;
+mod scripts;
 pub(crate) mod survey;
 pub(crate) mod targets;
 pub(crate) mod users;

@@ -8,6 +8,7 @@ use crate::cluster::Fault;
 use crate::cluster::observe::backup_schedule::ExistingSchedule;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
+use crate::ensemble::suggestion::command;
 use crate::manifest::scheduled_backup_objects::inherited_settings_differ;
 use crate::manifest::scheduled_backup_record::ScheduleRecord;
 
@@ -41,7 +42,11 @@ pub(crate) async fn keep_working(
     let access = schedule.access(&after.name);
     let mut problem = before
         .filter(|it| inherited_settings_differ(it, after))
-        .map(|_| "the jobs of the backup schedule keep the earlier pull secrets, tolerations, node selector, labels and annotations".to_owned());
+        .map(|_| {
+            "the jobs of the backup schedule keep the earlier pull secrets, tolerations, node \
+             selector, labels and annotations"
+                .to_owned()
+        });
     if let Some(denial) = access.problem() {
         match Box::pin(repair(context, after, schedule)).await {
             Ok(()) => context.ui.status(&format!(
@@ -54,14 +59,15 @@ pub(crate) async fn keep_working(
     }
     if let Some(problem) = problem {
         let hint = match access.command(&after.name) {
-            Some(command) => format!("an administrator can update the schedule: {command}"),
-            None if !access.denied.is_empty() => format!(
-                "for an administrator, this prints the `backup --schedule` command with the schedule's flags: kubectl zk check {}",
-                after.name
-            ),
-            None => format!(
-                "an administrator must run `backup --schedule` again with the flags of the CronJob: kubectl get cronjob {} -o yaml",
-                after.name.backup_job()
+            Some(command) => command.purpose("an administrator can update the schedule"),
+            None if !access.denied.is_empty() => command!("kubectl zk check {}", after.name)
+                .purpose(
+                    "for an administrator, this prints the `backup --schedule` command with the \
+                     schedule's flags",
+                ),
+            None => command!("kubectl get cronjob {} -o yaml", after.name.backup_job()).purpose(
+                "an administrator must run `backup --schedule` again with the flags of the \
+                 CronJob",
             ),
         };
         context.ui.warn_at_end(problem, context.in_namespace(&hint));

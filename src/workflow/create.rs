@@ -15,6 +15,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::dry_run::DryRun;
@@ -214,7 +215,7 @@ async fn exit_without_waiting(
     }
     lease.abandon().await;
     let name = &found.ensemble.name;
-    let again = context.in_namespace(&format!("kubectl zk create {name}"));
+    let again = context.in_namespace(&command!("kubectl zk create {}", name));
     context.ui.hint(&format!(
         "it will be sealed when its quorum is verified: {again}"
     ));

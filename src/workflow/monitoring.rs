@@ -10,6 +10,7 @@ use crate::ensemble::max_buffer_errors;
 use crate::ensemble::security::METRICS;
 use crate::ensemble::security::METRICS_PORT_TEXT;
 use crate::ensemble::service_address_drift::is_loopback;
+use crate::ensemble::settings::access;
 use crate::health::alerts::AlertTarget;
 use crate::manifest::credential_secrets;
 
@@ -46,11 +47,15 @@ pub(crate) fn warn_of_obstacles(context: &Context<'_>, ensemble: &Ensemble) {
     let (ui, name, port) = (context.ui, &ensemble.name, METRICS.1);
     if ensemble.has_metrics_disabled() {
         ui.warning(&format!(
-            "ensemble {name} has --metrics=false, so Prometheus has nothing to scrape"
+            "ensemble {name} has {}, so Prometheus has nothing to scrape",
+            access::METRICS.set(false)
         ));
     }
     if ensemble.network_policy && ensemble.network_policy_mode == Some(PolicyMode::Isolated) {
-        ui.warning(&format!("the ensemble's NetworkPolicy is isolated, so another policy must admit Prometheus to port {port}"));
+        ui.warning(&format!(
+            "the ensemble's NetworkPolicy is isolated, so another policy must admit Prometheus to \
+             port {port}"
+        ));
     }
     let is_obstacle = |key: &str, value: &str| match key {
         "metricsProvider.className" => !value.contains("Prometheus"),
@@ -69,7 +74,7 @@ pub(crate) fn warn_of_obstacles(context: &Context<'_>, ensemble: &Ensemble) {
         ));
     }
     if !ensemble.exports_metrics() {
-        let update = context.in_namespace(&format!("kubectl zk update {name} --metrics=true"));
+        let update = context.advice(name, &access::METRICS.set(true));
         ui.hint(&format!("to turn the metrics on: {update}"));
     }
 }

@@ -3,6 +3,7 @@
 use k8s_openapi::api::apps::v1::StatefulSet;
 
 use crate::engine::Context;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::predicted_pod_and_claim;
@@ -55,7 +56,7 @@ pub(crate) async fn check(
     {
         Some(why) => Err(
             Error::new(Kind::Refused, format!("the new servers do not fit: {why}"))
-                .hint(context.in_namespace("kubectl describe resourcequota")),
+                .hint(context.in_namespace(&command!("kubectl describe resourcequota"))),
         ),
         None => Ok(()),
     }

@@ -13,6 +13,8 @@ use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::settings::servers::MEMORY;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::predicted_pod_and_claim;
@@ -178,9 +180,11 @@ async fn find_objection(
     Ok(Some(Objection {
         why: format!("Kubernetes would reject the new pod of server {id}: {reason}"),
         hint: if reason.contains(" per Container") || reason.contains(" per Pod") {
-            context.in_namespace("kubectl describe limitranges")
+            context.in_namespace(&command!("kubectl describe limitranges"))
         } else {
-            "fix the cause and run the same command again, or update the ensemble to settings that are allowed".to_owned()
+            "fix the cause and run the same command again, or update the ensemble to settings \
+             that are allowed"
+                .to_owned()
         },
     }))
 }
@@ -226,8 +230,15 @@ fn check_heap(change: &PodChange<'_>, id: ServerId, admitted: &Pod) -> Option<Ob
     let limit_now = seen.members.get(&id)?.pod.as_ref()?.memory_limit.as_ref();
     let excess_now = limit_now.map_or(0, |it| heap_now - it.mebibytes()).max(0);
     (excess_now < heap - limit.mebibytes()).then(|| Objection {
-        why: format!("admission lowers the memory limit of the new pods to {limit}, below their heap of {heap}Mi"),
-        hint: format!("have the webhook or policy that sets the limit changed, or update the ensemble with --memory {limit}"),
+        why: format!(
+            "admission lowers the memory limit of the new pods to {limit}, below their heap of \
+             {heap}Mi"
+        ),
+        hint: format!(
+            "have the webhook or policy that sets the limit changed, or update the ensemble with \
+             {}",
+            MEMORY.set(&limit)
+        ),
     })
 }
 
@@ -256,7 +267,7 @@ async fn check_quotas(
                 "the new pods would not fit: {}",
                 limit.shortfall(&old, &usage)?
             ),
-            hint: context.in_namespace(&format!("kubectl describe resourcequota {}", limit.quota)),
+            hint: context.in_namespace(&command!("kubectl describe resourcequota {}", limit.quota)),
         })
     };
     let grows = |old: &Usage| usage.iter().any(|(key, it)| old.get(key) < Some(it));

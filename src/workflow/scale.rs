@@ -23,6 +23,7 @@ use crate::ensemble::Size;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::format_member_counts;
+use crate::ensemble::suggestion::scale_command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -372,16 +373,10 @@ fn report_retained(context: &Context<'_>, DriveResult { seen, steps }: &DriveRes
     let kept = seen.disks.iter().filter(|id| !wanted.contains_key(id));
     let stopped = steps.iter().any(|step| matches!(step, Step::Stop { .. }));
     if stopped && 0 < kept.count() {
-        let observers = match goal.observers {
-            0 => String::new(),
-            some => format!(" --observers {some}"),
-        };
         // Never suggest deleting the claims by name: run after scaling up again, that would delete
         // disks in use.
-        let scale = format!(
-            "kubectl zk scale {} --replicas {}{observers} --delete-data",
-            seen.name, goal.voters
-        );
+        let scale =
+            scale_command(&seen.name, goal.voters, goal.observers.into()).args(["--delete-data"]);
         context.ui.hint(&format!(
             "to delete the disks of the removed servers, with their data: {}",
             context.in_namespace(&scale)

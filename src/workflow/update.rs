@@ -3,7 +3,7 @@
 
 mod completion_record;
 mod differences;
-mod disk_move;
+pub(crate) mod disk_move;
 mod disk_trial;
 pub(crate) mod follow_up;
 pub(crate) mod options;
@@ -18,6 +18,7 @@ use crate::engine::driver::is_idle;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::lease::ChangeLease;
 use crate::engine::lease::preempted_error;
+use crate::engine::plan_output::naming;
 use crate::engine::plan_output::print_result;
 use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
@@ -28,6 +29,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::hex;
+use crate::ensemble::notation::Notation;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::manifest;
@@ -96,7 +98,7 @@ pub(crate) async fn run_without_output(
         name: &options.name,
         attempt: attempt(context, options, first.updating),
         next: |seen: &Observed, run: &Run| next(&planned.borrow(), &old_disks, seen, run),
-        desired: &Ensemble::clone,
+        desired: &|stored| stored.with_kept_config(desired.kept_config()),
         apply_options: ApplyOptions {
             force: options.force_conflicts,
             ..ApplyOptions::default()
@@ -318,8 +320,10 @@ fn attempt(context: &Context<'_>, options: &UpdateOptions, has_way_back: bool) -
             "once the cause is fixed: {}",
             resume_command(context, options)
         )
+    } else if Notation::is_declarative() {
+        "correct or revert the file, and apply it again".to_owned()
     } else {
-        context.in_namespace(&format!("to go back: {} --undo", options.command()))
+        context.in_namespace(&options.command().args(["--undo"]).purpose("to go back"))
     };
     Attempt {
         action: "update",
@@ -352,7 +356,7 @@ async fn with_later_passes(
             intent: seen
                 .ensemble()
                 .iter()
-                .flat_map(|it| it.differences(&pass))
+                .flat_map(|it| it.changes(&pass, naming(&options.how.output)))
                 .map(|it| it.to_string())
                 .collect(),
             objects: differences::changed_objects(&before, &objects),

@@ -18,8 +18,7 @@ use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::user_goal::UserAction;
-use crate::ensemble::scope;
-use crate::ensemble::shell::quote;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -223,7 +222,10 @@ fn report(account: &Account<'_>, steps: &[UserStep]) {
         && !steps.contains(&UserStep::AdmitPassword)
         && !steps.contains(&UserStep::ExtendAcls)
     {
-        ui.warning("existing ACLs of the digest scheme do not match the new password; `user create` with --path updates those of a subtree");
+        ui.warning(
+            "existing ACLs of the digest scheme do not match the new password; `user create` with \
+             --path updates those of a subtree",
+        );
     }
     match goal.action {
         UserAction::Create(_) => {
@@ -237,13 +239,17 @@ fn report(account: &Account<'_>, steps: &[UserStep]) {
             ui.status(&format!(
                 "user {user} {result} password in Secret {secret_name}"
             ));
-            let mut command = format!(
-                "kubectl zk connection-string {} --for java --login {user}",
-                account.seen.name
+            let mut command = command!(
+                "kubectl zk connection-string {} --for java --login {}",
+                account.seen.name,
+                user
             );
             if let Some(path) = goal.path() {
-                ui.warning(&format!("ACLs are not inherited: a znode below {path} is open to everyone unless its client sets an ACL"));
-                command = format!("{command} --chroot {}", quote(path));
+                ui.warning(&format!(
+                    "ACLs are not inherited: a znode below {path} is open to everyone unless its \
+                     client sets an ACL"
+                ));
+                command = command.flag("--chroot", [path]);
             }
             ui.hint(&format!(
                 "to see a client's settings: {}",
@@ -256,7 +262,11 @@ fn report(account: &Account<'_>, steps: &[UserStep]) {
             ));
             if has_previous || !is_stored {
                 let command = account.command(UserAction::DropOldPassword);
-                ui.hint(&format!("both passwords match the existing ACLs, but a new znode matches only its creator's until you repeat this command; restart the user's clients, and then run: {command}"));
+                ui.hint(&format!(
+                    "both passwords match the existing ACLs, but a new znode matches only its \
+                     creator's until you repeat this command; restart the user's clients, and \
+                     then run: {command}"
+                ));
             }
         }
         UserAction::DropOldPassword if has_previous => {
@@ -274,18 +284,19 @@ fn report(account: &Account<'_>, steps: &[UserStep]) {
             ui.status(&format!("user {user} deleted"));
             for record in &account.exported {
                 if let Some(namespace) = &record.namespace {
-                    let delete = format!(
-                        "kubectl delete secret {} {}",
-                        record.name,
-                        scope::flags(namespace)
-                    );
+                    let delete =
+                        command!("kubectl delete secret {}", record.name).in_namespace(namespace);
                     ui.hint(&format!(
                         "to delete its Secret in another namespace: {delete}"
                     ));
                 }
             }
             if account.ensemble.security.tls.is_on() {
-                ui.warning(&format!("a client certificate of user {user} stays valid: it matches no existing ACL, but can open a session until the client CA is replaced and the old one is dropped"));
+                ui.warning(&format!(
+                    "a client certificate of user {user} stays valid: it matches no existing ACL, \
+                     but can open a session until the client CA is replaced and the old one is \
+                     dropped"
+                ));
             }
         }
     }

@@ -7,6 +7,7 @@ mod file_format;
 mod ordering;
 mod upkeep;
 mod users;
+mod wording;
 
 use crate::fake::Outcome;
 use crate::fake::World;

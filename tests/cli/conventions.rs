@@ -17,6 +17,7 @@ use crate::fake::World;
 use crate::fake::command_lines::has_flag;
 use crate::fake::command_lines::program;
 use crate::fake::command_lines::runnable_commands;
+use crate::fake::second_context::unscoped_commands;
 
 const POD: &str = "pod/zk-server-2-0";
 
@@ -66,6 +67,31 @@ fn reads_and_dry_runs_write_nothing() {
         }
         Ok(())
     });
+}
+
+/// Each command fails without its ensemble, with a flag of another verb, and without its rights.
+#[test]
+fn failures_suggest_commands_for_the_chosen_context() {
+    let mut silent = Vec::new();
+    run_cases(|zk, case| {
+        let line = format!("{} --context second", case.line);
+        let mut output = String::new();
+        for wrong in [
+            line.replace("NAME", "absent"),
+            format!("{line} --observers"),
+        ] {
+            output += &zk.run(&wrong).stderr;
+        }
+        output += &zk.run_without_rights(&line).stderr;
+        if !output.contains(" --context second") {
+            silent.push(case.line.clone());
+        }
+        match &unscoped_commands(&output)[..] {
+            [] => Ok(()),
+            found => Err(format!("no --context: {found:?}")),
+        }
+    });
+    assert_none(&silent);
 }
 
 #[test]

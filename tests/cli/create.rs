@@ -35,7 +35,7 @@ async fn makes_an_ensemble() {
     --- stderr
     ensemble/zk: 16 objects created
     ");
-    insta::assert_snapshot!(world.api.log(), @"
+    insta::assert_snapshot!(world.api.log(), @r"
     get configmaps/zk
     list networkpolicies
     get networkpolicies/zk

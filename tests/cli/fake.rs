@@ -29,7 +29,7 @@ pub(crate) mod preconditions;
 pub(crate) mod request;
 pub(crate) mod sasl;
 pub(crate) mod schema;
-mod second_context;
+pub(crate) mod second_context;
 pub(crate) mod server;
 pub(crate) mod server_responses;
 pub(crate) mod session;
@@ -132,6 +132,15 @@ impl World {
         let cli = match read(flag).or_else(|_| read(None)) {
             Ok(cli) => cli,
             Err(stop) => {
+                if let (Some(_), Err(with_flag)) = (flag, read(flag)) {
+                    let (ui, capture) = Ui::capture();
+                    let stderr = Outcome::new(with_flag.show(&ui), &capture).stderr;
+                    let hints = stderr.split_once("\nhint").unwrap_or_default().1;
+                    assert!(
+                        second_context::unscoped_commands(hints).is_empty(),
+                        "no --context: {stderr}"
+                    );
+                }
                 let (ui, capture) = Ui::capture();
                 return Outcome::new(stop.show(&ui), &capture);
             }

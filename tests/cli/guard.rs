@@ -354,7 +354,7 @@ async fn create_keeps_what_its_flags_omit_and_can_be_repeated() {
     expected["jvmFlags"] = "-Djute.maxbuffer=8388608 -Da=b".into();
     world.zk("delete zk --yes").await.succeeded();
     let begun = world.zk(&format!("create zk {original} --no-wait")).await;
-    let kept = "that the flags omit: config.extendedTypesEnabled, jvmFlags, metricsDisabled, podLabels.a\n";
+    let kept = "that the flags omit: config.extendedTypesEnabled, jvmFlags, metrics, podLabels.a\n";
     assert!(begun.succeeded().stderr.contains(kept), "{begun}");
     for _ in 0..2 {
         world.zk(&format!("create zk {original}")).await.succeeded();

@@ -281,7 +281,7 @@ fn what_others_added_goes(zk: &Ensemble<'_>) {
     for line in [
         "spec.template.spec.nodeSelector.disk: none -> <none>",
         "spec.template.spec.dnsPolicy: Default -> ClusterFirst",
-        "spec.template.spec.initContainers[0].name: first -> <none>",
+        "spec.template.spec.initContainers[first].name: first -> <none>",
         ".name: DEBUG -> <none>",
     ] {
         assert!(diff.contains(line), "{line}: {diff}");

@@ -148,7 +148,10 @@ pub(super) fn rate_limit_error(leader: &Leader) -> Error {
         "cannot copy the data of server {}: its AdminServer limits the rate of snapshots, and has just taken one, probably for another backup",
         leader.id
     );
-    Error::new(Kind::Cluster, text).hint("run the same command again when that has finished; the limit can last five minutes (admin.rateLimiterIntervalInMS)")
+    Error::new(Kind::Cluster, text).hint(
+        "run the same command again when that has finished; the limit can last five minutes \
+         (admin.rateLimiterIntervalInMS)",
+    )
 }
 
 /// Builds the error for when both the observer protocol and the AdminServer failed. The servers of

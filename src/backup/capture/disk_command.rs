@@ -4,6 +4,7 @@ use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::shell::quote;
+use crate::ensemble::suggestion::command;
 
 /// Lists the files of a server whose directories are unknown. `backup --from` refuses the result if
 /// it mixes the data of several servers.
@@ -26,8 +27,8 @@ pub(super) fn disk_command(
     pod: &Pod,
     directories: Option<[String; 2]>,
 ) -> String {
-    let exec = context.in_namespace(&format!("kubectl exec {} -c {}", pod.name, pod.container));
-    let backup = context.in_namespace(&format!("kubectl zk backup {name} --from -"));
+    let exec = context.in_namespace(&command!("kubectl exec {} -c {}", pod.name, pod.container));
+    let backup = context.in_namespace(&command!("kubectl zk backup {} --from -", name));
     format!(
         "{exec} -- sh -c {} | {backup}",
         quote(&pack_script(directories))

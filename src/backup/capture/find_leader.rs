@@ -17,7 +17,7 @@ use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::external_and_standalone::describe_standalone;
 use crate::ensemble::observed::external_and_standalone::namespace_of;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::zookeeper::four_letter::srvr::Srvr;
@@ -94,7 +94,7 @@ fn no_leader_error(
 ) -> Error {
     let name = &seen.name;
     let begins = format!("cannot back up ensemble {name}");
-    let status = context.in_namespace(&format!("kubectl zk status {name}"));
+    let status = context.in_namespace(&command!("kubectl zk status {}", name));
     let or_what_is_left = |error: Error| match disk_backup_hint(context, seen) {
         Some(hint) => error.hint(hint),
         None => error,
@@ -136,10 +136,9 @@ fn external_leader_error(seen: &Observed, begins: &str) -> Error {
     let is_name = |it: &&str| it.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
     let namespaces = hosts.into_iter().filter_map(namespace_of).filter(is_name);
     let hints = namespaces.collect::<BTreeSet<_>>().into_iter().map(|it| {
-        format!(
-            "back it up where the leader is; this shows its name there: kubectl zk status {}",
-            scope::flags(it)
-        )
+        command!("kubectl zk status")
+            .purpose("back it up where the leader is; this shows its name there")
+            .in_namespace(it)
     });
     hints.fold(Error::new(Kind::Refused, text), Error::hint)
 }
@@ -156,8 +155,8 @@ fn disk_backup_hint(context: &Context<'_>, seen: &Observed) -> Option<String> {
             "to back up the files of one server, which may lack writes that the others have: {command}"
         ));
     }
-    let exec = context.in_namespace(&format!("kubectl exec {}", pod.name));
-    let backup = context.in_namespace(&format!("kubectl zk backup {name} --from -"));
+    let exec = context.in_namespace(&command!("kubectl exec {}", pod.name));
+    let backup = context.in_namespace(&command!("kubectl zk backup {} --from -", name));
     Some(format!(
         "only if most of its servers are lost for good, back up the disk of each remaining server, and use the copy with the highest transaction: {exec} -- tar -C /data -cz version-2 | {backup}"
     ))

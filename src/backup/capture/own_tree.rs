@@ -27,18 +27,18 @@ impl BackupCapture<'_> {
         let dial = cluster.dial(&cluster.namespace);
         let port = Box::pin(cluster.admin_port_of(&cluster.namespace, pod)).await;
         let server = Access::new(&*dial, pod, cluster.deadline()).with_admin_port(port);
-        let mut received = match admin_server::snapshot(context, self.name, server, self.folder)
-            .await
-        {
-            Ok(received) => received,
-            Err(why) => {
-                context.ui.warning(&format!(
-                    "pod {} sends no snapshot, so its disk is copied, which can differ from what it serves: {why}",
-                    pod.name
-                ));
-                return self.copy_files(pod, source).await;
-            }
-        };
+        let mut received =
+            match admin_server::snapshot(context, self.name, server, self.folder).await {
+                Ok(received) => received,
+                Err(why) => {
+                    context.ui.warning(&format!(
+                        "pod {} sends no snapshot, so its disk is copied, which can differ from \
+                         what it serves: {why}",
+                        pod.name
+                    ));
+                    return self.copy_files(pod, source).await;
+                }
+            };
         // A damaged tree does not match its digest, but its copy is exact if nothing was written.
         if received.is_exact == Some(false)
             && let Ok(stream) = server.client().await

@@ -2,9 +2,17 @@
 //!
 //! Works on clap's argument definitions alone, without special cases for any verb.
 
+use crate::cli::global_flags::Globals;
+use crate::cli::global_flags::normalize_bool_flags;
+use crate::cluster::Connection;
+
+use std::ffi::OsString;
+
 use clap::Arg;
 use clap::ArgAction;
+use clap::Args as _;
 use clap::Command;
+use clap::FromArgMatches as _;
 
 /// The command line up to the cursor.
 pub(crate) struct PartialLine<'a> {
@@ -220,6 +228,27 @@ fn value_range(arg: &Arg) -> (usize, usize) {
         Some(range) => (range.min_values(), range.max_values()),
         None => (0, 0),
     }
+}
+
+/// Returns the connection that the global flags on the line describe.
+pub(crate) fn connection(typed: &PartialLine<'_>) -> Option<Connection> {
+    let reader =
+        Globals::augment_args(Command::new("flags").no_binary_name(true)).args_override_self(true);
+    let global = typed.given.iter().filter(|(arg, _)| arg.is_global_set());
+    let flags = global.filter_map(|(arg, value)| {
+        let long = arg.get_long()?;
+        // A boolean flag may have a value: `--insecure-skip-tls-verify=false`.
+        Some(if arg.get_action().takes_values() || !value.is_empty() {
+            format!("--{long}={value}")
+        } else {
+            format!("--{long}")
+        })
+    });
+    let flags: Vec<OsString> = flags.map(OsString::from).collect();
+    let matches = reader
+        .try_get_matches_from(normalize_bool_flags(flags))
+        .ok()?;
+    Some(Globals::from_arg_matches(&matches).ok()?.connection())
 }
 
 #[cfg(test)]

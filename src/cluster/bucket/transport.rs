@@ -179,7 +179,8 @@ mod tests {
 
     #[test]
     fn a_refusal_does_not_repeat_the_token() {
-        let said = b"<Error><Code>ExpiredToken</Code><Message>It has expired.</Message><Token-0>s3cret</Token-0></Error>";
+        let said = b"<Error><Code>ExpiredToken</Code><Message>It has expired.</Message>\
+            <Token-0>s3cret</Token-0></Error>";
         assert_eq!(reason(said), "ExpiredToken: It has expired.");
         assert_eq!(reason(b"<html>s3cret</html>"), "");
     }

@@ -26,7 +26,8 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::diff::Difference;
-use crate::ensemble::diff::differences;
+use crate::ensemble::diff::Naming;
+use crate::ensemble::diff::object_changes;
 use crate::ensemble::intent::labels;
 use crate::manifest;
 use crate::manifest::Objects;
@@ -83,6 +84,16 @@ impl Cluster {
         desired: &Ensemble,
         by: CompareMethod,
     ) -> Result<Vec<Compared>, Fault> {
+        Box::pin(self.compare_with(desired, by, Naming::Stored)).await
+    }
+
+    /// Like `compare`, with a choice of the fields' names.
+    pub(crate) async fn compare_with(
+        &self,
+        desired: &Ensemble,
+        by: CompareMethod,
+        naming: Naming,
+    ) -> Result<Vec<Compared>, Fault> {
         let Objects {
             intent: _,
             budget,
@@ -91,9 +102,9 @@ impl Cluster {
             config,
             stateful_sets,
         } = manifest::build(desired);
-        let mut compared = vec![self.compare_one(&budget, by).await?];
+        let mut compared = vec![self.compare_one(&budget, by, naming).await?];
         let policy = match &network_policy {
-            Some(policy) => self.compare_one(policy, by).await,
+            Some(policy) => self.compare_one(policy, by, naming).await,
             None => self.unwanted_policy(&desired.name).await,
         };
         match (policy, by) {
@@ -101,15 +112,15 @@ impl Cluster {
             (policy, _) => compared.push(policy?),
         }
         for service in &services {
-            compared.push(self.compare_one(service, by).await?);
+            compared.push(self.compare_one(service, by, naming).await?);
         }
-        compared.push(self.compare_one(&config, by).await?);
-        compared.push(self.compare_addresses(desired, by).await?);
+        compared.push(self.compare_one(&config, by, naming).await?);
+        compared.push(self.compare_addresses(desired, by, naming).await?);
         let with_secret = matches!(by, CompareMethod::DryRun { .. });
         let unapplied = Box::pin(self.create_once_objects(desired, with_secret)).await?;
         compared.extend(unapplied.into_iter().map(|it| metadata_diff(it, desired)));
         for set in stateful_sets {
-            compared.push(self.compare_set(set, by).await?);
+            compared.push(self.compare_set(set, by, naming).await?);
         }
         Ok(compared.into_iter().flatten().collect())
     }
@@ -130,19 +141,21 @@ impl Cluster {
         &self,
         object: &K,
         by: CompareMethod,
+        naming: Naming,
     ) -> Result<Option<Compared>, Fault> {
         let live: Option<K> = self.read(&object.name_any(), by).await?;
         let Some(live) = live else {
             return Ok(Some(missing(object)));
         };
         let (desired, taken) = self.predict_apply(object, &live, by).await?;
-        Ok(object_diff(object, &live, &desired, taken))
+        Ok(object_diff(object, &live, &desired, taken, naming))
     }
 
     async fn compare_addresses(
         &self,
         desired: &Ensemble,
         by: CompareMethod,
+        naming: Naming,
     ) -> Result<Option<Compared>, Fault> {
         let existing = self.read(&desired.name.addresses(), by).await?;
         let AddressFile {
@@ -161,7 +174,7 @@ impl Cluster {
                     .get_or_insert_default()
                     .extend(wanted.metadata.labels.unwrap_or_default());
                 wished.data = wanted.data;
-                object_diff(&existing, &existing, &wished, false)
+                object_diff(&existing, &existing, &wished, false, naming)
             }
         }))
     }
@@ -171,6 +184,7 @@ impl Cluster {
         &self,
         mut set: StatefulSet,
         by: CompareMethod,
+        naming: Naming,
     ) -> Result<Option<Compared>, Fault> {
         let live: Option<StatefulSet> = self.read(&set.name_any(), by).await?;
         let live = live.filter(|live| live.metadata.deletion_timestamp.is_none());
@@ -188,7 +202,7 @@ impl Cluster {
         let template = |set: &StatefulSet| set.spec.as_ref().map(|spec| spec.template.clone());
         let renewed =
             template(&desired).filter(|desired| template(&live).as_ref() != Some(desired));
-        let mut compared = object_diff(&set, &live, &desired, taken);
+        let mut compared = object_diff(&set, &live, &desired, taken, naming);
         if !of_claims.is_empty() {
             let unchanged = Compared {
                 state: State::Differs,
@@ -289,8 +303,18 @@ fn value<K: Object>(object: &K) -> Value {
 }
 
 /// `taken` means that another manager set a field, even if to the same value.
-fn object_diff<K: Object>(object: &K, live: &K, desired: &K, taken: bool) -> Option<Compared> {
-    let fields = differences(&comparable_fields(live), &comparable_fields(desired));
+fn object_diff<K: Object>(
+    object: &K,
+    live: &K,
+    desired: &K,
+    taken: bool,
+    naming: Naming,
+) -> Option<Compared> {
+    let fields = object_changes(
+        &comparable_fields(live),
+        &comparable_fields(desired),
+        naming,
+    );
     (taken || !fields.is_empty()).then(|| Compared {
         state: State::Differs,
         fields,

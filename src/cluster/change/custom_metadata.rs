@@ -21,7 +21,8 @@ use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::fault::Fault;
 use crate::ensemble::Ensemble;
 use crate::ensemble::diff::Difference;
-use crate::ensemble::diff::differences;
+use crate::ensemble::diff::Naming;
+use crate::ensemble::diff::object_changes;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::observation::object_facts;
@@ -47,7 +48,7 @@ impl CreateOnceObject {
             json!({"metadata": {"labels": labels, "annotations": notes}})
         };
         let wished = labels::with_user_metadata(desired, self.metadata.clone());
-        differences(&both(self.metadata.clone()), &both(wished))
+        object_changes(&both(self.metadata.clone()), &both(wished), Naming::Stored)
     }
 
     /// The merge patch (RFC 7386) for exactly this version.

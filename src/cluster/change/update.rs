@@ -195,12 +195,18 @@ impl Cluster {
         desired: &Ensemble,
         fence: Fence<'_>,
     ) -> Result<Vec<String>, Fault> {
-        let used = config_maps::config(desired).metadata.name;
+        let mut used = Vec::from_iter(config_maps::config(desired).metadata.name);
+        used.extend(
+            desired
+                .kept_config()
+                .iter()
+                .flat_map(|it| it.names.values().cloned()),
+        );
         let prefix = desired.name.config_prefix();
         let maps = self
             .owned_of_kind::<ConfigMap>(&desired.name, Kind::ConfigMap)
             .await?;
-        let old = |name: &String| name.starts_with(&prefix) && Some(name) != used.as_ref();
+        let old = |name: &String| name.starts_with(&prefix) && !used.contains(name);
         self.check_fence(fence).await?;
         let mut removed = Vec::new();
         for map in maps.into_iter().filter(|map| old(&map.name)) {

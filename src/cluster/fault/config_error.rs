@@ -1,8 +1,8 @@
 //! Configuration errors, with the messages of kubectl and client-go.
 
-use std::path::PathBuf;
+use crate::ensemble::suggestion::command;
 
-use crate::ensemble::scope;
+use std::path::PathBuf;
 
 /// The rule for namespace names, for error messages.
 pub(crate) const NOT_A_NAMESPACE: &str =
@@ -99,11 +99,18 @@ impl BadConfig {
                 )]
             }
             Self::Unknown { .. } | Self::NoServer(_) => {
-                vec!["choose with --kubeconfig or --context; to see what is configured: kubectl config view".to_owned()]
+                vec![
+                    command!("kubectl config view")
+                        .purpose("choose with --kubeconfig or --context; to see what is configured")
+                        .in_kubeconfig(),
+                ]
             }
             Self::Refused(why) if PROVIDERS.iter().any(|word| why.contains(word)) => {
-                let hint = "log in with a token, a certificate or an exec plugin; to see what the user has: kubectl config view --minify";
-                vec![scope::in_cluster(hint)]
+                let hint = command!("kubectl config view --minify").purpose(
+                    "log in with a token, a certificate or an exec plugin; to see what the user \
+                     has",
+                );
+                vec![hint.in_cluster()]
             }
             Self::Refused(why) if why.contains("without impersonating") => {
                 vec!["also name the user to impersonate: --as".to_owned()]

@@ -1,6 +1,6 @@
 //! Selects hints for connection failures by their messages.
 
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::command;
 
 /// Hints for a failed handshake, found by rustls' messages and ours.
 pub(crate) fn tls(detail: &str) -> Option<&'static str> {
@@ -27,9 +27,14 @@ pub(crate) fn tls(detail: &str) -> Option<&'static str> {
 /// Returns a hint for a connection that ended before a response.
 pub(crate) fn connection(detail: &str) -> Option<String> {
     match detail {
-        "EOF" => Some(scope::in_cluster(
-            "the server, or a proxy in front of it, closed the connection: is its address right? kubectl config view --minify",
-        )),
+        "EOF" => Some(
+            command!("kubectl config view --minify")
+                .purpose(
+                    "the server, or a proxy in front of it, closed the connection; check its \
+                     address",
+                )
+                .in_cluster(),
+        ),
         "malformed HTTP response" => {
             Some("the server may require TLS: begin its address with https://".to_owned())
         }

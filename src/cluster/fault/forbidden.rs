@@ -5,8 +5,7 @@ use std::fmt;
 
 use crate::ensemble::Permission;
 use crate::ensemble::Quantity;
-use crate::ensemble::scope;
-use crate::ensemble::shell;
+use crate::ensemble::suggestion::command;
 
 /// A 403 response and the request details parsed from its message.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,16 +66,17 @@ impl Denied {
     pub fn role(&self, verb: &str) -> Option<String> {
         let user = self.user.as_deref().unwrap_or("NAME");
         let holder = match user.strip_prefix("system:serviceaccount:") {
-            Some(account) => format!("serviceaccount {}", shell::quote(account)),
-            None => format!("user {}", shell::quote(user)),
+            Some(account) => ["serviceaccount", account],
+            None => ["user", user],
         };
-        let place = match &self.namespace {
-            Some(namespace) => format!("-n {namespace}"),
-            None => "-A".to_owned(),
-        };
-        let print = format!("kubectl zk rbac {verb} --for {holder} {place}");
-        let command = [print.as_str(), "kubectl apply -f -"]
-            .map(scope::as_administrator)
+        let print = command!("kubectl zk rbac")
+            .args(verb.split(' '))
+            .args(["--for"])
+            .args(holder)
+            .flag("-n", &self.namespace)
+            .arg_if(self.namespace.is_none(), "-A");
+        let command = [print, command!("kubectl apply -f -")]
+            .map(|it| it.as_administrator())
             .join(" | ");
         (self.right.is_named() && !self.is_anonymous()).then_some(command)
     }
@@ -99,9 +99,11 @@ impl Denied {
     pub(super) fn terminating_hint(&self) -> Option<String> {
         let (_, said) = self.message.split_once("new content in namespace ")?;
         let (namespace, _) = said.split_once(" because it is being terminated")?;
-        Some(scope::in_cluster(&format!(
-            "wait until it is gone: kubectl wait --for=delete namespace/{namespace}"
-        )))
+        Some(
+            command!("kubectl wait --for=delete namespace/{}", namespace)
+                .purpose("wait until it is gone")
+                .in_cluster(),
+        )
     }
 }
 

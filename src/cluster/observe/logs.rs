@@ -222,7 +222,8 @@ mod tests {
 
     #[tokio::test]
     async fn line_by_line() {
-        let text = b"2026-12-18T21:13:04.1Z one\r\n2026-12-18T22:13:04.05+01:00 \tat \xff\nfailed to watch\n2026-12-18T21:13:05Z ";
+        let text = b"2026-12-18T21:13:04.1Z one\r\n2026-12-18T22:13:04.05+01:00 \tat \xff\n\
+            failed to watch\n2026-12-18T21:13:05Z ";
         let mut log = Log {
             text: Box::pin(&text[..]),
             part: Vec::new(),

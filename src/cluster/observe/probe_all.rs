@@ -124,7 +124,8 @@ impl NodeStats {
         (!answers && MAX_NODE_TIMEOUTS <= *silent).then(|| {
             let deadline = probe_options.deadline;
             Probe::Unreachable(format!(
-                "it was not asked, because none of {silent} others on its node answered within {deadline:?}"
+                "it was not asked, because none of {silent} others on its node answered within \
+                 {deadline:?}"
             ))
         })
     }

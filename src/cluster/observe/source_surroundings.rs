@@ -123,13 +123,25 @@ impl Cluster {
     ) -> PolicyEffects {
         let mut effects = local_effects(around, ensemble, old);
         let api: Api<Namespace> = Api::all(self.client.clone());
-        match (self.policies(&Scope::default()).await, api.get(&self.namespace).await) {
+        match (
+            self.policies(&Scope::default()).await,
+            api.get(&self.namespace).await,
+        ) {
             (Some(mut all), Ok(namespace)) => {
                 all.retain(|it| it.metadata.namespace.as_ref() != Some(&self.namespace));
                 let new = ensemble_pod_labels(ensemble);
-                effects.only_to_old_pods.extend(remote_policies_for_only(&all, namespace.labels(), old, &new));
+                effects.only_to_old_pods.extend(remote_policies_for_only(
+                    &all,
+                    namespace.labels(),
+                    old,
+                    &new,
+                ));
             }
-            _ => effects.unexamined.push("the NetworkPolicies of other namespaces (that takes the cluster-wide rights list networkpolicies and get namespaces)".to_owned()),
+            _ => effects.unexamined.push(
+                "the NetworkPolicies of other namespaces (that takes the cluster-wide rights list \
+                 networkpolicies and get namespaces)"
+                    .to_owned(),
+            ),
         }
         let apis = self.other_policy_apis().await;
         effects

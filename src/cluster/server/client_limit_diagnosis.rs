@@ -37,7 +37,8 @@ fn limit_message(connections: &Value, configuration: &Value) -> Option<String> {
     } = busiest_client(connections, &["connections"], configuration, is_own)?;
     (0 < limit && limit <= connections).then(|| {
         format!(
-            "{address} has {connections} connections to it, as many as one address may have (maxClientCnxns={limit}), and a port-forward comes from there"
+            "{address} has {connections} connections to it, as many as one address may have \
+             (maxClientCnxns={limit}), and a port-forward comes from there"
         )
     })
 }

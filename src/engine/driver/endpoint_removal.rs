@@ -9,8 +9,9 @@ use crate::cluster::Fault;
 use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::intent::DEFAULT_SHUTDOWN_DELAY;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::settings::pods::DEFAULT_SHUTDOWN_DELAY;
+use crate::ensemble::settings::pods::SHUTDOWN_DELAY;
 use crate::plan::step::Step;
 
 const RISK: &str = "a connection to a stopping server can hang until the client's timeout";
@@ -24,8 +25,7 @@ pub(crate) async fn remove(context: &Context<'_>, seen: &Observed, step: &Step) 
     }
     if seen.ensemble()?.shutdown_delay_seconds.is_none() {
         let name = &seen.name;
-        let update = format!("kubectl zk update {name} --shutdown-delay {DEFAULT_SHUTDOWN_DELAY}s");
-        let update = context.in_namespace(&update);
+        let update = seen.advice(&SHUTDOWN_DELAY.set(format!("{DEFAULT_SHUTDOWN_DELAY}s")));
         return Some(format!(
             "{RISK}, because ensemble {name} has no shutdown delay; to add one with a rolling restart: {update}"
         ));

@@ -10,6 +10,8 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::ensemble::service_address_drift::drifted;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::zookeeper::message::Reconfig;
@@ -88,23 +90,26 @@ fn reconfig_error(
         error = error.lacking(denied);
     }
     if !why.is_denied() {
-        return error.hint(context.in_namespace(&format!("kubectl zk exec {name} conf")));
+        return error.hint(context.in_namespace(&command!("kubectl zk exec {} conf", name)));
     }
     let secret = name.identity();
     error
-        .hint(format!("the servers do not accept the password in Secret {secret}: was it recreated? Servers learn a new password only when they restart"))
+        .hint(format!(
+            "the servers do not accept the password in Secret {secret}: was it recreated? Servers \
+             learn a new password only when they restart"
+        ))
         .hint(context.in_namespace(&password_reload_command(seen)))
 }
 
 /// Returns a command that makes at least one server load the password. `restart` refuses while
 /// addresses have drifted, and one server with the password is enough to repair those.
-fn password_reload_command(seen: &Observed) -> String {
+fn password_reload_command(seen: &Observed) -> Suggestion {
     let differ = |list| !drifted(seen, list).is_empty();
     let leader = seen.leader().map(|(leader, _)| leader.id);
     let mut followers = seen.voters_in_sync().into_iter();
     let follower = followers.find(|id| Some(*id) != leader);
     match follower.filter(|_| seen.committed().is_some_and(differ)) {
-        Some(id) => format!("kubectl delete pod {}", seen.name.pod(id)),
-        None => format!("kubectl zk restart {}", seen.name),
+        Some(id) => command!("kubectl delete pod {}", seen.name.pod(id)),
+        None => command!("kubectl zk restart {}", seen.name),
     }
 }

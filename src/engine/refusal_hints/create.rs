@@ -6,15 +6,17 @@ use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::diff::format_diff_value;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::trouble::error_cause_extraction;
+use crate::ensemble::settings::servers::EPHEMERAL;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::create::start_resume_or_refuse::Refusal;
 
 /// A command that prints the UUID of the ensemble in whose bootstrap each disk took part.
-const SHOW_DISK_OWNERS: &str = "kubectl get pvc -o custom-columns='NAME:.metadata.name,ENSEMBLE:.metadata.annotations.kubectl-zk/founded'";
+const DISK_OWNER_COLUMNS: &str =
+    "NAME:.metadata.name,ENSEMBLE:.metadata.annotations.kubectl-zk/founded";
 
 /// Builds the error for a refusal, with recovery hints.
 pub(crate) fn create_refusal_error(
@@ -38,13 +40,15 @@ pub(crate) fn create_refusal_error(
             && !left.is_empty()
         {
             let lost: Vec<String> = voters.difference(left).map(ToString::to_string).collect();
-            let repair = format!(
-                "or continue with the data that is left: kubectl zk repair {name} --quorum --lost {}",
+            let repair = command!(
+                "kubectl zk repair {} --quorum --lost {}",
+                name,
                 lost.join(",")
-            );
+            )
+            .purpose("or continue with the data that is left");
             return error.hint(context.in_namespace(&repair));
         }
-        let delete = context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
+        let delete = context.in_namespace(&command!("kubectl zk delete {} --delete-data", name));
         return error.hint(if exists {
             format!("or delete all data, permanently: {delete}")
         } else {
@@ -70,17 +74,14 @@ fn lost_labels_hint(
     let is_data =
         |it: &String| it.starts_with("PersistentVolumeClaim ") || it.starts_with("Secret ");
     let command = if objects.iter().all(is_data) {
-        let labels = labels::query(&labels::common(name)).replace(',', " ");
-        format!(
-            "kubectl label --overwrite {} {labels}",
-            kubectl_references(objects)
-        )
+        let labels = labels::query(&labels::common(name));
+        command!("kubectl label --overwrite")
+            .args(kubectl_references(objects))
+            .args(labels.split(','))
     } else {
-        exists.then(|| format!("kubectl zk update {name} --force-conflicts"))?
+        exists.then(|| command!("kubectl zk update {} --force-conflicts", name))?
     };
-    Some(context.in_namespace(&format!(
-        "or, if it only lost the ensemble's labels: {command}"
-    )))
+    Some(context.in_namespace(&command.purpose("or, if it only lost the ensemble's labels")))
 }
 
 /// Returns the recovery hint that loses no data.
@@ -88,19 +89,22 @@ fn lossless_hint(context: &Context<'_>, name: &EnsembleName, refusal: &Refusal) 
     Some(match refusal {
         Refusal::OtherSize { .. } => format!(
             "reuse them as they are: {}",
-            context.in_namespace(&format!("kubectl zk create {name}"))
+            context.in_namespace(&command!("kubectl zk create {}", name))
         ),
         Refusal::DisksGone { .. } | Refusal::Unfinished { .. } => {
             "bring the other disks back, if possible".to_owned()
         }
         Refusal::Mixed(_) => format!(
             "see which ensemble each belongs to, and keep them apart: {}",
-            context.in_namespace(SHOW_DISK_OWNERS)
+            context.in_namespace(&command!(
+                "kubectl get pvc -o custom-columns={}",
+                DISK_OWNER_COLUMNS
+            ))
         ),
         Refusal::IdentityGone => {
             format!("bring Secret {} back, if possible", name.identity())
         }
-        Refusal::Ephemeral(_) => "to reuse them with their data, omit --ephemeral".to_owned(),
+        Refusal::Ephemeral(_) => format!("to reuse them with their data, omit {EPHEMERAL}"),
         Refusal::Strangers(_)
         | Refusal::ByHand(_)
         | Refusal::Rivals(_)
@@ -130,17 +134,13 @@ pub(crate) fn conflicting_objects_error(
 fn with_hints(context: &Context<'_>, error: Error, name: &EnsembleName, refusal: Refusal) -> Error {
     match refusal {
         Refusal::Different(differences) => differences.iter().fold(error, |error, difference| {
-            error.hint(format!(
-                "{}: {} -> {}{}",
-                difference.field,
-                format_diff_value(&difference.have), format_diff_value(&difference.want),
-                verb_for(&difference.field)
-            ))
+            error.hint(format!("{difference}{}", verb_for(&difference.field)))
         }),
         Refusal::Restoring => {
-            let restore = context.in_namespace(&format!("kubectl zk restore {name} --from FILE"));
-            let pod = format!("kubectl delete pod {name}-restore --ignore-not-found");
-            let delete = format!("kubectl zk delete {name} --delete-data");
+            let restore =
+                context.in_namespace(&command!("kubectl zk restore {} --from FILE", name));
+            let pod = command!("kubectl delete pod {}-restore --ignore-not-found", name);
+            let delete = command!("kubectl zk delete {} --delete-data", name);
             let [pod, delete] = [pod, delete].map(|it| context.in_namespace(&it));
             error
                 .hint(format!("finish that first: {restore}"))
@@ -148,14 +148,21 @@ fn with_hints(context: &Context<'_>, error: Error, name: &EnsembleName, refusal:
         }
         Refusal::Rivals(_) => error.hint("choose another namespace, or remove the Service"),
         Refusal::ByHand(_) => error
-            .hint(context.in_namespace(&format!("kubectl zk status {name}")))
-            .hint("choose another namespace: in this one, its Services may also select the pods of any other ensemble"),
+            .hint(context.in_namespace(&command!("kubectl zk status {}", name)))
+            .hint(
+                "choose another namespace: in this one, its Services may also select the pods of \
+                 any other ensemble",
+            ),
         Refusal::Strangers(things) => error.hint(format!(
             "choose another name, or see what it belongs to before you delete it: {}",
-            context.in_namespace(&format!("kubectl get {} --show-labels", kubectl_references(&things)))
+            context.in_namespace(
+                &command!("kubectl get")
+                    .args(kubectl_references(&things))
+                    .args(["--show-labels"])
+            )
         )),
         Refusal::Unreadable(_) => error.hint(
-            context.in_namespace(&format!("kubectl get configmap {} -o yaml", name.intent())),
+            context.in_namespace(&command!("kubectl get configmap {} -o yaml", name.intent())),
         ),
         _ => error,
     }
@@ -163,11 +170,10 @@ fn with_hints(context: &Context<'_>, error: Error, name: &EnsembleName, refusal:
 
 /// Converts `Service zk-client` to kubectl's `service/zk-client`. The user should inspect these
 /// objects, because the ensemble's own are not recognised after their labels change.
-fn kubectl_references(things: &[String]) -> String {
-    let typed = things
+fn kubectl_references(things: &[String]) -> impl Iterator<Item = String> {
+    things
         .iter()
-        .map(|object| object.to_lowercase().replacen(' ', "/", 1));
-    typed.collect::<Vec<_>>().join(" ")
+        .map(|object| object.to_lowercase().replacen(' ', "/", 1))
 }
 
 /// Builds the error for a partial creation: a quota or policy rejected an object, or the API server
@@ -190,7 +196,7 @@ pub(crate) fn partial_creation_error(
         return error.hint("what was created is kept: run the same command again to continue");
     }
     if let Some(quota) = error_cause_extraction::quota_name(&said) {
-        let describe = format!("kubectl describe resourcequota {quota}");
+        let describe = command!("kubectl describe resourcequota {}", quota);
         error = error.hint(context.in_namespace(&describe));
     }
     let founded = preflight.existing.is_bootstrapped();
@@ -210,7 +216,7 @@ pub(crate) fn with_leftover_hints(
         return error.hint(format!("the disks are kept; {again}"));
     }
     // A quorum may have formed unobserved, so the disks are retained.
-    let delete = context.in_namespace(&format!("kubectl zk delete {name}"));
+    let delete = context.in_namespace(&command!("kubectl zk delete {}", name));
     error
         .hint(format!("what was created is kept; {again}"))
         .hint(format!(
@@ -222,8 +228,8 @@ pub(crate) fn with_leftover_hints(
 fn verb_for(field: &str) -> &'static str {
     match field {
         "replicas" | "observers" => " (use `kubectl zk scale`)",
-        "storage.claim.class" => " (use `kubectl zk update --replace-disks`)",
-        "storage" | "placement.runAsUser" => {
+        "storageClass" => " (use `kubectl zk update --replace-disks`)",
+        "ephemeral" | "runAsUser" => {
             " (fixed at creation: create another ensemble under a different name)"
         }
         _ => " (use `kubectl zk update`)",

@@ -6,10 +6,11 @@ use std::fmt;
 
 use serde::Deserialize;
 use serde::Serialize;
+use serde_json::json;
 
-use crate::ensemble::scope;
 use crate::ensemble::security::CLIENT;
 use crate::ensemble::security::QUORUM_PORTS;
+use crate::ensemble::suggestion::command;
 
 /// The source of an adoption. Its server ids are plain numbers, because they may start at 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -187,10 +188,13 @@ impl Owner {
     /// Says how to keep the resource's deletion from hanging or deleting the disks.
     pub(crate) fn deletion_advice(&self, namespace: &str) -> String {
         if *self == Self::pravega(&self.name) {
-            format!(
-                r#"first keep its disks: kubectl patch {self} {} --type merge -p '{{"metadata":{{"finalizers":null}},"spec":{{"persistence":{{"reclaimPolicy":"Retain"}}}}}}'"#,
-                scope::flags(namespace)
-            )
+            let patch = json!({
+                "metadata": {"finalizers": null},
+                "spec": {"persistence": {"reclaimPolicy": "Retain"}},
+            });
+            command!("kubectl patch {} --type merge -p {}", self, patch)
+                .purpose("first keep its disks")
+                .in_namespace(namespace)
         } else {
             format!("first make sure that no finalizer of {self} deletes its disks")
         }

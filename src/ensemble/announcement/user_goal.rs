@@ -3,7 +3,8 @@
 use crate::ensemble::Chroot;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
-use crate::ensemble::shell::quote;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 /// A change to one user.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,20 +71,13 @@ impl UserGoal {
         }
     }
 
-    pub(crate) fn command(&self, name: &EnsembleName) -> String {
-        let (verb, flag) = match self.action {
-            UserAction::Create(_) => (
-                "create",
-                self.path().map(|it| format!(" --path {}", quote(it))),
-            ),
-            UserAction::NewPassword => ("passwd", None),
-            UserAction::DropOldPassword => ("passwd", Some(" --drop-old".to_owned())),
-            UserAction::Delete => ("delete", None),
-        };
-        format!(
-            "kubectl zk user {verb} {name} {}{}",
-            self.user,
-            flag.unwrap_or_default()
-        )
+    pub(crate) fn command(&self, name: &EnsembleName) -> Suggestion {
+        let command = |verb: &str| command!("kubectl zk user {} {} {}", verb, name, self.user);
+        match self.action {
+            UserAction::Create(_) => command("create").flag("--path", self.path()),
+            UserAction::NewPassword => command("passwd"),
+            UserAction::DropOldPassword => command("passwd").args(["--drop-old"]),
+            UserAction::Delete => command("delete"),
+        }
     }
 }

@@ -5,6 +5,8 @@ use std::fmt;
 
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 /// One Secret of one client. It is displayed as `NAME` or `NAMESPACE/NAME`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -57,16 +59,12 @@ impl ClientRecord {
         })
     }
 
-    /// Returns the command that writes the Secret, without `kubectl zk`.
-    pub(crate) fn command(&self, ensemble: &EnsembleName) -> String {
-        let mut words = vec!["tls client", ensemble.as_str(), &self.user, "--secret"];
-        if self.name != ensemble.client_certificate_secret(&self.user) {
-            words.extend(["--secret-name", &self.name]);
-        }
-        if let Some(namespace) = &self.namespace {
-            words.extend(["--secret-namespace", namespace]);
-        }
-        words.join(" ")
+    /// Returns the command that writes the Secret.
+    pub(crate) fn command(&self, ensemble: &EnsembleName) -> Suggestion {
+        let is_named = self.name != ensemble.client_certificate_secret(&self.user);
+        command!("kubectl zk tls client {} {} --secret", ensemble, self.user)
+            .flag("--secret-name", is_named.then_some(&self.name))
+            .flag("--secret-namespace", &self.namespace)
     }
 }
 

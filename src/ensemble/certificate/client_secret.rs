@@ -8,6 +8,7 @@ use crate::ensemble::certificate::verification::Rejection;
 use crate::ensemble::certificate::verification::verify;
 use crate::ensemble::certificate::x509::Certificate;
 use crate::ensemble::certificate::x509::DAY_SECONDS;
+use crate::ensemble::suggestion::Suggestion;
 
 /// Annotation of a client Secret: `true` if the ensemble had no such user when `tls client` wrote it.
 pub(crate) const WITHOUT_USER: &str = "kubectl-zk/client-without-user";
@@ -107,12 +108,9 @@ impl ClientSecret {
     }
 
     /// The command that writes the Secret again.
-    pub(crate) fn renewal(&self, ensemble: &EnsembleName) -> String {
-        let command = format!("kubectl zk {}", self.record().command(ensemble));
-        match self.days() {
-            DEFAULT_DAYS => command,
-            days => format!("{command} --days {days}"),
-        }
+    pub(crate) fn renewal(&self, ensemble: &EnsembleName) -> Suggestion {
+        let days = Some(self.days()).filter(|it| *it != DEFAULT_DAYS);
+        self.record().command(ensemble).flag("--days", days)
     }
 }
 

@@ -35,7 +35,8 @@ pub(crate) fn missing(
     }
     (!names.is_empty()).then(|| {
         format!(
-            "the certificate in Secret {secret} does not name {}, so {}; issue it again with the missing names",
+            "the certificate in Secret {secret} does not name {}, so {}; issue it again with the \
+             missing names",
             names.join(", "),
             consequences.join(", and ")
         )

@@ -12,6 +12,7 @@ use serde::Serializer;
 
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::security_settings::SecuritySettings;
+use crate::ensemble::server_id::ServerId;
 
 /// The settings that have no public field in `Ensemble`. Each is stored at the top level of
 /// `ensemble.json`, and is omitted there while it has the value that earlier releases imply.
@@ -24,7 +25,25 @@ pub struct IntentExtension {
     #[serde(skip_serializing_if = "RecordedDefaults::is_empty")]
     pub(super) defaults: RecordedDefaults,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) metrics_disabled: bool,
+    metrics_disabled: bool,
+    #[serde(skip)]
+    pub(super) kept_config: KeptConfig,
+}
+
+/// The configuration ConfigMaps of an earlier release, which one update leaves in place.
+#[derive(Clone, Debug, Default, Eq)]
+pub(crate) struct KeptConfig {
+    /// The ConfigMap that each server mounts. After a scale, they may be of different releases.
+    pub(crate) names: BTreeMap<ServerId, String>,
+    /// The content of one of them, which any other server gets.
+    pub(crate) files: BTreeMap<String, String>,
+}
+
+/// It is not a setting, so it never makes two intents differ.
+impl PartialEq for KeptConfig {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
 }
 
 /// The defaults with which an ensemble was created. Flags override them.
@@ -35,6 +54,17 @@ pub(crate) struct RecordedDefaults {
     pub(crate) cpu: Option<Quantity>,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) config: BTreeMap<String, String>,
+}
+
+impl IntentExtension {
+    /// Returns the value of `--metrics`.
+    pub(crate) fn wants_metrics(&self) -> bool {
+        !self.metrics_disabled
+    }
+
+    pub(super) fn set_wants_metrics(&mut self, is_wanted: bool) {
+        self.metrics_disabled = !is_wanted;
+    }
 }
 
 impl RecordedDefaults {
@@ -70,5 +100,39 @@ impl<'de> Deserialize<'de> for IntentExtension {
             security,
             ..Self::default()
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::ensemble::intent::Ensemble;
+
+    /// A new field does not compile until it is added here, and then fails until it is in the table of settings.
+    #[test]
+    fn every_stored_setting_is_exported() {
+        let security = SecuritySettings {
+            tls_secret: Some("own".to_owned()),
+            ..SecuritySettings::default()
+        };
+        let usual = Ensemble::new("zk".parse().unwrap());
+        let changed = Ensemble {
+            security: IntentExtension {
+                security,
+                metrics_disabled: true,
+                // These are not settings.
+                defaults: RecordedDefaults::default(),
+                kept_config: KeptConfig::default(),
+            },
+            ..usual.clone()
+        };
+        for (key, value) in json!(changed).as_object().unwrap() {
+            let mut stored = json!(usual);
+            stored[key] = value.clone();
+            let one: Ensemble = serde_json::from_value(stored).unwrap();
+            assert_eq!(one.fields() == usual.fields(), one == usual, "{key}");
+        }
     }
 }

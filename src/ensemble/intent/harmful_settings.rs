@@ -1,6 +1,7 @@
 //! Settings that ZooKeeper accepts, but with which the servers would not start or a verb would fail.
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::settings::access::REQUIRE_AUTH;
 
 /// A key, the test for a harmful value, and the reason.
 type Rule = (&'static str, fn(&str) -> bool, &'static str);
@@ -34,7 +35,7 @@ const RULES: [Rule; 8] = [
     (
         "sessionRequireClientSASLAuth",
         is_true,
-        "scale and restore --path would have no login; use --require-auth sasl",
+        "scale and restore --path would have no login",
     ),
     (
         "enforce.auth.schemes",
@@ -62,7 +63,11 @@ pub(crate) fn check(old: &Ensemble, new: &Ensemble) -> Result<(), String> {
             && is_harmful(value)
             && old.property(key) != Some(value)
         {
-            return Err(format!("{key}={value} cannot be set: {why}"));
+            let instead = match key {
+                "sessionRequireClientSASLAuth" => format!("; use {}", REQUIRE_AUTH.set("sasl")),
+                _ => String::new(),
+            };
+            return Err(format!("{key}={value} cannot be set: {why}{instead}"));
         }
     }
     Ok(())

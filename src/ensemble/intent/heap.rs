@@ -1,6 +1,8 @@
 //! Parses and validates heap sizes in JVM flags (JDK: the `java` command, "Extra Options"). The
 //! last occurrence of a flag wins, and `zkEnv.sh` puts `--heap` first.
 
+use crate::ensemble::notation::Name;
+
 const MAX_HEAP_FLAGS: [&str; 2] = ["-Xmx", "-XX:MaxHeapSize="];
 const INITIAL_HEAP_FLAGS: [&str; 2] = ["-Xms", "-XX:InitialHeapSize="];
 
@@ -20,7 +22,7 @@ const MIN_HEAP_MIB: i128 = 2;
 
 /// A heap flag with which a server would fail to start or run out of memory.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("--jvm-flags {flag}: {why}")]
+#[error("{} {flag}: {why}", Name::of("jvm-flags"))]
 pub struct InvalidHeapFlag {
     /// The flag as given.
     pub flag: String,
@@ -47,7 +49,8 @@ pub fn check(flags: &str, heap: i128, limit: i128) -> Result<(), InvalidHeapFlag
             None => return unfit("is no size: use 512m, for example".to_owned()),
             Some(size) if limit < size => {
                 return unfit(format!(
-                    "leaves too little memory for the JVM itself: at most {limit}m of --memory can be heap"
+                    "leaves too little memory for the JVM itself: at most {limit}m of {} can be heap",
+                    Name::of("memory")
                 ));
             }
             Some(size) if is_most && size < MIN_HEAP_MIB => {

@@ -1,5 +1,9 @@
 //! The syntax of `--jvm-flags`. `zkServer.sh` splits the flags at white space and does not interpret quotes.
 
+use crate::ensemble::redact;
+use crate::ensemble::settings::pods::POD_TEMPLATE;
+use crate::ensemble::settings::servers::JVM_FLAGS;
+
 /// The options of the `java` launcher that take their value from the next word.
 const TAKE_NEXT_WORD: [&str; 14] = [
     "--add-exports",
@@ -34,7 +38,7 @@ pub(crate) fn check(flags: &str) -> Result<(), String> {
             problem(word)
         };
         if let Some(problem) = problem {
-            return Err(format!("--jvm-flags {word}: {problem}"));
+            return Err(format!("{JVM_FLAGS} {}: {problem}", redact::flags(word)));
         }
     }
     Ok(())
@@ -50,16 +54,23 @@ fn problem(word: &str) -> Option<String> {
     let value = word.split_once('=').map_or("", |(_, value)| value);
     let is_unclosed = |quote| value.starts_with(quote) && value.matches(quote).count() == 1;
     if is_unclosed('"') || is_unclosed('\'') {
-        return Some("flags are split at every space, even between quotes; put this flag into a Java argument file, mount it with --pod-template, and pass @FILE".to_owned());
+        return Some(format!(
+            "flags are split at every space, even between quotes; put this flag into a Java argument file, mount it with {POD_TEMPLATE}, and pass @FILE"
+        ));
     }
     if !word.starts_with(['-', '@']) {
         let bare = word
             .trim_matches(['"', '\''])
             .trim_start_matches(['-', '–', '—', '−', '‑']);
         return Some(if bare.starts_with(['D', 'X']) {
-            format!("a flag must begin with a plain hyphen; did you mean -{bare}?")
+            format!(
+                "a flag must begin with a plain hyphen; did you mean -{}?",
+                redact::flags(bare)
+            )
         } else {
-            "Java would take this word for the class to run; begin every flag with a hyphen, and use no space within a flag".to_owned()
+            "Java would take this word for the class to run; begin every flag with a hyphen, and \
+             use no space within a flag"
+                .to_owned()
         });
     }
     let size = word.strip_prefix("-Djute.maxbuffer=")?;
@@ -71,7 +82,9 @@ fn problem(word: &str) -> Option<String> {
         None => size.parse(),
     };
     (!bytes.is_ok_and(i32::is_positive)).then(|| {
-        "ZooKeeper needs a number of bytes below 2 GiB, without a unit; for 4 MiB, use -Djute.maxbuffer=4194304".to_owned()
+        "ZooKeeper needs a number of bytes below 2 GiB, without a unit; for 4 MiB, use \
+         -Djute.maxbuffer=4194304"
+            .to_owned()
     })
 }
 

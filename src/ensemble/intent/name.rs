@@ -8,6 +8,8 @@ use serde::Serialize;
 
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::hex;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 /// The maximum name length. A StatefulSet with a name of more than 52 characters never gets its
 /// pod, and the suffix `-server-NN` takes 10.
@@ -77,9 +79,13 @@ impl EnsembleName {
 
     /// Returns the command that triggers a scheduled backup immediately. `now`, in Unix seconds, is
     /// used in the job's name.
-    pub(crate) fn backup_now_command(&self, now: i64) -> String {
+    pub(crate) fn backup_now_command(&self, now: i64) -> Suggestion {
         let job = self.backup_job();
-        format!("kubectl create job {job}-{now:x} --from=cronjob/{job}")
+        command!(
+            "kubectl create job {} --from=cronjob/{}",
+            format!("{job}-{now:x}"),
+            job
+        )
     }
 
     /// The backup CronJob, its service account, and the ConfigMap that records the last backup.

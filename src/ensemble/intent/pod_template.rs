@@ -2,6 +2,9 @@
 
 pub mod references;
 
+use crate::ensemble::notation::Name;
+use crate::ensemble::notation::Notation;
+
 use serde::Deserialize;
 use serde::Serialize;
 use serde_json::Value;
@@ -40,15 +43,20 @@ const ALLOWED_SERVER_FIELDS: [&str; 6] = [
 ];
 
 /// Fields that are set by a dedicated flag.
-const FIELDS_WITH_FLAGS: [(&str, &str); 8] = [
-    ("spec.imagePullSecrets", "--image-pull-secret"),
-    ("spec.nodeSelector", "--node-selector"),
-    ("spec.priorityClassName", "--priority-class"),
-    ("spec.tolerations", "--toleration"),
-    ("spec.topologySpreadConstraints", "--topology-spread"),
-    ("image", "--image"),
-    ("imagePullPolicy", "--image-pull-policy"),
-    ("resources", "--cpu, --cpu-limit or --memory"),
+const FIELDS_WITH_FLAGS: [(&str, Name); 10] = [
+    ("spec.imagePullSecrets", Name::plural("image-pull-secret")),
+    ("spec.nodeSelector", Name::of("node-selector")),
+    ("spec.priorityClassName", Name::of("priority-class")),
+    ("spec.tolerations", Name::plural("toleration")),
+    (
+        "spec.topologySpreadConstraints",
+        Name::of("topology-spread"),
+    ),
+    ("image", Name::of("image")),
+    ("imagePullPolicy", Name::of("image-pull-policy")),
+    ("resources", Name::of("cpu")),
+    ("resources", Name::of("cpu-limit")),
+    ("resources", Name::of("memory")),
 ];
 
 /// Prefixes of the environment variables that the server, its start script or Java reads.
@@ -243,10 +251,21 @@ impl Problems {
             }
             return;
         }
-        let flag = FIELDS_WITH_FLAGS
+        let names: Vec<String> = FIELDS_WITH_FLAGS
             .iter()
-            .find(|(it, _)| path == *it || path.starts_with(&format!("{it}.")));
-        let flag = flag.map_or_else(String::new, |(_, flag)| format!("; use {flag}"));
+            .filter(|(it, _)| path == *it || path.starts_with(&format!("{it}.")))
+            .map(|(_, name)| name.to_string())
+            .collect();
+        let place = if Notation::is_declarative() {
+            " beside podTemplate, not inside it"
+        } else {
+            ""
+        };
+        let flag = match &names[..] {
+            [] => String::new(),
+            [name] => format!("; use {name}{place}"),
+            [others @ .., last] => format!("; use {} or {last}{place}", others.join(", ")),
+        };
         self.0.push(InvalidTemplate::Fixed(path.to_owned(), flag));
     }
 

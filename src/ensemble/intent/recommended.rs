@@ -9,6 +9,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::extension::RecordedDefaults;
 use crate::ensemble::intent::setting;
+use crate::ensemble::settings::servers::default_cpu;
 
 const SYNC_LIMIT: &str = "syncLimit";
 
@@ -30,11 +31,6 @@ pub(crate) const METRICS_PROVIDER: &str = "metricsProvider.className";
 
 /// ZooKeeper's built-in provider, which serves `mntr` but opens no port.
 const BUILT_IN_PROVIDER: &str = "org.apache.zookeeper.metrics.impl.DefaultMetricsProvider";
-
-/// Returns the default CPU request of a server.
-pub(crate) fn cpu() -> Quantity {
-    Quantity::from_millis(250)
-}
 
 /// Returns the settings that the ensemble would have if it were created now, except for those whose
 /// value the user chose.
@@ -67,7 +63,7 @@ impl Ensemble {
     pub(crate) fn recommended(name: EnsembleName) -> Self {
         let mut ensemble = Self::new(name);
         *ensemble.defaults_mut() = RecordedDefaults {
-            cpu: Some(cpu()),
+            cpu: Some(default_cpu()),
             config: SETTINGS
                 .map(|(key, value)| (key.to_owned(), value.to_owned()))
                 .into(),
@@ -117,12 +113,12 @@ impl Ensemble {
 
     /// Whether `--metrics=false` is in effect. A provider that `--config` names overrides it.
     pub(crate) fn has_metrics_disabled(&self) -> bool {
-        self.security.metrics_disabled && !self.config.contains_key(METRICS_PROVIDER)
+        !self.extension().wants_metrics() && !self.config.contains_key(METRICS_PROVIDER)
     }
 
     /// Applies `--metrics`, which replaces a provider that an earlier `--config` named.
     pub(crate) fn set_metrics(&mut self, is_enabled: bool) {
-        self.security.metrics_disabled = !is_enabled;
+        self.extension_mut().set_wants_metrics(is_enabled);
         self.config.remove(METRICS_PROVIDER);
     }
 }

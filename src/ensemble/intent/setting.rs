@@ -13,7 +13,9 @@ use crate::ensemble::intent::setting::keys::PORT_KEYS;
 use crate::ensemble::intent::setting::keys::PREREQUISITES;
 use crate::ensemble::intent::setting::keys::PROVIDER_PREFIXES;
 use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
+use crate::ensemble::notation::Notation;
 use crate::ensemble::security::RESERVED_PORTS;
+use crate::ensemble::settings::servers::JVM_FLAGS;
 use strsim::osa_distance;
 
 /// An error from validating a setting. The message suggests an alternative.
@@ -58,7 +60,8 @@ pub enum InvalidSetting {
     #[error("{0}: no server would start")]
     Together(String),
     /// The key works only as a system property, not in `zoo.cfg`.
-    #[error("ZooKeeper reads {0} only as a system property: use --jvm-flags=-D{0}=VALUE")]
+    #[error("ZooKeeper reads {0} only as a system property: use {flags}",
+ flags = JVM_FLAGS.set(format!("-D{}=VALUE", .0)))]
     Property(String),
     /// The key is a likely misspelling of a known key.
     #[error("ZooKeeper has no setting {0}, did you mean {1}?")]
@@ -133,7 +136,8 @@ pub(crate) fn check_characters(key: &str, value: &str) -> Result<(), String> {
     // `QuorumPeerConfig.editStaticConfig` writes values back without escapes, and fails when it next loads the file.
     if value.contains(r"\u") {
         return Err(format!(
-            r"the value of {key} contains \u, which ZooKeeper misreads after it has rewritten zoo.cfg; write the character itself in place of an escape, or use --jvm-flags=-Dzookeeper.KEY=VALUE"
+            "the value of {key} contains \\u, which ZooKeeper misreads after it has rewritten zoo.cfg; write the character itself in place of an escape, or use {}",
+            JVM_FLAGS.set("-Dzookeeper.KEY=VALUE")
         ));
     }
     Ok(())
@@ -187,7 +191,10 @@ fn timeout_conflict(all: &BTreeMap<String, String>) -> Option<String> {
     let least = number("minSessionTimeout").unwrap_or(2 * tick);
     let most = number("maxSessionTimeout").unwrap_or(20 * tick);
     (most < least).then(|| {
-        format!("minSessionTimeout is {least} and maxSessionTimeout only {most} (unless set, 2 and 20 times tickTime)")
+        format!(
+            "minSessionTimeout is {least} and maxSessionTimeout only {most} (unless set, 2 and 20 \
+             times tickTime)"
+        )
     })
 }
 
@@ -270,7 +277,10 @@ fn check_key(key: &str) -> Result<(), InvalidSetting> {
         .iter()
         .any(|prefix| bare.starts_with(prefix));
     let instead = match fixed {
-        Some((_, instead)) => Some(*instead),
+        Some((key, instead)) => Some(keys::reason_in_file(key).unwrap_or(instead)),
+        None if Notation::is_declarative() => {
+            membership.then_some("the members are changed by reconfiguration; see replicas")
+        }
         None => membership.then_some("the members are changed by reconfiguration; see --replicas"),
     };
     if let Some(instead) = instead {

@@ -3,11 +3,11 @@
 //! defaults that it was created with.
 
 use crate::ensemble::Ensemble;
-use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::ensemble::intent::image;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::placement::DEFAULT_USER;
 use crate::ensemble::intent::security_settings::SecuritySettings;
+use crate::ensemble::settings::servers::DEFAULT_IMAGE;
 
 /// The default image of earlier versions of the plugin.
 const FORMER_IMAGE: &str = "zookeeper:3.9.5";

@@ -55,7 +55,8 @@ impl Size {
     pub(crate) fn even_size_warning(self) -> Option<String> {
         self.0.is_multiple_of(2).then(|| {
             format!(
-                "{} servers survive the loss of {}, as {} would: an even number adds a server that can fail, but no safety",
+                "{} servers survive the loss of {}, as {} would: an even number adds a server \
+                 that can fail, but no safety",
                 self.0,
                 self.tolerance(),
                 self.0 - 1

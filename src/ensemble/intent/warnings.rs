@@ -3,12 +3,19 @@
 use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
 use crate::ensemble::Version;
-use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::ensemble::intent::heap;
 use crate::ensemble::intent::image;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::service::ServiceType;
 use crate::ensemble::intent::setting;
+use crate::ensemble::redact;
+use crate::ensemble::settings::access::ALLOW_FROM;
+use crate::ensemble::settings::access::LOAD_BALANCER_SOURCE_RANGES;
+use crate::ensemble::settings::servers::CPU;
+use crate::ensemble::settings::servers::CPU_LIMIT;
+use crate::ensemble::settings::servers::DEFAULT_IMAGE;
+use crate::ensemble::settings::servers::EPHEMERAL;
+use crate::ensemble::settings::servers::HEAP;
 
 impl Ensemble {
     pub(crate) fn warnings(&self) -> Vec<String> {
@@ -20,14 +27,19 @@ impl Ensemble {
     pub fn setting_warnings(&self) -> Vec<String> {
         let mut advice = Vec::new();
         if self.is_ephemeral() {
-            advice.push("--ephemeral keeps the data in the pods: if all of them are lost at once, the data is gone, and only a new ensemble can take its place".to_owned());
+            advice.push(format!(
+                "{EPHEMERAL} keeps the data in the pods: if all of them are lost at once, the \
+                 data is gone, and only a new ensemble can take its place"
+            ));
         }
         if self.service.kind != ServiceType::ClusterIp
             && self.service.source_ranges.is_empty()
             && self.security.require_auth.is_none()
         {
             advice.push(format!(
-                "a {:?} Service opens the ensemble to everyone who can reach it, and ZooKeeper does not authenticate clients: restrict it with --load-balancer-source-range or a firewall",
+                "a {:?} Service opens the ensemble to everyone who can reach it, and ZooKeeper \
+                 does not authenticate clients: restrict it with {LOAD_BALANCER_SOURCE_RANGES} or \
+                 a firewall",
                 self.service.kind
             ));
         }
@@ -37,29 +49,48 @@ impl Ensemble {
                 .iter()
                 .any(|it| matches!(it, ClientSource::Cidr(_)));
         if admits_only_pods && self.service.kind != ServiceType::ClusterIp {
-            advice.push(format!("--allow-from admits only pods, so clients of the {:?} Service may be blocked: add their address range and that of the nodes", self.service.kind));
+            advice.push(format!(
+                "{ALLOW_FROM} admits only pods, so clients of the {:?} Service may be blocked: \
+                 add their address range and that of the nodes",
+                self.service.kind
+            ));
         }
         if image::is_incompatible(&self.image) {
             let official = image::tag(&self.image).map(|tag| image::with_tag(DEFAULT_IMAGE, tag));
-            advice.push(format!("{} is not configured in the way of the official image, and its servers will not start: use {}", self.image, official.as_deref().unwrap_or(DEFAULT_IMAGE)));
+            advice.push(format!(
+                "{} is not configured in the way of the official image, and its servers will not \
+                 start: use {}",
+                self.image,
+                official.as_deref().unwrap_or(DEFAULT_IMAGE)
+            ));
         }
         if image::is_unpinned(&self.image) {
-            advice.push(format!("the image {} can be another release tomorrow, and a server that restarts would run it: name a release, as in {DEFAULT_IMAGE}", self.image));
+            advice.push(format!(
+                "the image {} can be another release tomorrow, and a server that restarts would \
+                 run it: name a release, as in {DEFAULT_IMAGE}",
+                self.image
+            ));
         }
         if let Some(version) = Version::of_image(&self.image)
             && version < Version(3, 8, 5)
             && self.security.tls.is_on()
         {
-            advice.push(format!("ZooKeeper {version} lacks client.certReload, so a new certificate or CA of the client port may take effect only after a restart: use 3.8.5 or later"));
+            advice.push(format!(
+                "ZooKeeper {version} lacks client.certReload, so a new certificate or CA of the \
+                 client port may take effect only after a restart: use 3.8.5 or later"
+            ));
         }
         for flag in heap::ineffective_flags(&self.jvm_flags) {
             advice.push(format!(
-                "{flag} has no effect: the servers are started with -Xmx{}m; use --heap",
+                "{flag} has no effect: the servers are started with -Xmx{}m; use {HEAP}",
                 self.heap_mebibytes()
             ));
         }
         for key in self.config.keys().filter(|key| !setting::is_known(key)) {
-            advice.push(format!("ZooKeeper 3.9 documents no setting {key}: it will be set as the system property zookeeper.{key}"));
+            advice.push(format!(
+                "ZooKeeper 3.9 documents no setting {key}: it will be set as the system property \
+                 zookeeper.{key}"
+            ));
         }
         advice.extend(self.likely_typos());
         advice
@@ -69,10 +100,22 @@ impl Ensemble {
     fn likely_typos(&self) -> Vec<String> {
         let mut advice = Vec::new();
         for (key, value) in &self.config {
+            let line = format!("{key}={value}");
+            let shown = if redact::text(&line) == line {
+                value
+            } else {
+                redact::REDACTED
+            };
             if has_comment(value) {
-                advice.push(format!("the value of {key} is all of {value:?}, because zoo.cfg has no inline comments: put a comment on a line of its own"));
+                advice.push(format!(
+                    "the value of {key} is all of {shown:?}, because zoo.cfg has no inline \
+                     comments: put a comment on a line of its own"
+                ));
             } else if is_quoted(value) {
-                advice.push(format!("the quotes in {key}={value} are part of the value, because zoo.cfg has no quoting: remove them unless the server needs them"));
+                advice.push(format!(
+                    "the quotes in {key}={shown} are part of the value, because zoo.cfg has no \
+                     quoting: remove them unless the server needs them"
+                ));
             }
         }
         for (flag, value) in self
@@ -81,10 +124,13 @@ impl Ensemble {
             .filter_map(|it| it.split_once('='))
         {
             if is_quoted(value) && !flag.starts_with("-Xlog") {
-                advice.push(format!("the quotes in the value of {flag} are passed to Java as part of it: remove them unless the server needs them"));
+                advice.push(format!(
+                    "the quotes in the value of {flag} are passed to Java as part of it: remove \
+                     them unless the server needs them"
+                ));
             }
         }
-        for (flag, cpu) in [("--cpu", &self.cpu), ("--cpu-limit", &self.cpu_limit)] {
+        for (flag, cpu) in [(CPU, &self.cpu), (CPU_LIMIT, &self.cpu_limit)] {
             if let Some(cores @ 100..) = cpu.as_ref().map(Quantity::units) {
                 advice.push(format!(
                     "{flag} is {cores} whole cores for each server: did you mean {cores}m?"

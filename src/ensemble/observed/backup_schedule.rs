@@ -4,7 +4,8 @@ use serde::Deserialize;
 use serde::Serialize;
 
 use crate::ensemble::EnsembleName;
-use crate::ensemble::shell;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 /// The last scheduled backup, as recorded by its job.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,14 +54,8 @@ impl ScheduleAccess {
     }
 
     /// Returns the command that renews the schedule's objects and keeps all of its flags.
-    pub(crate) fn command(&self, name: &EnsembleName) -> Option<String> {
-        let flags: Vec<String> = self
-            .flags
-            .as_ref()?
-            .iter()
-            .map(|it| shell::quote(it))
-            .collect();
-        Some(format!("kubectl zk backup {name} {}", flags.join(" ")))
+    pub(crate) fn command(&self, name: &EnsembleName) -> Option<Suggestion> {
+        Some(command!("kubectl zk backup {}", name).args(self.flags.as_ref()?))
     }
 }
 

@@ -8,6 +8,9 @@ use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::service_address_drift::drifted;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
+use crate::ensemble::suggestion::scale_command;
 
 /// The state of an announced change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,29 +40,28 @@ pub(crate) fn classify_change(change: &Announcement, seen: &Observed) -> ChangeS
 
 /// Returns the command that reverts a change, if there is one.
 pub fn revert_command(goal: &ChangeGoal, seen: &Observed) -> Option<String> {
+    revert_suggestion(goal, seen).map(|it| it.unscoped())
+}
+
+pub(crate) fn revert_suggestion(goal: &ChangeGoal, seen: &Observed) -> Option<Suggestion> {
     let name = &seen.name;
     match goal.verb {
         _ if goal.changes_logins() => None,
         // Before the intent is written, `--undo` would revert the previous update.
-        Operation::Update if seen.updating => Some(format!("kubectl zk update {name} --undo")),
+        Operation::Update if seen.updating => Some(command!("kubectl zk update {} --undo", name)),
         Operation::Create if seen.unfinished_adoption()?.can_undo() => {
-            goal.command(name).map(|it| it + " --undo")
+            goal.suggestion(name).map(|it| it.args(["--undo"]))
         }
-        Operation::Delete => Some(format!("kubectl zk create {name}")),
+        Operation::Delete => Some(command!("kubectl zk create {}", name)),
         Operation::Restore | Operation::Quorum if seen.change.as_ref()?.seeded.is_none() => {
-            Some(format!("kubectl zk restore {name} --undo"))
+            Some(command!("kubectl zk restore {} --undo", name))
         }
         Operation::Scale => {
             let list = seen.committed()?;
             let (voters, observers) = (list.voters().count(), list.observers().count());
             let is_goal = goal.voters.map(usize::from) == Some(voters)
                 && goal.observers.map_or(0, usize::from) == observers;
-            let observers = match observers {
-                0 => String::new(),
-                some => format!(" --observers {some}"),
-            };
-            let scale = format!("kubectl zk scale {name} --replicas {voters}{observers}");
-            (!is_goal).then_some(scale)
+            (!is_goal).then(|| scale_command(name, voters, observers))
         }
         _ => None,
     }

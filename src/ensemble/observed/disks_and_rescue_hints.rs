@@ -7,7 +7,9 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Size;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
+use crate::ensemble::suggestion::scale_command;
 
 /// A synthetic phase, which Kubernetes does not have.
 const GONE: &str = "Gone";
@@ -108,7 +110,7 @@ impl Observed {
 
     /// Returns the `scale` command that adds enough voters to form a majority without those that
     /// are losing their disks, or `None` if no allowed size suffices.
-    pub(crate) fn rescue_scale_command(&self) -> Option<String> {
+    pub(crate) fn rescue_scale_command(&self) -> Option<Suggestion> {
         let list = self.committed()?;
         let going = self.losing_disks();
         let votes = |id: &ServerId| list.voters().any(|(voter, _)| voter == *id);
@@ -119,23 +121,17 @@ impl Observed {
         let enough = |size: &u8| count < usize::from(*size) && 2 * losing < usize::from(*size);
         let size = (1..=9).step_by(2).find(enough)?;
         let size = Size::try_from(size).ok()?;
-        let observers = match list.observers().count() {
-            0 => String::new(),
-            some => format!(" --observers {some}"),
-        };
-        Some(format!(
-            "kubectl zk scale {} --replicas {size}{observers}",
-            self.name
-        ))
+        Some(scale_command(&self.name, size, list.observers().count()))
     }
 
     /// Returns the command that copies a server's data directory to a local file.
     pub fn copy_data_command(&self, id: ServerId) -> Option<String> {
         let pod = self.members.get(&id)?.pod.as_ref()?;
-        let (name, container, namespace) = (&pod.name, &pod.container, &self.namespace);
+        let exec = command!("kubectl exec {} -c {}", pod.name, pod.container)
+            .in_namespace(&self.namespace);
         Some(format!(
-            "kubectl exec {name} -c {container} {} -- tar czf - -C /data . >{name}.tar.gz",
-            scope::flags(namespace)
+            "{exec} -- tar czf - -C /data . >{}.tar.gz",
+            pod.name
         ))
     }
 }

@@ -7,6 +7,8 @@ use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 /// A field that was set by another field manager.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,7 +81,7 @@ impl Observed {
 
     /// Returns the command that restores the instance label of the relabelled objects, if there are
     /// any.
-    pub(crate) fn relabel_command(&self) -> Option<String> {
+    pub(crate) fn relabel_command(&self) -> Option<Suggestion> {
         let objects = self.relabelled.iter().map(|it| it.object.as_str());
         // The policy is not observed. If it still has its label, the command leaves it unchanged.
         let policy = self
@@ -88,10 +90,9 @@ impl Observed {
             .map(|it| format!("networkpolicy/{}", it.name));
         let objects: Vec<&str> = objects.chain(policy.as_deref()).collect();
         let (key, name) = (labels::INSTANCE, &self.name);
-        let command = format!(
-            "kubectl label --overwrite {} {key}={name}",
-            objects.join(" ")
-        );
+        let command = command!("kubectl label --overwrite")
+            .args(objects)
+            .args([format!("{key}={name}")]);
         (!self.relabelled.is_empty()).then_some(command)
     }
 

@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::source::Source;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 /// The prefix of the intent ConfigMap's annotations that each say whether a Service is retired.
 pub(crate) const RETIRED: &str = "retired.kubectl-zk/";
@@ -56,14 +58,14 @@ impl Inheritance {
 }
 
 /// Returns the command that sets whether these Services are left unexamined and unrestored.
-pub(crate) fn retire_command(name: &EnsembleName, services: &[String], is_retired: bool) -> String {
+pub(crate) fn retire_command(
+    name: &EnsembleName,
+    services: &[String],
+    is_retired: bool,
+) -> Suggestion {
     let marks: Vec<String> = services
         .iter()
         .map(|it| format!("{RETIRED}{it}={is_retired}"))
         .collect();
-    format!(
-        "kubectl annotate --overwrite configmap {} {}",
-        name.intent(),
-        marks.join(" ")
-    )
+    command!("kubectl annotate --overwrite configmap {}", name.intent()).args(marks)
 }

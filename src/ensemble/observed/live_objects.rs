@@ -7,6 +7,8 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::labels::MANAGER;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LiveObjects {
@@ -66,12 +68,15 @@ impl LiveObjects {
 
 /// Returns the command that patches the spec of a StatefulSet. Unlike `update`, it needs no quorum.
 /// The field manager keeps it from counting as drift.
-pub(crate) fn patch_command(set: &str, spec: &str) -> String {
-    format!(
-        r#"kubectl patch statefulset {set} --type=merge --field-manager={MANAGER} -p '{{"spec":{spec}}}'"#
+pub(crate) fn patch_command(set: &str, spec: &str) -> Suggestion {
+    command!(
+        "kubectl patch statefulset {} --type=merge --field-manager={} -p {}",
+        set,
+        MANAGER,
+        format!(r#"{{"spec":{spec}}}"#)
     )
 }
 
-pub(crate) fn reset_ordinals_command(set: &str) -> String {
+pub(crate) fn reset_ordinals_command(set: &str) -> Suggestion {
     patch_command(set, r#"{"ordinals":null}"#)
 }

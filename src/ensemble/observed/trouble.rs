@@ -14,12 +14,14 @@ mod unresponsive;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
+use crate::ensemble::max_buffer_errors::raise_limit;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::live_objects::reset_ordinals_command;
 use crate::ensemble::observed::trouble::error_cause_extraction::DataLoadError;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 /// Seconds for which a pod may normally lack a node or a container. The scheduler also reports
 /// "unschedulable" briefly while it waits for a volume or for another pod to terminate.
@@ -45,12 +47,17 @@ impl Trouble {
         }
     }
 
-    fn lasting(what: String, fix: String) -> Self {
-        Self {
-            what,
-            lasting: true,
-            fix: Some(fix),
-        }
+    fn lasting(what: String, fix: Suggestion) -> Self {
+        Self::new(what, true, fix)
+    }
+
+    fn new(what: String, lasting: bool, fix: impl Into<Option<Suggestion>>) -> Self {
+        let fix = fix.into().map(|it| it.unscoped());
+        Self { what, lasting, fix }
+    }
+
+    pub(crate) fn suggestion(&self) -> Option<Suggestion> {
+        self.fix.clone().map(Suggestion::quoted)
     }
 }
 
@@ -87,11 +94,13 @@ impl Member {
         if let Some(ensemble) = seen.ensemble() {
             wanted = labels::service_selector(ensemble, wanted);
         }
-        let labels = labels::query(&wanted).replace(',', " ");
+        let labels = labels::query(&wanted);
         let pod = format!("{}-0", workload.name);
         Trouble::lasting(
             format!("its pod {pod} has lost its labels: no Service leads to it"),
-            format!("kubectl label pod {pod} {labels} --overwrite"),
+            command!("kubectl label pod {}", pod)
+                .args(labels.split(','))
+                .args(["--overwrite"]),
         )
     }
 
@@ -108,7 +117,7 @@ impl Member {
             Some(workload) if workload.unlabelled => self.diagnose_missing_labels(workload, seen),
             Some(workload) if workload.replicas == 0 => Trouble::lasting(
                 format!("StatefulSet {} was scaled to 0", workload.name),
-                format!("kubectl scale statefulset {} --replicas 1", workload.name),
+                command!("kubectl scale statefulset {} --replicas 1", workload.name),
             ),
             Some(workload) => match &workload.failed_create {
                 Some(why) => workload.diagnose_failed_create(why, seen),
@@ -123,11 +132,11 @@ impl Member {
 
     fn diagnose_missing_workload(&self) -> Trouble {
         match &self.peer_service {
-            Some(service) if !service.selector.is_empty() => Trouble {
-                what: format!("Service {} selects no pod", service.name),
-                lasting: false,
-                fix: Some(format!("kubectl get pods -l {}", service.query())),
-            },
+            Some(service) if !service.selector.is_empty() => Trouble::new(
+                format!("Service {} selects no pod", service.name),
+                false,
+                command!("kubectl get pods -l {}", service.query()),
+            ),
             Some(_) => Trouble::transient("it has no pod".to_owned()),
             None => Trouble::transient("it has neither a StatefulSet nor a pod".to_owned()),
         }
@@ -157,8 +166,8 @@ impl Member {
                 let what = "it cannot write to its disk: mend the owner and the permissions of /data/version-2, or the volume";
                 let replace = self.replace_command(seen).map(|it| {
                     format!(
-                        "; or give it an empty disk: {it} {}",
-                        scope::flags(&seen.namespace)
+                        "; or give it an empty disk: {}",
+                        it.in_namespace(&seen.namespace)
                     )
                 });
                 (
@@ -174,11 +183,7 @@ impl Member {
                 ));
             }
         };
-        Some(Trouble {
-            what,
-            lasting: true,
-            fix,
-        })
+        Some(Trouble::new(what, true, fix))
     }
 
     /// Makes a missing-claim error transient if the claim exists. A scheduler that lost its
@@ -206,11 +211,11 @@ impl Member {
         {
             Some(replace) => Trouble {
                 what: format!(
-                    "{}; if the node of its disk is gone for good: {replace} {}",
+                    "{}; if the node of its disk is gone for good: {}",
                     trouble.what,
-                    scope::flags(&seen.namespace)
+                    replace.in_namespace(&seen.namespace)
                 ),
-                fix: Some("kubectl get nodes".to_owned()),
+                fix: Some(command!("kubectl get nodes").unscoped()),
                 ..trouble
             },
             None => trouble,
@@ -219,10 +224,10 @@ impl Member {
 
     /// Returns the `replace` command if the ensemble is managed and the other servers can resync an
     /// empty disk.
-    fn replace_command(&self, seen: &Observed) -> Option<String> {
+    fn replace_command(&self, seen: &Observed) -> Option<Suggestion> {
         let (id, workload) = (self.id, self.workload.as_ref()?);
         let name = workload.name.strip_suffix(&format!("-server-{id}"))?;
-        let replace = format!("kubectl zk replace {name} --id {id}");
+        let replace = command!("kubectl zk replace {} --id {}", name, id);
         seen.can_resync(id).then_some(replace)
     }
 
@@ -231,33 +236,30 @@ impl Member {
     /// single server has no peers to wait for, and its disk is newer than any backup.
     fn diagnose_lost_data(&self, pod: &Pod, seen: &Observed, what: String) -> Trouble {
         if !seen.is_managed() || seen.can_resync(self.id) {
-            let (lasting, fix) = (true, self.replace_command(seen));
-            return Trouble { what, lasting, fix };
+            return Trouble::new(what, true, self.replace_command(seen));
         }
         let (name, namespace) = (&seen.name, &seen.namespace);
         let is_lost = self.claim.as_ref().is_some_and(|it| !it.lasts());
-        let restore = format!("to go back to a backup: kubectl zk restore {name} --from FILE");
+        let restore =
+            command!("kubectl zk restore {} --from FILE", name).purpose("to go back to a backup");
         let way = match seen.members.len() {
             1 if is_lost => restore,
             1 => {
                 let repair = "a repair continues with what can be read from its disk";
                 return Trouble::lasting(
-                    format!(
-                        "{what}; {repair}; or, {restore} {}",
-                        scope::flags(namespace)
-                    ),
-                    format!("kubectl zk repair {name} --quorum"),
+                    format!("{what}; {repair}; or, {}", restore.in_namespace(namespace)),
+                    command!("kubectl zk repair {} --quorum", name),
                 );
             }
-            _ if is_lost => format!(
-                "if they do not come back: kubectl zk repair {name} --quorum --lost {}",
-                self.id
-            ),
-            _ => format!("if they do not come back: kubectl zk repair {name} --quorum"),
+            _ if is_lost => command!("kubectl zk repair {} --quorum --lost {}", name, self.id)
+                .purpose("if they do not come back"),
+            _ => {
+                command!("kubectl zk repair {} --quorum", name).purpose("if they do not come back")
+            }
         };
         let what = format!(
-            "{what}; no majority of other servers runs that could fill an empty disk; {way} {}",
-            scope::flags(namespace)
+            "{what}; no majority of other servers runs that could fill an empty disk; {}",
+            way.in_namespace(namespace)
         );
         Trouble::lasting(what, pod.crash_logs_command())
     }
@@ -274,7 +276,7 @@ impl Member {
 
 impl Observed {
     /// The `update` that starts the servers again, if every one of them exits at a record that is too long.
-    pub(crate) fn max_buffer_fix(&self) -> Option<String> {
+    pub(crate) fn max_buffer_fix(&self) -> Option<Suggestion> {
         let length = |member: &Member| {
             let pod = member
                 .pod
@@ -291,10 +293,8 @@ impl Observed {
 
     /// Returns the command that lets the servers of a managed ensemble read a record of `length`
     /// bytes.
-    fn raise_max_buffer_command(&self, length: u32) -> Option<String> {
-        let flag =
-            crate::ensemble::max_buffer_errors::update_flag(&self.ensemble()?.jvm_flags, length);
-        Some(format!("kubectl zk update {} {flag}", self.name))
+    fn raise_max_buffer_command(&self, length: u32) -> Option<Suggestion> {
+        Some(self.cure(&raise_limit(&self.ensemble()?.jvm_flags, length)))
     }
 }
 

@@ -1,4 +1,4 @@
-//! Translates fields into command-line arguments, and messages about flags back into messages about fields.
+//! Translates fields into command-line arguments, so that both share their validation.
 
 use std::error::Error as _;
 
@@ -8,10 +8,13 @@ use clap::Args as _;
 use clap::Command;
 use clap::FromArgMatches as _;
 use clap::error::ContextKind;
+use clap::error::ContextValue;
 use clap::error::ErrorKind;
 use serde_json::Value;
 use serde_json::json;
 
+use crate::ensemble::notation::camel_case;
+use crate::ensemble::settings;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::create::EnsembleFlags;
@@ -20,27 +23,15 @@ use crate::flags::ensemble_file::spec::BackupSpec;
 use crate::flags::ensemble_file::spec::Spec;
 use crate::ui::format::spelling::nearest;
 
-/// The phrases in which a flag has a value, or implies one.
-const PHRASES: [(&str, &str); 9] = [
-    ("need --to ", "need --to="),
-    ("example --timeout ", "example --timeout="),
-    ("add --tls", "add --tls=both"),
-    ("use --tls,", "use --tls=both,"),
-    ("use --sasl,", "use --sasl=true,"),
-    ("implies --sasl", "implies --sasl=true"),
-    ("--require-auth ", "--require-auth="),
-    ("--service-type ", "--service-type="),
-    ("example --image ", "example --image="),
-];
-
 /// The flags of `create` that describe an ensemble.
 pub(super) fn command() -> Command {
     EnsembleFlags::augment_args(Command::new("spec").no_binary_name(true))
 }
 
-/// A flag's id is the name of its Rust field, which is plural if the flag can be repeated.
 pub(super) fn field_of(flag: &Arg) -> String {
-    camel_case(flag.get_id().as_str())
+    let long = flag.get_long().unwrap_or_default();
+    let setting = settings::all().find(|it| it.name.flag == long);
+    setting.map_or_else(|| camel_case(long), |it| it.name.field())
 }
 
 pub(super) fn choices(flag: &Arg) -> Vec<String> {
@@ -48,16 +39,6 @@ pub(super) fn choices(flag: &Arg) -> Vec<String> {
         .iter()
         .map(|it| it.get_name().to_owned())
         .collect()
-}
-
-fn camel_case(name: &str) -> String {
-    let mut words = name.split(['-', '_']);
-    let mut field = words.next().unwrap_or_default().to_owned();
-    for mut letters in words.map(str::chars) {
-        field.extend(letters.next().map(|it| it.to_ascii_uppercase()));
-        field.extend(letters);
-    }
-    field
 }
 
 /// Returns a flag's value for each part of a field, with the part's index or key.
@@ -116,12 +97,12 @@ pub(super) fn parse_fields(
             return Err(problem);
         }
     }
-    Err(conflict(&error))
+    Err(conflict(&error, &parser))
 }
 
 fn invalid_value(error: &clap::Error, flag: &Arg, value: &str) -> Problem {
     if let Some(why) = error.source() {
-        return Problem::new(reword(&why.to_string()));
+        return Problem::new(why);
     }
     let choices = choices(flag);
     let problem = Problem::new(format!("expected one of {}", choices.join(", ")));
@@ -135,43 +116,29 @@ fn invalid_value(error: &clap::Error, flag: &Arg, value: &str) -> Problem {
     }
 }
 
-fn conflict(error: &clap::Error) -> Problem {
-    let named = [ContextKind::InvalidArg, ContextKind::PriorArg];
-    let named = named.map(|it| error.get(it).map(ToString::to_string).unwrap_or_default());
-    let [one, other] = named.map(|it| reword(it.split([' ', ',']).next().unwrap_or_default()));
+fn conflict(error: &clap::Error, flags: &Command) -> Problem {
+    let field = |kind: ContextKind| {
+        let named = match error.get(kind)? {
+            ContextValue::Strings(all) => all.first()?.clone(),
+            one => one.to_string(),
+        };
+        flags
+            .get_arguments()
+            .find(|it| it.to_string() == named)
+            .map(field_of)
+    };
+    let [one, other] =
+        [ContextKind::InvalidArg, ContextKind::PriorArg].map(|it| field(it).unwrap_or_default());
     Problem::new(format!("it cannot be used with {other}"))
         .hint("remove one of the two")
         .under(one)
 }
 
-/// Replaces the flags in a message with their fields. A command to type stays as it is.
-pub(super) fn reword(message: &str) -> String {
-    let message = message.split("; with update").next().unwrap_or_default();
-    let (message, to_type) = message.split_at(message.find("kubectl ").unwrap_or(message.len()));
-    let message = PHRASES.iter().fold(message.to_owned(), |text, (from, to)| {
-        text.replace(from, to)
-    });
-    let word = |word: &str| {
-        let Some(flag) = word.strip_prefix("--") else {
-            return word.to_owned();
-        };
-        let end = flag.find(|it: char| !it.is_ascii_alphanumeric() && it != '-');
-        let (long, rest) = flag.split_at(end.unwrap_or(flag.len()));
-        let flags = command();
-        let flag = flags.get_arguments().find(|it| it.get_long() == Some(long));
-        flag.map_or_else(|| camel_case(long), field_of) + &rest.replacen('=', ": ", 1)
-    };
-    message
-        .split_inclusive([' ', '\'', '('])
-        .map(word)
-        .collect::<String>()
-        + to_type
-}
-
-/// Converts an error about flags.
-pub(super) fn problem(error: &Error) -> Problem {
-    let hints = error.hints.iter().map(|it| reword(it));
-    hints.fold(Problem::new(reword(&error.message)), Problem::hint)
+pub(super) fn problem(error: Error) -> Problem {
+    Problem {
+        hints: error.hints,
+        ..Problem::new(error.message)
+    }
 }
 
 impl BackupSpec {

@@ -12,6 +12,10 @@ use crate::ensemble::chroot::Chroot;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::intent::harmful_settings;
 use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::notation::Notation;
+use crate::ensemble::settings::pods::POD_TEMPLATE;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::settings::servers::JVM_FLAGS;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::backup_schedule;
@@ -40,20 +44,26 @@ impl Spec {
         self.declare(base).map_err(Problem::in_spec)
     }
 
-    pub(super) fn declare(&self, mut base: Ensemble) -> Result<Declaration, Problem> {
+    pub(super) fn declare(&self, base: Ensemble) -> Result<Declaration, Problem> {
+        Notation::File.during(|| self.validate(base))
+    }
+
+    fn validate(&self, mut base: Ensemble) -> Result<Declaration, Problem> {
         let mut flags = arguments::parse(self)?;
         // An ensemble may keep an old release or a harmful setting, so only `apply` can judge those.
         base.image = flags.change.image.take().unwrap_or(base.image);
-        base.config.extend(self.config.clone());
-        base.jvm_flags = self.jvm_flags.clone().unwrap_or(base.jvm_flags);
-        if let Some(template) = self.pod_template.clone().filter(|it| *it != json!({})) {
+        base.config
+            .extend(self.get::<Labels>(CONFIG).unwrap_or_default());
+        base.jvm_flags = self.get(JVM_FLAGS).unwrap_or(base.jvm_flags);
+        if let Some(template) = self.get(POD_TEMPLATE).filter(|it| *it != json!({})) {
             let template = pod_template::parse(template);
-            base.pod_template = Some(template.map_err(|it| template_problem(&it))?);
+            base.pod_template =
+                Some(template.map_err(|it| arguments::problem(it).under("podTemplate"))?);
         }
         let backup = self.backup.as_ref().map(backup).transpose();
         let monitoring = self.monitoring.as_ref().map(monitoring).transpose();
         let declared = Declaration {
-            ensemble: flags.over(base).map_err(|it| arguments::problem(&it))?,
+            ensemble: flags.over(base).map_err(arguments::problem)?,
             users: by_name(&self.users, user).map_err(|it| it.under("users"))?,
             client_certificates: by_name(&self.client_certificates, certificate)
                 .map_err(|it| it.under("clientCertificates"))?,
@@ -76,20 +86,11 @@ pub(crate) fn check_new_settings(
 ) -> Result<(), Error> {
     let new = Ensemble::new(desired.name.clone());
     harmful_settings::check(current.unwrap_or(&new), desired).map_err(|why| {
-        Error::new(Kind::Usage, arguments::reword(&why)).hint(format!(
+        Error::new(Kind::Usage, why).hint(format!(
             "remove it from spec.config or spec.jvmFlags of ensemble {}",
             desired.name
         ))
     })
-}
-
-fn template_problem(error: &Error) -> Problem {
-    let problem = arguments::problem(error).under("podTemplate");
-    if error.message.contains("use --") {
-        problem.hint("write that field beside podTemplate, not inside it")
-    } else {
-        problem
-    }
 }
 
 fn by_name<T, V>(
@@ -132,21 +133,30 @@ fn certificate(client: &ClientCertificateSpec) -> Result<(String, u32), Problem>
 
 fn backup(backup: &BackupSpec) -> Result<Vec<String>, Problem> {
     if backup.to.is_none() || matches!(backup.schedule.as_deref(), None | Some("none")) {
-        return Err(Problem::new("backups need a schedule and a destination")
-            .hint("write backup: {schedule: \"@daily\", to: pvc/CLAIM}, or leave out backup to have none"));
+        return Err(
+            Problem::new("backups need a schedule and a destination").hint(
+                "write backup: {schedule: \"@daily\", to: pvc/CLAIM}, or leave out backup to have \
+                 none",
+            ),
+        );
     }
     if let Some(index) = backup
         .encrypt_to
         .iter()
         .position(|it| !it.trim().starts_with("age1"))
     {
-        return Err(Problem::new("expected a public age key, which starts with age1")
-            .hint("keep the private key out of this file; age-keygen -y KEY_FILE prints its public key")
-            .under(index)
-            .under("encryptTo"));
+        return Err(
+            Problem::new("expected a public age key, which starts with age1")
+                .hint(
+                    "keep the private key out of this file; age-keygen -y KEY_FILE prints its \
+                     public key",
+                )
+                .under(index)
+                .under("encryptTo"),
+        );
     }
     let (given, _) = arguments::parse_fields(&json!(backup), &ScheduleFlags::command())?;
-    backup_schedule::parse(&given).map_err(|it| arguments::problem(&it))?;
+    backup_schedule::parse(&given).map_err(arguments::problem)?;
     Ok(given)
 }
 

@@ -4,9 +4,12 @@ use std::sync::LazyLock;
 
 use clap::Arg;
 use schemars::generate::SchemaSettings;
+use serde_json::Map;
 use serde_json::Value;
 use serde_json::json;
 
+use crate::ensemble::settings;
+use crate::ensemble::settings::definition::Kind;
 use crate::flags::ensemble_file::arguments;
 use crate::flags::ensemble_file::spec::Document;
 use crate::flags::ensemble_file::spec::KIND;
@@ -23,6 +26,13 @@ pub(super) static SHAPE: LazyLock<Value> = LazyLock::new(|| {
         .into_root_schema_for::<Document>()
         .to_value();
     let fields = &mut shape["properties"]["spec"]["properties"];
+    let mut all: Map<String, Value> = settings::all()
+        .map(|it| (it.name.field(), of_kind(it.kind)))
+        .collect();
+    all.extend(fields.as_object().cloned().unwrap_or_default());
+    *fields = all.into();
+    fields["podTemplate"]["description"] =
+        "A partial Kubernetes pod template to add to the pods.".into();
     for flag in arguments::command().get_arguments() {
         if let Some(field) = fields.get_mut(arguments::field_of(flag)) {
             describe(field, flag);
@@ -56,11 +66,22 @@ pub(super) fn type_of(shape: &Value) -> &str {
     types.get(0).unwrap_or(types).as_str().unwrap_or_default()
 }
 
+fn of_kind(kind: Kind) -> Value {
+    match kind {
+        Kind::Text => json!({"type": "string"}),
+        Kind::Integer => json!({"type": "integer", "minimum": 0}),
+        Kind::Boolean => json!({"type": "boolean"}),
+        Kind::List => json!({"type": "array", "items": {"type": "string"}}),
+        Kind::Map => json!({"type": "object", "additionalProperties": {"type": "string"}}),
+        Kind::Object => json!({"type": "object", "additionalProperties": true}),
+    }
+}
+
 fn describe(field: &mut Value, flag: &Arg) {
     if let (None, Some(help)) = (field.get("description"), flag.get_help()) {
         let help = help.to_string().replace(" (can be repeated)", "");
         let help = help.replace(" (the default without a value)", "");
-        field["description"] = arguments::reword(help.trim_end_matches(", KEY=VALUE")).into();
+        field["description"] = help.trim_end_matches(", KEY=VALUE").into();
     }
     let value = match type_of(field) {
         "array" => &mut field["items"],

@@ -1,5 +1,7 @@
 //! Checks the names and types of fields, and converts the values that YAML reads as another type.
 //!
+//! A `shape` is the part of the JSON schema that describes one field.
+//!
 //! No message repeats a value, because a misplaced one may be a password.
 
 use serde_json::Map;
@@ -7,6 +9,7 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::ensemble::intent::setting;
+use crate::ensemble::suggestion::command;
 use crate::flags::ensemble_file::node::Content;
 use crate::flags::ensemble_file::node::Node;
 use crate::flags::ensemble_file::problem::Problem;
@@ -14,8 +17,8 @@ use crate::flags::ensemble_file::problem::SEPARATORS;
 use crate::flags::ensemble_file::schema;
 use crate::ui::format::spelling::nearest;
 
-/// Names from charts, operators and pods, and what to write in their place.
-const OTHER_NAMES: [(&str, &str); 11] = [
+/// Field names of other charts, operators and pods, separated by spaces, and what to write in their place.
+const OTHER_NAMES: [(&str, &str); 10] = [
     ("replicaCount size servers", "did you mean spec.replicas?"),
     ("resources", "use spec.cpu, spec.cpuLimit and spec.memory"),
     (
@@ -34,10 +37,6 @@ const OTHER_NAMES: [(&str, &str); 11] = [
         "write the settings under spec.config",
     ),
     (
-        "from",
-        "to start from a backup, first run: kubectl zk create NAME --from FILE",
-    ),
-    (
         "enabled",
         "remove it; to turn a feature off, leave out its whole field",
     ),
@@ -51,7 +50,7 @@ const OTHER_NAMES: [(&str, &str); 11] = [
 pub(super) fn conform(name: &str, node: &Node, shape: &Value) -> Result<Value, Problem> {
     match (schema::type_of(shape), &node.content) {
         (_, Content::Scalar(Value::Null, _)) => Ok(Value::Null),
-        ("string", Content::Scalar(value, text)) => Ok(string(name, value, text).into()),
+        ("string", Content::Scalar(value, text)) => Ok(scalar_as_string(name, value, text).into()),
         ("boolean", Content::Scalar(value @ Value::Bool(_), _)) => Ok(value.clone()),
         ("integer", Content::Scalar(value, _))
             if value.as_u64().is_some_and(|it| u32::try_from(it).is_ok()) =>
@@ -73,14 +72,14 @@ pub(super) fn conform(name: &str, node: &Node, shape: &Value) -> Result<Value, P
             Ok(is_on.then(|| json!({})).into())
         }
         ("object", Content::Map(fields)) if shape["properties"].is_object() => {
-            object(fields, shape)
+            conform_object(fields, shape)
         }
         ("object", Content::Map(entries)) if shape["additionalProperties"].is_object() => {
             let entries = entries
                 .iter()
                 .filter(|(key, node)| !node.is_null() || key.contains(SEPARATORS));
             entries
-                .map(|(key, node)| match entry(name, key, node) {
+                .map(|(key, node)| match conform_map_value(name, key, node) {
                     Ok(value) => Ok((key.clone(), value)),
                     Err(problem) => Err(problem.under(key)),
                 })
@@ -91,12 +90,13 @@ pub(super) fn conform(name: &str, node: &Node, shape: &Value) -> Result<Value, P
     }
 }
 
-fn object(fields: &[(String, Node)], shape: &Value) -> Result<Value, Problem> {
+/// Converts the fields of an object. Rejects unknown ones, and requires the mandatory ones.
+fn conform_object(fields: &[(String, Node)], shape: &Value) -> Result<Value, Problem> {
     let mut values = Map::new();
     for (key, node) in fields {
         let value = match shape["properties"].get(key) {
             Some(field) => conform(key, node, field),
-            None => Err(Problem::new("unknown field").hint(likely_meaning(key, shape))),
+            None => Err(Problem::new("unknown field").hint(unknown_field_hint(key, shape))),
         };
         values.insert(key.clone(), value.map_err(|it| it.under(key))?);
     }
@@ -117,7 +117,7 @@ fn object(fields: &[(String, Node)], shape: &Value) -> Result<Value, Problem> {
 }
 
 /// Converts one value of the map `name`.
-fn entry(name: &str, key: &str, node: &Node) -> Result<String, Problem> {
+fn conform_map_value(name: &str, key: &str, node: &Node) -> Result<String, Problem> {
     if key.contains(SEPARATORS) {
         return Err(
             Problem::new("a key cannot contain a colon, an equals sign or a space")
@@ -125,8 +125,12 @@ fn entry(name: &str, key: &str, node: &Node) -> Result<String, Problem> {
         );
     }
     let Content::Scalar(value, text) = &node.content else {
-        return Err(Problem::new(format!("expected a string, but found {}", describe(node)))
-            .hint("write the whole key with its dots, and the whole value in quotes, as in a.b: \"c,d\""));
+        return Err(
+            Problem::new(format!("expected a string, but found {}", type_name(node))).hint(
+                "write the whole key with its dots, and the whole value in quotes, as in a.b: \
+                 \"c,d\"",
+            ),
+        );
     };
     match (name, value) {
         // ZooKeeper understands only `yes` and `no` here, and Helm turns those words into booleans.
@@ -137,21 +141,24 @@ fn entry(name: &str, key: &str, node: &Node) -> Result<String, Problem> {
         ("config", _) if text.trim().contains('\n') => {
             Err(Problem::new("the value of a setting must be on one line"))
         }
-        _ => Ok(string(name, value, text)),
+        _ => Ok(scalar_as_string(name, value, text)),
     }
 }
 
-fn string(name: &str, value: &Value, text: &str) -> String {
+/// Returns the value of a string field that YAML may have read as a Boolean or a number. `text` is
+/// the scalar as it was written.
+fn scalar_as_string(name: &str, value: &Value, text: &str) -> String {
     match (name, value) {
         ("tls", Value::Bool(is_on)) => if *is_on { "both" } else { "off" }.to_owned(),
         ("networkPolicy", Value::Bool(is_on)) => is_on.to_string(),
         ("jvmFlags", _) => text.lines().collect::<Vec<_>>().join(" "),
+        // Helm prints a large integer as `1e+06`.
         (_, Value::Number(number)) if text.contains("e+") => number.to_string(),
         _ => text.to_owned(),
     }
 }
 
-fn describe(node: &Node) -> &'static str {
+fn type_name(node: &Node) -> &'static str {
     match node.content {
         Content::Scalar(Value::Bool(_), _) => "a boolean",
         Content::Scalar(Value::Number(_), _) => "a number",
@@ -162,7 +169,7 @@ fn describe(node: &Node) -> &'static str {
 }
 
 fn wrong_type(name: &str, node: &Node, shape: &Value) -> Problem {
-    let (expected, found) = match (schema::type_of(shape), describe(node)) {
+    let (expected, found) = match (schema::type_of(shape), type_name(node)) {
         ("integer", "a number") => (
             "a whole number",
             "one that is negative, fractional or too large",
@@ -182,8 +189,9 @@ fn wrong_type(name: &str, node: &Node, shape: &Value) -> Problem {
         .hint(format!("write {prefix} {}", example(name, shape)))
 }
 
+/// Returns a sample value of the right type, such as `[HOST]`.
 fn example(name: &str, shape: &Value) -> String {
-    match (schema::type_of(shape), fields(shape).next()) {
+    match (schema::type_of(shape), schema_fields(shape).next()) {
         ("integer", _) => "NUMBER".to_owned(),
         ("boolean", _) => "true".to_owned(),
         ("array", _) => format!("[{}]", example(name, &shape["items"])),
@@ -197,12 +205,13 @@ fn example(name: &str, shape: &Value) -> String {
     }
 }
 
-fn fields(shape: &Value) -> impl Iterator<Item = (&str, &Value)> {
+fn schema_fields(shape: &Value) -> impl Iterator<Item = (&str, &Value)> {
     let fields = shape["properties"].as_object().into_iter().flatten();
     fields.map(|(key, field)| (key.as_str(), field))
 }
 
-fn likely_meaning(key: &str, shape: &Value) -> String {
+/// Guesses what an unknown field was meant to be.
+fn unknown_field_hint(key: &str, shape: &Value) -> String {
     let folded = key.replace(['-', '_'], "").to_lowercase();
     if folded.contains("passw") {
         return "remove it; the plugin generates passwords, and keeps them in Secrets".to_owned();
@@ -210,13 +219,18 @@ fn likely_meaning(key: &str, shape: &Value) -> String {
     if key.contains([':', '=']) {
         return "write FIELD: VALUE, with a space after the colon".to_owned();
     }
+    if key == "from" {
+        return command!("kubectl zk create NAME --from FILE")
+            .purpose("to start from a backup, first run")
+            .in_cluster();
+    }
     if let Some((_, advice)) = OTHER_NAMES
         .iter()
         .find(|(names, _)| names.split(' ').any(|it| it == key))
     {
         return (*advice).to_owned();
     }
-    let names: Vec<&str> = fields(shape).map(|it| it.0).collect();
+    let names: Vec<&str> = schema_fields(shape).map(|it| it.0).collect();
     let same = names
         .iter()
         .copied()
@@ -237,7 +251,7 @@ fn path_to(key: &str, shape: &Value) -> Option<String> {
     if shape["properties"].get(key).is_some() {
         return Some(key.to_owned());
     }
-    fields(shape).find_map(|(name, field)| match field.get("items") {
+    schema_fields(shape).find_map(|(name, field)| match field.get("items") {
         Some(item) => Some(format!("{name}[].{}", path_to(key, item)?)),
         None => Some(format!("{name}.{}", path_to(key, field)?)),
     })

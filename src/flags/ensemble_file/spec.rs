@@ -1,11 +1,17 @@
-//! The fields of an ensemble file. A field of `spec` without a comment holds the value of the flag with its name.
+//! The fields of an ensemble file. Those of the settings come from `ensemble::settings`.
 
 use std::collections::BTreeMap;
 
 use schemars::JsonSchema;
 use serde::Deserialize;
+use serde::Deserializer;
 use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::Map;
 use serde_json::Value;
+
+use crate::ensemble::notation::Name;
+use crate::ensemble::settings;
 
 pub(crate) const KIND: &str = "Ensemble";
 
@@ -38,88 +44,12 @@ pub(super) struct Metadata {
 
 /// The desired ensemble. An omitted field has the default of its flag.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields, default)]
+#[serde(rename_all = "camelCase", default)]
+#[schemars(deny_unknown_fields)]
 pub(crate) struct Spec {
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) replicas: Option<u32>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) observers: Option<u32>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) image: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) image_pull_policy: Option<String>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(crate) image_pull_secrets: Vec<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) storage: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) storage_class: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) ephemeral: Option<bool>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) cpu: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) cpu_limit: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) memory: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) heap: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) jvm_flags: Option<String>,
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub(crate) config: BTreeMap<String, String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) tls: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) tls_secret: Option<String>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(crate) tls_names: Vec<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) sasl: Option<bool>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) require_auth: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) service_type: Option<String>,
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub(crate) service_annotations: BTreeMap<String, String>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(crate) load_balancer_source_ranges: Vec<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) network_policy: Option<String>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(crate) allow_from: Vec<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) metrics: Option<bool>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) anti_affinity: Option<String>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(crate) topology_keys: Vec<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) topology_spread: Option<String>,
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub(crate) node_selector: BTreeMap<String, String>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(crate) tolerations: Vec<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) priority_class: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) run_as_user: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) shutdown_delay: Option<String>,
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub(crate) labels: BTreeMap<String, String>,
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub(crate) annotations: BTreeMap<String, String>,
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub(crate) pod_labels: BTreeMap<String, String>,
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub(crate) pod_annotations: BTreeMap<String, String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) service_account: Option<String>,
-    /// A partial Kubernetes pod template to add to the pods.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schemars(with = "Option<serde_json::Map<String, Value>>")]
-    pub(crate) pod_template: Option<Value>,
+    #[serde(flatten, deserialize_with = "canonical")]
+    #[schemars(skip)]
+    pub(crate) settings: Map<String, Value>,
     /// The users. Their passwords are generated and stored in Secrets.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) users: Vec<UserSpec>,
@@ -187,4 +117,18 @@ pub(crate) struct MonitoringSpec {
     /// The labels by which Prometheus selects the objects.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) labels: BTreeMap<String, String>,
+}
+
+impl Spec {
+    /// Returns the value of a setting, if the file states one.
+    pub(crate) fn get<T: DeserializeOwned>(&self, name: Name) -> Option<T> {
+        T::deserialize(self.settings.get(&name.field())?).ok()
+    }
+}
+
+fn canonical<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Map<String, Value>, D::Error> {
+    let mut stated = Map::deserialize(deserializer)?;
+    Ok(settings::fields(|it| {
+        stated.remove(&it.name.field()).unwrap_or_default()
+    }))
 }

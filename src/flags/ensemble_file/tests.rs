@@ -356,7 +356,7 @@ fn wrong_values() {
     zk.yaml, line 5: spec.image: "a b" is not a valid image name | for example image: docker.io/library/zookeeper:3.9.7
     zk.yaml, line 7: spec.labels.app.kubernetes.io/name: the label app.kubernetes.io/name is reserved for the plugin
     zk.yaml, line 5: spec.labels.a: a key cannot contain a colon, an equals sign or a space | write KEY: VALUE
-    zk.yaml, line 8: spec.podTemplate.spec.nodeSelector: spec.nodeSelector cannot be set in a pod template; use nodeSelector | write that field beside podTemplate, not inside it
+    zk.yaml, line 8: spec.podTemplate.spec.nodeSelector: spec.nodeSelector cannot be set in a pod template; use nodeSelector beside podTemplate, not inside it
     zk.yaml, line 7: spec.users[1]: a is listed twice | merge the two items
     zk.yaml, line 5: spec.users[0].paths[0]: a path must begin with /
     zk.yaml, line 5: spec.clientCertificates[0]: client certificates need TLS | add tls: both

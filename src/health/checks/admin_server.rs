@@ -8,6 +8,8 @@ use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::BusiestClient;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::suggestion::command;
 use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
@@ -47,9 +49,9 @@ fn crowded_address(seen: &Observed) -> Vec<Case> {
         let what = format!(
             "{address} has {connections} connections to server {id}, of at most {limit} for one address (maxClientCnxns); at the limit, the server closes new ones"
         );
-        let config = format!("--config maxClientCnxns={}", limit * 2);
-        let update = format!("kubectl zk update {} {config}", seen.name);
-        let update = seen.is_managed().then(|| in_namespace(seen, &update));
+        let update = seen
+            .is_managed()
+            .then(|| seen.advice(&CONFIG.set_entry("maxClientCnxns", limit * 2).urgent()));
         Some(Case::new(what).about([id]).with_fix(update))
     };
     reports(seen).filter_map(case).collect()
@@ -89,7 +91,7 @@ fn different_digests(seen: &Observed) -> Vec<Case> {
             "after transaction {zxid}, the data of {} differs from that of other servers",
             servers(odd.iter().copied())
         );
-        let hash = in_namespace(seen, &format!("kubectl zk exec {} hash", seen.name));
+        let hash = in_namespace(seen, &command!("kubectl zk exec {} hash", seen.name));
         (!odd.is_empty()).then(|| Case::new(what).about(odd).with_fix(hash))
     };
     shared_transaction(seen)

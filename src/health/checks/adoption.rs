@@ -10,6 +10,8 @@ use crate::ensemble::observed::inheritance::Inheritance;
 use crate::ensemble::observed::inheritance::InheritedRoute;
 use crate::ensemble::observed::inheritance::retire_command;
 use crate::ensemble::security::CLIENT;
+use crate::ensemble::settings::access::TLS;
+use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -29,7 +31,7 @@ fn unfinished_adoption(seen: &Observed) -> Vec<Case> {
     if let Some(name) = seen.maker.as_ref().and_then(|it| it.adopted_by.as_ref()) {
         let fix = in_namespace(
             seen,
-            &format!("kubectl zk adopt {} --name {name}", seen.name),
+            &command!("kubectl zk adopt {} --name {}", seen.name, name),
         );
         return vec![
             Case::new(format!("it is being adopted as ensemble {name}"))
@@ -78,7 +80,7 @@ fn adopted_source(seen: &Observed) -> Option<Case> {
         let case = Case::new(format!(
             "it was adopted as ensemble {adopter}, and its servers are stopped for good"
         ));
-        let fix = in_namespace(seen, &format!("kubectl zk status {adopter}"));
+        let fix = in_namespace(seen, &command!("kubectl zk status {}", adopter));
         return is_source.then(|| case.with_severity(Severity::Info).with_fix(fix));
     }
     let subject = if is_source {
@@ -121,11 +123,9 @@ fn repair_command(seen: &Observed, found: &Inheritance) -> String {
     if found.recreated.is_empty() {
         return adopt;
     }
-    let label = format!(
-        "kubectl label {} {ADOPTED_BY}={}",
-        found.recreated.join(" "),
-        found.adopter
-    );
+    let label = command!("kubectl label")
+        .args(&found.recreated)
+        .args([format!("{ADOPTED_BY}={}", found.adopter)]);
     format!("{} && {adopt}", in_namespace(seen, &label))
 }
 
@@ -195,7 +195,7 @@ fn inherited_names(seen: &Observed) -> Vec<Case> {
             "TLS mode only has closed the port to which these inherited names lead: {names}; if no client needs them, retire them with `{}`; otherwise, open the port again",
             retire(&services)
         ));
-        let fix = in_namespace(seen, &format!("kubectl zk update {} --tls=both", seen.name));
+        let fix = seen.advice(&TLS.set("both").urgent());
         cases.extend(
             (!names.is_empty()).then(|| case.with_severity(Severity::Warning).with_fix(fix)),
         );
@@ -225,14 +225,23 @@ fn vanished_names(seen: &Observed, found: &Inheritance) -> Option<Case> {
             "the headless Service whose pod names led to Service {alias} was deleted, and no record has its name; create it again with the label {ADOPTED_BY}={}, or delete {alias} if no client uses those names",
             seen.name
         ));
-        let fix = in_namespace(seen, &format!("kubectl delete service {alias}"));
+        let fix = in_namespace(seen, &command!("kubectl delete service {}", alias));
         return Some(case.with_severity(Severity::Warning).with_fix(fix));
     }
     let services: Vec<String> = found.source().services.keys().cloned().collect();
     let mark = |is_retired| in_namespace(seen, &retire_command(&seen.name, &services, is_retired));
     found.is_presumed_retired.then(|| {
-        Case::new(format!("all inherited Services were deleted, and count as retired: {}; confirm that with `{}`, or restore them", services.join(", "), mark(true)))
-            .with_fix(format!("{} && {}", mark(false), repair_command(seen, found)))
+        Case::new(format!(
+            "all inherited Services were deleted, and count as retired: {}; confirm that with \
+             `{}`, or restore them",
+            services.join(", "),
+            mark(true)
+        ))
+        .with_fix(format!(
+            "{} && {}",
+            mark(false),
+            repair_command(seen, found)
+        ))
     })
 }
 
@@ -240,10 +249,17 @@ fn stale_egress(seen: &Observed, source: &str, policy: &str) -> Case {
     let servers = json!({"podSelector": {"matchLabels": labels::selector(&seen.name)}});
     let rule = json!({"to": [servers], "ports": [{"port": CLIENT.1}]});
     let patch = json!([{"op": "add", "path": "/spec/egress/-", "value": rule}]);
-    let fix = format!("kubectl patch networkpolicy {policy} --type json -p '{patch}'");
-    Case::new(format!("NetworkPolicy {policy} lets clients connect to the pods of {source}, but not to the servers that replaced them"))
-        .with_severity(Severity::Warning)
-        .with_fix(in_namespace(seen, &fix))
+    let fix = command!(
+        "kubectl patch networkpolicy {} --type json -p {}",
+        policy,
+        patch
+    );
+    Case::new(format!(
+        "NetworkPolicy {policy} lets clients connect to the pods of {source}, but not to the \
+         servers that replaced them"
+    ))
+    .with_severity(Severity::Warning)
+    .with_fix(in_namespace(seen, &fix))
 }
 
 #[cfg(test)]

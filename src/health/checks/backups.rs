@@ -4,6 +4,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backup_schedule::DAY;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
+use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -29,7 +30,7 @@ fn late_backup(seen: &Observed) -> Vec<Case> {
         let what = format!(
             "CronJob {job} is missing, so no backups are made: run `backup --schedule` again, or end the schedule"
         );
-        let end = format!("kubectl zk backup {name} --schedule none");
+        let end = command!("kubectl zk backup {} --schedule none", name);
         return vec![Case::new(what).with_fix(in_namespace(seen, &end))];
     }
     let Fact::Known(Some(backups)) = seen.backups else {
@@ -55,7 +56,7 @@ fn late_backup(seen: &Observed) -> Vec<Case> {
     };
     let why = in_namespace(
         seen,
-        &format!("kubectl describe cronjob {}", seen.name.backup_job()),
+        &command!("kubectl describe cronjob {}", seen.name.backup_job()),
     );
     let what = format!("the last scheduled backup was not made; {newest}; to see why: {why}");
     vec![Case::new(what).with_fix(in_namespace(seen, &seen.name.backup_now_command(seen.now)))]

@@ -6,8 +6,12 @@ use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::recommended;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::settings::servers::CPU;
+use crate::ensemble::settings::servers::default_cpu;
 use crate::health::finding::Severity;
-use crate::health::resource_limits::update_command;
+use crate::health::resource_limits::update_advice;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
@@ -78,31 +82,31 @@ fn old_defaults(seen: &Observed) -> Vec<Case> {
 }
 
 fn caution(seen: &Observed) -> &'static str {
-    cpu_flag(seen).map_or(
-        "",
-        |_| "; if --cpu leaves a pod Pending on a full node, run `update --undo`",
-    )
+    match (cpu_flag(seen), seen.applied_record()) {
+        (None, _) => "",
+        (_, None) => "; if --cpu leaves a pod Pending on a full node, run `update --undo`",
+        (_, Some(_)) => "; if the request leaves a pod Pending on a full node, revert the file",
+    }
 }
 
 fn fix(seen: &Observed) -> Option<String> {
-    let mut flags = cpu_flag(seen).unwrap_or_default();
-    flags.extend(
-        missing_settings(seen)
-            .iter()
-            .flat_map(|it| [" --config ", it]),
-    );
-    update_command(seen, &flags)
+    let missing = seen
+        .ensemble()
+        .into_iter()
+        .flat_map(recommended::missing_settings);
+    let settings = missing.map(|(key, value)| CONFIG.set_entry(key, value));
+    update_advice(seen, cpu_flag(seen).into_iter().chain(settings).collect())
 }
 
 /// If the intent has a request already, an update would not add it to the pods.
-fn cpu_flag(seen: &Observed) -> Option<String> {
+fn cpu_flag(seen: &Observed) -> Option<SettingChange> {
     let ensemble = seen.ensemble().filter(|it| it.cpu_request().is_none())?;
     pods_without_cpu(seen).next()?;
     let limits = pods_without_cpu(seen).filter_map(|(_, pod)| pod.cpu_limit.clone());
     let request = limits
         .chain(ensemble.cpu_limit.clone())
-        .fold(recommended::cpu(), Ord::min);
-    Some(format!(" --cpu {request}"))
+        .fold(default_cpu(), Ord::min);
+    Some(CPU.set(request))
 }
 
 fn missing_settings(seen: &Observed) -> Vec<String> {

@@ -7,12 +7,14 @@ use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::count;
+use crate::ensemble::notation::Consent;
 use crate::ensemble::observed::ProbeResponse;
+use crate::ensemble::settings::servers::REPLICAS;
+use crate::ensemble::settings::servers::STORAGE;
 use crate::health::danger::WARN_PERCENT;
 use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
-use crate::health::resource_limits::update_command;
+use crate::health::resource_limits::update_advice;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
@@ -229,27 +231,26 @@ fn advice(seen: &Observed) -> (&'static str, Option<String>) {
     let size = sizes
         .fold(forecast.peak() * 3 / 2, Ord::max)
         .div_ceil(1 << 30);
-    let update = |flag: &str| update_command(seen, &format!(" --storage {size}Gi{flag}"));
+    let update = |consent: Option<Consent>| {
+        update_advice(seen, STORAGE.set(format!("{size}Gi")).with(consent))
+    };
     match seen.extension().and_then(|it| it.can_expand_disks) {
-        Some(true) => ("", update("")),
+        Some(true) => ("", update(None)),
         _ if has_room => (
             "; the file systems have more room than the claims request",
             None,
         ),
         Some(false) if seen.ensemble().is_some_and(|it| it.replicas.get() < 3) => (
             "; the StorageClass cannot expand a disk, and replacing one takes three voters, so scale up and check again",
-            Some(in_namespace(
-                seen,
-                &format!("kubectl zk scale {} --replicas 3", seen.name),
-            )),
+            Some(seen.advice(&REPLICAS.set(3))),
         ),
         Some(false) => (
             "; the StorageClass cannot expand a disk, so each is deleted in turn and its data copied from the other servers",
-            update(" --replace-disks"),
+            update(Some(Consent::ReplaceDisks)),
         ),
         None => (
             "; add --replace-disks if the StorageClass cannot expand a disk",
-            update(""),
+            update(None),
         ),
     }
 }
@@ -420,13 +421,19 @@ mod tests {
 
     #[test]
     fn the_smaller_of_claim_and_file_system_counts() {
-        let with = |data, available| {
-            let mut seen = loaded(data, 0);
-            measure(&mut seen, available);
+        const GIBIBYTE: u64 = 1 << 30;
+        let finding = |data_mebibytes, free_bytes| {
+            let mut seen = loaded(data_mebibytes, 0);
+            measure(&mut seen, free_bytes);
             finding_lines(&DISK_PEAK, &seen).concat()
         };
-        assert!(with(1900, 1 << 40).contains("7664Mi of 8192Mi"));
-        assert!(with(300, 1 << 30).ends_with("a file system has less room [-]"));
+        // Four snapshots of 1900Mi and a log of 64Mi nearly fill the claim of 8Gi.
+        let on_a_large_file_system = finding(1900, 1024 * GIBIBYTE);
+        let peak = 4 * 1900 + 64;
+        assert!(on_a_large_file_system.contains(&format!("{peak}Mi of 8192Mi")));
+        // The claim would hold four snapshots of 300Mi, so a larger claim is no fix.
+        let on_a_small_file_system = finding(300, GIBIBYTE);
+        assert!(on_a_small_file_system.ends_with("a file system has less room [-]"));
     }
 
     #[test]

@@ -5,6 +5,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::data_comparison::Comparison;
+use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -37,7 +38,7 @@ fn diverged(seen: &Observed) -> Vec<Case> {
         servers(ids.clone()),
         leader.id
     );
-    let repair = in_namespace(seen, &format!("kubectl zk repair {} --data", seen.name));
+    let repair = in_namespace(seen, &command!("kubectl zk repair {} --data", seen.name));
     let fix = seen.is_managed().then_some(repair);
     vec![Case::new(what).about(ids).with_fix(fix)]
 }

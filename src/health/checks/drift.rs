@@ -20,6 +20,7 @@ use crate::ensemble::observed::EditScope;
 use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::StrayPod;
 use crate::ensemble::observed::server_stage::Stage;
+use crate::ensemble::suggestion::command;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::checks::required_objects::reconcile_command;
 use crate::health::finding::Severity;
@@ -142,9 +143,9 @@ fn unrelated_pods(seen: &Observed) -> Vec<Case> {
         // An owner's kind and name are arbitrary text, so validate them for use in a command.
         let edited = owner.as_ref().filter(|owner| is_editable_workload(owner));
         let fix = match (edited, owner) {
-            (Some(owner), _) => format!("kubectl edit {owner}"),
-            (None, Some(_)) => format!("kubectl get pod {pod} -o yaml"),
-            (None, None) => format!("kubectl label pod {pod} {}-", labels::INSTANCE),
+            (Some(owner), _) => command!("kubectl edit {}", owner),
+            (None, Some(_)) => command!("kubectl get pod {} -o yaml", pod),
+            (None, None) => command!("kubectl label pod {} {}-", pod, labels::INSTANCE),
         };
         Case::new(what).with_fix(in_namespace(seen, &fix))
     };
@@ -158,7 +159,7 @@ fn lookalikes(seen: &Observed) -> Option<Case> {
         "copies or leftovers have the ensemble's labels, and no command changes or deletes them: {}",
         objects.join(", ")
     );
-    let fix = in_namespace(seen, &format!("kubectl get {}", objects.join(" ")));
+    let fix = in_namespace(seen, &command!("kubectl get").args(objects));
     Some(Case::new(what).with_fix(fix).with_severity(Severity::Info))
 }
 

@@ -8,6 +8,9 @@ use crate::ensemble::formatting::count;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::heap;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
+use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::settings::access::METRICS;
+use crate::ensemble::settings::servers::HEAP;
 use crate::health::checks::load::data_and_heap;
 use crate::health::danger::HEAP_PER_DATA;
 use crate::health::danger::METRICS_PERCENT;
@@ -15,7 +18,7 @@ use crate::health::danger::metrics_fill_heap;
 use crate::health::finding::Severity;
 use crate::health::resource_limits::has_resource_drift;
 use crate::health::resource_limits::limits_below_heap;
-use crate::health::resource_limits::update_command;
+use crate::health::resource_limits::update_advice;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
@@ -71,7 +74,7 @@ fn heap_over_limit(seen: &Observed) -> Vec<Case> {
 /// Reverts an external edit, or else lowers the heap if the data and the JVM flags allow that.
 fn fit_heap_command(seen: &Observed, ensemble: &Ensemble, limit: &Quantity) -> Option<String> {
     if has_resource_drift(seen) {
-        return update_command(seen, "");
+        return update_advice(seen, SettingChange::default());
     }
     let admitted = Ensemble {
         memory: limit.clone(),
@@ -83,7 +86,7 @@ fn fit_heap_command(seen: &Observed, ensemble: &Ensemble, limit: &Quantity) -> O
         && admitted.check_jvm_heap().is_ok()
         && heap::max_from_flags(&ensemble.jvm_flags).is_none()
         && data_and_heap(seen).is_some_and(|(data, _)| HEAP_PER_DATA * i128::from(data) < size);
-    update_command(seen, &format!(" --heap {size}Mi")).filter(|_| works)
+    update_advice(seen, HEAP.set(format!("{size}Mi")).urgent()).filter(|_| works)
 }
 
 pub(crate) const GROWING_METRICS: Rule = Rule {
@@ -154,7 +157,7 @@ fn growing_metrics(seen: &Observed) -> Vec<Case> {
     );
     let fix = seen
         .ensemble()
-        .and(update_command(seen, " --metrics=false"));
+        .and(update_advice(seen, METRICS.set(false).urgent()));
     vec![Case::new(what).about(high().map(|it| it.id)).with_fix(fix)]
 }
 
@@ -231,7 +234,10 @@ mod tests {
     fn metrics_at_a_quarter_of_the_heap() {
         let with = |names| finding_lines(&GROWING_METRICS, &server("1Gi", 0, names)).concat();
         assert_eq!(with(3658), "");
-        assert!(with(3659).starts_with("growing-metrics: the Prometheus metrics of server 1 take about 153Mi of a heap of 614Mi for 3659 top-level names"));
+        assert!(with(3659).starts_with(
+            "growing-metrics: the Prometheus metrics of server 1 take about 153Mi of a heap of \
+             614Mi for 3659 top-level names"
+        ));
         assert!(with(3659).ends_with("[kubectl zk update zk --metrics=false -n default]"));
     }
 

@@ -3,12 +3,15 @@
 
 use std::collections::BTreeSet;
 
+use serde_json::json;
+
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::identity::Identity;
+use crate::ensemble::suggestion::command;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::declaration::Change;
 use crate::health::finding::Severity;
@@ -49,10 +52,10 @@ fn incomplete(seen: &Observed, lacks: &[&str]) -> Case {
     };
     let remembers = |it: &Member| it.claim.as_ref().is_some_and(|claim| claim.uuid.is_some());
     let fix = if !seen.members.is_empty() && seen.members.values().all(remembers) {
-        let delete = in_namespace(seen, &format!("kubectl delete secret {name}"));
+        let delete = in_namespace(seen, &command!("kubectl delete secret {}", name));
         format!("{delete} && {}", recreate_command(seen))
     } else {
-        in_namespace(seen, &format!("kubectl edit secret {name}"))
+        in_namespace(seen, &command!("kubectl edit secret {}", name))
     };
     let what = format!("Secret {name} (the identity) has no {keys}: {so}");
     Case::new(what).with_fix(fix).with_severity(severity)
@@ -93,8 +96,11 @@ fn other_identity(seen: &Observed) -> Vec<Case> {
     let what = format!(
         "Secret {name}, which {by} wrote, does not have the UUID of the disks: a server that restarts refuses its disk"
     );
-    let patch =
-        format!(r#"kubectl patch secret {name} -p '{{"stringData":{{"ensemble":"{uuid}"}}}}'"#);
+    let patch = command!(
+        "kubectl patch secret {} -p {}",
+        name,
+        json!({"stringData": {"ensemble": uuid}})
+    );
     vec![Case::new(what).with_fix(in_namespace(seen, &patch))]
 }
 
@@ -130,7 +136,7 @@ fn new_identity(seen: &Observed) -> Vec<Case> {
     let what = format!(
         "Secret {name} was {how} after {whose} started: if its password is new, they refuse changes of the member list until they restart"
     );
-    let restart = in_namespace(seen, &format!("kubectl zk restart {}", seen.name));
+    let restart = in_namespace(seen, &command!("kubectl zk restart {}", seen.name));
     vec![Case::new(what).about(older).with_fix(restart)]
 }
 

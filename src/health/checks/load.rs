@@ -8,6 +8,7 @@ use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::LargestSession;
+use crate::ensemble::suggestion::command;
 use crate::health::checks::admin_server::reports;
 use crate::health::checks::saturation::monitored;
 use crate::health::danger;
@@ -120,7 +121,7 @@ fn old_snapshot(seen: &Observed) -> Vec<Case> {
         let what = format!(
             "server {id} has written no snapshot for at least {since} transactions: its logs are not purged, and it starts slowly"
         );
-        let logs = format!("kubectl zk logs {} --id {id} --grep napshot", seen.name);
+        let logs = command!("kubectl zk logs {} --id {} --grep napshot", seen.name, id);
         (u64::from(AdminReport::STALE_SNAPSHOT_TXNS) <= since).then(|| {
             Case::new(what)
                 .about([id])
@@ -148,7 +149,7 @@ pub(super) const LARGE_SESSION: Rule = Rule {
 /// (ZOOKEEPER-706).
 fn large_session(seen: &Observed) -> Vec<Case> {
     let limit = MaxBuffer::of(seen);
-    let cons = in_namespace(seen, &format!("kubectl zk exec {} cons", seen.name));
+    let cons = in_namespace(seen, &command!("kubectl zk exec {} cons", seen.name));
     let unlisted = |count: u64, things: &str, id: ServerId| {
         let what = format!("server {id} has {count} {things}; they were not listed by session");
         (LargestSession::MANY <= count)
@@ -200,7 +201,7 @@ fn silent_session(seen: &Observed) -> Vec<Case> {
         let what = format!(
             "sessions at server {id} that do not ping, and will expire: {count}, the first from {first}"
         );
-        let cons = format!("kubectl zk exec {} cons --id {id}", seen.name);
+        let cons = command!("kubectl zk exec {} cons --id {}", seen.name, id);
         Some(
             Case::new(what)
                 .about([id])

@@ -3,6 +3,7 @@
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Origin;
+use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -30,7 +31,7 @@ fn shared_service(seen: &Observed) -> Vec<Case> {
             service.pods.len(),
             service.pods.join(", ")
         );
-        let fix = format!("kubectl get pods --show-labels -l {}", service.query());
+        let fix = command!("kubectl get pods --show-labels -l {}", service.query());
         Case::new(what)
             .about([id])
             .with_fix(in_namespace(seen, &fix))
@@ -58,13 +59,14 @@ fn no_election_port(seen: &Observed) -> Vec<Case> {
     });
     let found = services.map(|(id, name, port)| {
         let what = format!(
-            "Service {name} lacks the election port {port}: the other servers use this one address, and cannot elect a leader without the port"
+            "Service {name} lacks the election port {port}: the other servers use this one \
+             address, and cannot elect a leader without the port"
         );
         // Append the port: the Service's environment variables give the first one as the peer port.
         let add = format!(
             r#"[{{"op":"add","path":"/spec/ports/-","value":{{"name":"election","port":{port}}}}}]"#
         );
-        let fix = format!("kubectl patch service {name} --type=json -p '{add}'");
+        let fix = command!("kubectl patch service {} --type=json -p {}", name, add);
         Case::new(what)
             .about([id])
             .with_fix(in_namespace(seen, &fix))

@@ -10,6 +10,7 @@ use crate::ensemble::membership::WILDCARD_HOST;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::external_and_standalone::describe_standalone;
 use crate::ensemble::service_address_drift::address_repair_command;
+use crate::ensemble::suggestion::command;
 use crate::health::checks::scaling_and_stale_addresses;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
@@ -44,7 +45,7 @@ fn leaders(seen: &Observed) -> Vec<Case> {
             describe_standalone(&standalone)
         )
     };
-    let fix = in_namespace(seen, &format!("kubectl zk exec {} conf srvr", seen.name));
+    let fix = in_namespace(seen, &command!("kubectl zk exec {} conf srvr", seen.name));
     vec![Case::new(what).about(leaders).with_fix(fix)]
 }
 
@@ -80,7 +81,7 @@ fn configurations(seen: &Observed) -> Vec<Case> {
         let fix = if ours {
             address_repair_command(seen)
         } else {
-            in_namespace(seen, &format!("kubectl zk exec {} conf", seen.name))
+            in_namespace(seen, &command!("kubectl zk exec {} conf", seen.name))
         };
         Some(Case::new(what).about([member.id]).with_fix(fix))
     };
@@ -106,8 +107,12 @@ fn non_members(seen: &Observed) -> Vec<Case> {
         .values()
         .filter(|it| stranger(it))
         .map(|member| {
-            let what = format!("server {} is running but is not a member of the committed configuration: it does not vote", member.id);
-            let fix = in_namespace(seen, &format!("kubectl zk exec {} conf", seen.name));
+            let what = format!(
+                "server {} is running but is not a member of the committed configuration: it does \
+                 not vote",
+                member.id
+            );
+            let fix = in_namespace(seen, &command!("kubectl zk exec {} conf", seen.name));
             Case::new(what).about([member.id]).with_fix(fix)
         })
         .collect()

@@ -8,6 +8,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::suggestion::command;
 use crate::health::checks::required_objects::active_members;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::checks::required_objects::reconcile_command;
@@ -88,7 +89,7 @@ fn service_links(seen: &Observed) -> Vec<Case> {
         "{} get variables of every Service in the namespace, which slow their probes down and can take the place of their own: an update gives them a file instead, and restarts them one by one",
         servers(ids.iter().copied())
     );
-    let update = in_namespace(seen, &format!("kubectl zk update {}", seen.name));
+    let update = in_namespace(seen, &command!("kubectl zk update {}", seen.name));
     vec![Case::new(what).about(ids).with_fix(update)]
 }
 

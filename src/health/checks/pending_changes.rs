@@ -10,7 +10,8 @@ use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::change_state::ChangeState;
 use crate::ensemble::observed::change_state::classify_change;
-use crate::ensemble::observed::change_state::revert_command;
+use crate::ensemble::observed::change_state::revert_suggestion;
+use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -47,12 +48,15 @@ fn disks_being_lost(seen: &Observed) -> Vec<Case> {
             .copy_data_command(id)
             .filter(|_| alone && seen.is_managed());
         let what = copy.map_or(what.clone(), |copy| {
-            format!("{what}, and the disks that stay are no majority, so new servers must get the data; take a copy first: {copy}")
+            format!(
+                "{what}, and the disks that stay are no majority, so new servers must get the \
+                 data; take a copy first: {copy}"
+            )
         });
         let fix = match majority {
-            Some(true) => Some(format!("kubectl zk replace {} --id {id}", seen.name)),
+            Some(true) => Some(command!("kubectl zk replace {} --id {}", seen.name, id)),
             Some(false) => seen.rescue_scale_command(),
-            None => Some(format!("kubectl zk status {}", seen.name)),
+            None => Some(command!("kubectl zk status {}", seen.name)),
         };
         let fix = fix.filter(|_| seen.is_managed());
         let fix = fix.map(|command| in_namespace(seen, &command));
@@ -116,11 +120,11 @@ fn abandoned_change(seen: &Observed) -> Vec<Case> {
     let Some(change) = seen.change.as_ref().filter(|it| left(it)) else {
         return Vec::new();
     };
-    let back = revert_command(&change.aim, seen).map(|command| in_namespace(seen, &command));
+    let back = revert_suggestion(&change.aim, seen).map(|command| in_namespace(seen, &command));
     let back = back.map_or_else(String::new, |command| format!("; to revert it: {command}"));
     let told = change.describe(seen.now);
     let what = format!("{told}, but its command is no longer running{back}");
-    let fix = change.aim.command(&seen.name);
+    let fix = change.aim.suggestion(&seen.name);
     let fix = fix.map(|command| in_namespace(seen, &command));
     vec![Case::new(what).with_fix(fix)]
 }
@@ -155,11 +159,11 @@ fn without_intent(seen: &Observed) -> Vec<Case> {
     let lives = kept || seen.may_be_bootstrapped() || seen.members.values().any(may_serve);
     let missing = format!("ConfigMap {name} (the intent) is missing, but its StatefulSets exist");
     let (what, fix) = if lives {
-        (missing, format!("kubectl zk create {name}"))
+        (missing, command!("kubectl zk create {}", name))
     } else {
         (
             format!("{missing}: a delete and a create collided, and nothing was written yet"),
-            format!("kubectl zk delete {name} --delete-data"),
+            command!("kubectl zk delete {} --delete-data", name),
         )
     };
     vec![Case::new(what).with_fix(in_namespace(seen, &fix))]

@@ -4,8 +4,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::hard_quotas::HardLimit;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
 use crate::ensemble::observed::hard_quotas::QuotaUnit;
-use crate::ensemble::scope;
-use crate::ensemble::shell::quote;
+use crate::ensemble::suggestion::command;
 use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
 use crate::health::rule::Case;
@@ -80,14 +79,15 @@ pub(crate) fn raise_command(seen: &Observed, quota: &HardLimit, needed: u64) -> 
     // An observation of the pods alone has no intent.
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     let has_superuser = seen.is_managed() || pods.any(|it| it.security.ensemble.is_some());
-    format!(
-        "kubectl zk znode quota set {} {} {flag} {} --hard{} {}",
+    command!(
+        "kubectl zk znode quota set {} {} {} {} --hard",
         seen.name,
-        quote(quota.path.as_str()),
-        needed.max(1).saturating_mul(2),
-        if has_superuser { " --superuser" } else { "" },
-        scope::flags(&seen.namespace)
+        quota.path.as_str(),
+        flag,
+        needed.max(1).saturating_mul(2)
     )
+    .arg_if(has_superuser, "--superuser")
+    .in_namespace(&seen.namespace)
 }
 
 fn hard_quotas(seen: &Observed) -> Option<&HardQuotas> {

@@ -8,6 +8,8 @@ use crate::ensemble::ServerId;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::settings::access::TLS_SECRET;
+use crate::ensemble::suggestion::command;
 use crate::health::declaration::Change;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
@@ -31,7 +33,9 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
 
 /// The reasons that each server's log gives, by the name of the Secret.
 fn reports(seen: &Observed) -> impl Iterator<Item = (&ServerId, &BTreeMap<String, String>)> {
-    seen.security.iter().flat_map(|it| &it.rejected_secrets)
+    seen.extension()
+        .into_iter()
+        .flat_map(|it| &it.rejected_secrets)
 }
 
 fn testing_servers(seen: &Observed) -> impl Iterator<Item = ServerId> {
@@ -64,9 +68,9 @@ pub(super) fn harm(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
     let case = |((secret, reason), ids): ((&String, &String), Vec<ServerId>)| {
         let Ensemble { name, security, .. } = change.wanted.or(seen.ensemble())?;
         let fix = if security.tls_secret.as_ref() == Some(secret) {
-            format!("kubectl zk update {name} --unset tls-secret")
+            seen.cure(&TLS_SECRET.unset())
         } else if TrustDomain::all_secrets(name).any(|own| own == *secret) {
-            format!("kubectl zk tls rotate {name}")
+            command!("kubectl zk tls rotate {}", name)
         } else {
             return None;
         };
@@ -90,8 +94,8 @@ fn rejected_secret(seen: &Observed) -> Vec<Case> {
             .into_iter()
             .find(|it| it.server_secret(&seen.name) == *secret);
         let fix = match domain {
-            Some(_) => format!("kubectl zk tls rotate {}", seen.name),
-            None => format!("kubectl describe secret {secret}"),
+            Some(_) => command!("kubectl zk tls rotate {}", seen.name),
+            None => command!("kubectl describe secret {}", secret),
         };
         let who = servers(ids.iter().copied());
         let case = Case::new(format!("{who} did not load Secret {secret}: {reason}"));

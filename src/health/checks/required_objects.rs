@@ -16,6 +16,7 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Route;
 use crate::ensemble::observed::service_routing::PORTS;
+use crate::ensemble::suggestion::command;
 use crate::health::declaration::Change;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
@@ -248,8 +249,8 @@ fn bad_intent(seen: &Observed) -> Vec<Case> {
     let what = format!(
         "ConfigMap {name} (the intent) cannot be read, and nothing can be changed until it can: {why}"
     );
-    let edit = in_namespace(seen, &format!("kubectl edit configmap {name}"));
-    let delete = in_namespace(seen, &format!("kubectl delete configmap {name}"));
+    let edit = in_namespace(seen, &command!("kubectl edit configmap {}", name));
+    let delete = in_namespace(seen, &command!("kubectl delete configmap {}", name));
     let quiet = seen.change.is_none() && seen.leaving.is_empty() && !seen.updating;
     let fix = if quiet && seen.remembered {
         format!("{delete} && {}", recreate_command(seen))
@@ -293,7 +294,7 @@ pub(super) fn active_members(seen: &Observed) -> impl Iterator<Item = &Member> {
 
 /// Returns the command that recreates missing objects and reverts external edits.
 pub(super) fn reconcile_command(seen: &Observed) -> String {
-    let update = format!("kubectl zk update {} --force-conflicts", seen.name);
+    let update = command!("kubectl zk update {} --force-conflicts", seen.name);
     in_namespace(seen, &update)
 }
 

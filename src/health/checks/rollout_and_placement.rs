@@ -10,6 +10,7 @@ use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::permission::listed;
 use crate::ensemble::permission::sorted_unique;
+use crate::ensemble::suggestion::command;
 use crate::health::failure_domains::Domain;
 use crate::health::failure_domains::has_majority_without;
 use crate::health::finding::Severity;
@@ -60,11 +61,8 @@ fn uncreated_servers(seen: &Observed) -> Vec<Case> {
         return Vec::new();
     }
     let of = servers(unmade.iter().copied());
-    let what = format!("{of} was not created yet: `create` did not get that far");
-    let what = match unmade.len() {
-        1 => what,
-        _ => what.replacen(" was ", " were ", 1),
-    };
+    let verb = if unmade.len() == 1 { "was" } else { "were" };
+    let what = format!("{of} {verb} not created yet: `create` did not get that far");
     vec![
         Case::new(what)
             .about(unmade)
@@ -99,7 +97,7 @@ fn scaled(seen: &Observed) -> Vec<Case> {
             );
             let fix = in_namespace(
                 seen,
-                &format!("kubectl scale statefulset {} --replicas 1", workload.name),
+                &command!("kubectl scale statefulset {} --replicas 1", workload.name),
             );
             Case::new(what).about([id]).with_fix(fix)
         })
@@ -126,7 +124,7 @@ fn unfinished_update(seen: &Observed) -> Vec<Case> {
         format!(", {} not been updated yet", servers_have(&old))
     };
     let update = seen.continue_update_command();
-    let undo = in_namespace(seen, &format!("{update} --undo"));
+    let undo = in_namespace(seen, &update.clone().args(["--undo"]));
     let update = in_namespace(seen, &update);
     let (other, fix) = if is_stuck(seen) {
         (
@@ -170,13 +168,13 @@ fn old_template(seen: &Observed) -> Vec<Case> {
         return Vec::new();
     }
     let whose = servers(ids.iter().copied());
-    let restart = in_namespace(seen, &format!("kubectl zk restart {}", seen.name));
+    let restart = in_namespace(seen, &command!("kubectl zk restart {}", seen.name));
     let (why, fix) = if ids.iter().all(|id| was_marked(&seen.members[id])) {
         ("a restart or an update is not finished".to_owned(), restart)
     } else {
         (
             format!("no restart changed it; if the new one is as it should be: {restart}"),
-            in_namespace(seen, &format!("kubectl zk diff {}", seen.name)),
+            in_namespace(seen, &command!("kubectl zk diff {}", seen.name)),
         )
     };
     let what = format!("the pods of {whose} run an older template: {why}");
@@ -249,7 +247,7 @@ fn missing_permissions(seen: &Observed) -> Vec<Case> {
         "not everything could be seen; these rights are missing: {}",
         listed(&rights)
     );
-    let role = in_namespace(seen, "kubectl zk rbac status");
+    let role = in_namespace(seen, &command!("kubectl zk rbac status"));
     vec![Case::new(what).with_fix(role)]
 }
 

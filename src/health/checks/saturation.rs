@@ -8,6 +8,8 @@ use crate::ensemble::ServerId;
 use crate::ensemble::formatting::count;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::incident::RECENT_SECONDS;
+use crate::ensemble::settings::servers::STORAGE;
+use crate::ensemble::suggestion::command;
 use crate::health::danger::high_usage_percent;
 use crate::health::election_causes;
 use crate::health::finding::Severity;
@@ -36,7 +38,7 @@ fn filling_disk(seen: &Observed) -> Vec<Case> {
         let part = high_usage_percent(data_size(seen, member.id, monitor)?.into(), bytes)?;
         let id = member.id;
         let what = format!("the data of server {id} takes {part} % of its disk of {size}");
-        let fix = format!("kubectl zk update {} --storage {twice}", seen.name);
+        let fix = seen.cure(&STORAGE.set(twice));
         Some(
             Case::new(what)
                 .about([id])
@@ -78,7 +80,7 @@ fn open_files(seen: &Observed) -> Vec<Case> {
         let what = format!(
             "server {id} has {open} files and connections open, of at most {most}: then it accepts no more clients"
         );
-        let fix = format!("kubectl zk exec {} cons --id {id}", seen.name);
+        let fix = command!("kubectl zk exec {} cons --id {}", seen.name, id);
         Some(
             Case::new(what)
                 .about([id])
@@ -133,7 +135,7 @@ fn slow_writes(seen: &Observed) -> Vec<Case> {
         let what = format!(
             "one in a hundred recent writes through server {id} took {took} ms or longer: its disk or its processor is too slow, or busy with something else"
         );
-        let fix = format!("kubectl zk exec {} mntr --id {id}", seen.name);
+        let fix = command!("kubectl zk exec {} mntr --id {}", seen.name, id);
         Some(
             Case::new(what)
                 .about([id])
@@ -182,7 +184,7 @@ fn recent_election(seen: &Observed) -> Vec<Case> {
                 .filter(|_| 0 < startup)
                 .unwrap_or_default()
         );
-        let logs = format!("kubectl zk logs {} --since 1h --grep ELECTION", seen.name);
+        let logs = command!("kubectl zk logs {} --since 1h --grep ELECTION", seen.name);
         let cure = logged.as_ref().and_then(|it| it.fix.clone());
         Case::new(what)
             .about([id])

@@ -13,6 +13,7 @@ use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::service_address_drift::address_repair_command;
 use crate::ensemble::service_address_drift::is_same_host;
+use crate::ensemble::suggestion;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -169,13 +170,8 @@ fn budget(seen: &Observed, wanted: &Roles, current: &Roles) -> Option<String> {
 }
 
 fn scale_command(seen: &Observed, goal: &Ensemble) -> String {
-    let observers = match goal.observers {
-        0 => String::new(),
-        some => format!(" --observers {some}"),
-    };
-    let scale = format!(
-        "kubectl zk scale {} --replicas {}{observers}",
-        seen.name, goal.replicas
-    );
-    in_namespace(seen, &scale)
+    in_namespace(
+        seen,
+        &suggestion::scale_command(&seen.name, goal.replicas, goal.observers.into()),
+    )
 }

@@ -22,6 +22,8 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::security_state::DomainSecrets;
 use crate::ensemble::observed::security_state::Handshake;
 use crate::ensemble::observed::security_state::StoredCertificates;
+use crate::ensemble::settings::access::TLS_SECRET;
+use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -112,7 +114,10 @@ fn external_name(seen: &Observed) -> Option<&String> {
 }
 
 fn rotate(seen: &Observed, flag: &str) -> String {
-    in_namespace(seen, &format!("kubectl zk tls rotate {}{flag}", seen.name))
+    in_namespace(
+        seen,
+        &command!("kubectl zk tls rotate {}", seen.name).args(flag.split_whitespace()),
+    )
 }
 
 /// Returns the command that replaces a certificate that is still usable.
@@ -171,19 +176,21 @@ fn bad_own(seen: &Observed, domain: TrustDomain, secrets: &DomainSecrets) -> Opt
     } else if seen.ensemble()?.security.require_auth == Some(AuthScheme::X509) {
         case("the plugin and its backups cannot log in")
     } else {
-        case("a pod that cannot load the Secret of --tls-secret has no valid certificate to fall back to").with_severity(Severity::Warning)
+        case(
+            "a pod that cannot load the Secret of --tls-secret has no valid certificate to fall \
+             back to",
+        )
+        .with_severity(Severity::Warning)
     })
 }
 
 fn bad_external(seen: &Observed) -> Option<Case> {
     let (name, secret) = (external_name(seen)?, &stored(seen)?.external);
-    let update =
-        |flags: &str| in_namespace(seen, &format!("kubectl zk update {}{flags}", seen.name));
     let critical = |problem: &str, effect: &str, remedy: &str| {
         let what = format!(
             "Secret {name} {problem}: {effect}; {remedy}, or, if all clients trust the ensemble's own CA, switch to it"
         );
-        Some(Case::new(what).with_fix(update(" --unset tls-secret")))
+        Some(Case::new(what).with_fix(seen.advice(&TLS_SECRET.unset().urgent())))
     };
     let effect = match (seen.has_earlier_tls_script(), secret) {
         (true, None) => "no pod can start",
@@ -204,7 +211,12 @@ fn bad_external(seen: &Observed) -> Option<Case> {
         .untidiness
         .filter(|_| seen.has_earlier_tls_script() && !seen.updating)
     {
-        return Some(Case::new(format!("Secret {name} {why}: {effect}")).with_fix(update("")));
+        return Some(
+            Case::new(format!("Secret {name} {why}: {effect}")).with_fix(in_namespace(
+                seen,
+                &command!("kubectl zk update {}", seen.name),
+            )),
+        );
     }
     let why = secret.rejection(now(seen))?;
     if why.is_fatal() {
@@ -264,7 +276,10 @@ fn served_certificate(seen: &Observed) -> Vec<Case> {
             servers(ids.iter().copied()),
             consequence(TrustDomain::Client)
         );
-        let logs = in_namespace(seen, &format!("kubectl zk logs {} --id {first}", seen.name));
+        let logs = in_namespace(
+            seen,
+            &command!("kubectl zk logs {} --id {}", seen.name, first),
+        );
         cases.push(Case::new(what).about(ids.clone()).with_fix(logs));
     }
     cases
@@ -421,7 +436,7 @@ fn client_case(seen: &Observed, client: &ClientSecret, what: &str) -> Case {
         return Case::new(what).with_fix(renew);
     }
     // A renewal would give a deleted user a valid certificate.
-    let delete = in_namespace(seen, &format!("kubectl delete secret {}", client.name));
+    let delete = in_namespace(seen, &command!("kubectl delete secret {}", client.name));
     Case::new(format!(
         "{what}; run `{delete}` if user {} was deleted, and otherwise `{renew}`",
         client.user
@@ -536,7 +551,7 @@ fn outdated_client_addresses(seen: &Observed) -> Vec<Case> {
         seen.ensemble().is_some() && !seen.updating && client_addresses::are_outdated(seen);
     let case = || {
         Case::new("the member list has the client addresses of another TLS mode").with_fix(
-            in_namespace(seen, &format!("kubectl zk update {}", seen.name)),
+            in_namespace(seen, &command!("kubectl zk update {}", seen.name)),
         )
     };
     Vec::from_iter(is_outdated.then(case))

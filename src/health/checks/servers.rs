@@ -13,6 +13,7 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::data_comparison::Comparison;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::ensemble::observed::server_stage::Stage;
+use crate::ensemble::suggestion::command;
 use crate::health::checks::diverged_data::comparison;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
@@ -52,7 +53,7 @@ fn not_serving(seen: &Observed) -> Vec<Case> {
         let heap = resource_limits::full_heap_clause(member, seen);
         let what = format!("server {}: {}{limit}{heap}", member.id, trouble.what);
         let raise = resource_limits::raise_command(member, &trouble, seen);
-        let fix = raise.or_else(|| Some(in_namespace(seen, &trouble.fix?)));
+        let fix = raise.or_else(|| Some(in_namespace(seen, &trouble.suggestion()?)));
         // The stalled leader prevents the server from joining, so its own fix would not help.
         let fix = fix.filter(|_| !(seen.stalled && member.stage() == Stage::Looking));
         let case = Case::new(what).about([member.id]).with_fix(fix);
@@ -102,9 +103,9 @@ fn not_ready(seen: &Observed) -> Vec<Case> {
         let fix = match &pod.other {
             Some(other) => pod.inspect_container_command(other),
             None if seen.is_managed() && !seen.has_template_drift(member.id) => {
-                format!("kubectl zk restart {} --id {}", seen.name, member.id)
+                command!("kubectl zk restart {} --id {}", seen.name, member.id)
             }
-            None => format!("kubectl describe pod {}", pod.name),
+            None => command!("kubectl describe pod {}", pod.name),
         };
         let fix = in_namespace(seen, &fix);
         Some(Case::new(what).about([member.id]).with_fix(fix))
@@ -222,8 +223,12 @@ fn digests(seen: &Observed) -> Vec<Case> {
             // Mismatches are also counted if the leader kept writing while it sent its snapshot:
             // `Learner.syncWithLeader` is not told how far ahead the snapshot is. `hash` matches
             // again afterwards.
-            let what = format!("server {id} counted {number} transactions whose digest differs from the leader's: its data is damaged if the number rises, or if its `hash` differs from the others' at the newest transaction that they share");
-            let fix = in_namespace(seen, &format!("kubectl zk exec {} hash", seen.name));
+            let what = format!(
+                "server {id} counted {number} transactions whose digest differs from the \
+                 leader's: its data is damaged if the number rises, or if its `hash` differs from \
+                 the others' at the newest transaction that they share"
+            );
+            let fix = in_namespace(seen, &command!("kubectl zk exec {} hash", seen.name));
             Case::new(what).about([id]).with_fix(fix)
         })
         .collect()
@@ -244,7 +249,11 @@ fn standalone(seen: &Observed) -> Vec<Case> {
         .filter(|(_, answer)| answer.mode == Mode::Standalone && seen.leaders().len() == 1);
     alone
         .map(|(member, _)| {
-            let what = format!("server {} runs standalone (standaloneEnabled): it cannot be scaled without losing data", member.id);
+            let what = format!(
+                "server {} runs standalone (standaloneEnabled): it cannot be scaled without \
+                 losing data",
+                member.id
+            );
             Case::new(what).about([member.id])
         })
         .collect()
@@ -291,7 +300,10 @@ fn evicted(seen: &Observed) -> Vec<Case> {
     let case = |(id, reasons): (&ServerId, &Vec<String>)| {
         let (count, why) = (reasons.len(), reasons.last()?.trim().trim_end_matches('.'));
         let what = format!("server {id} was evicted {count} times in the last 10 minutes: {why}");
-        let events = in_namespace(seen, "kubectl get events --field-selector reason=Evicted");
+        let events = in_namespace(
+            seen,
+            &command!("kubectl get events --field-selector reason=Evicted"),
+        );
         (1 < count).then(|| Case::new(what).about([*id]).with_fix(events))
     };
     match &seen.evictions {

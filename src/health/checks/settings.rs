@@ -8,12 +8,12 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Version;
 use crate::ensemble::formatting::servers;
-use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::ensemble::intent::image;
 use crate::ensemble::service_address_drift::is_loopback;
-use crate::ensemble::shell;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::settings::servers::DEFAULT_IMAGE;
+use crate::ensemble::settings::servers::IMAGE;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -53,9 +53,8 @@ fn known_defects(seen: &Observed) -> Vec<Case> {
 fn update_to(seen: &Observed, release: Option<Version>) -> Option<String> {
     let newest = Version::of_image(DEFAULT_IMAGE);
     let release = release.or(newest)?.to_string();
-    let image = shell::quote(&image::with_tag(&seen.ensemble()?.image, &release));
-    let update = format!("kubectl zk update {} --image {image}", seen.name);
-    Some(in_namespace(seen, &update))
+    let image = image::with_tag(&seen.ensemble()?.image, &release);
+    Some(seen.advice(&IMAGE.set(image)))
 }
 
 pub(super) const LOOSE_IMAGE: Rule = Rule {
@@ -106,8 +105,8 @@ fn no_purge(seen: &Observed) -> Vec<Case> {
         return Vec::new();
     }
     let what = format!("{PURGE} is 0, so old snapshots and transaction logs fill the disks");
-    let update = format!("kubectl zk update {} --config {PURGE}-", seen.name);
-    vec![Case::new(what).with_fix(in_namespace(seen, &update))]
+    let update = CONFIG.remove_entry(PURGE);
+    vec![Case::new(what).with_fix(seen.advice(&update))]
 }
 
 pub(super) const OPEN_ADMIN: Rule = Rule {
@@ -136,8 +135,8 @@ fn open_admin(seen: &Observed) -> Vec<Case> {
     let what = format!(
         "{ADMIN} is {address}: anyone who can reach a server's pod may ask its AdminServer about clients and settings"
     );
-    let update = format!("kubectl zk update {} --config {ADMIN}-", seen.name);
-    vec![Case::new(what).with_fix(in_namespace(seen, &update))]
+    let update = CONFIG.remove_entry(ADMIN);
+    vec![Case::new(what).with_fix(seen.advice(&update))]
 }
 
 pub(super) const UNWISE_SETTINGS: Rule = Rule {

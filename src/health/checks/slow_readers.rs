@@ -4,10 +4,11 @@
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
-use crate::ensemble::shell;
+use crate::ensemble::settings::servers::JVM_FLAGS;
+use crate::ensemble::settings::servers::set_jvm_flags;
 use crate::health::finding::Severity;
 use crate::health::resource_limits::oom_fix;
-use crate::health::resource_limits::update_command;
+use crate::health::resource_limits::update_advice;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
@@ -52,13 +53,13 @@ fn slow_readers(seen: &Observed) -> Option<Case> {
              without closing its connection"
         );
         let flags = if others.is_empty() {
-            " --unset jvm-flags".to_owned()
+            JVM_FLAGS.unset()
         } else {
-            format!(" --jvm-flags={}", shell::quote(&others.join(" ")))
+            set_jvm_flags(&others.join(" "))
         };
         return Some(
             Case::new(what)
-                .with_fix(update_command(seen, &flags))
+                .with_fix(update_advice(seen, flags))
                 .with_severity(Severity::Warning),
         );
     }

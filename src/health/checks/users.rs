@@ -16,6 +16,8 @@ use crate::ensemble::observed::user_logins::PasswordProblem;
 use crate::ensemble::observed::user_logins::UserLogin;
 use crate::ensemble::observed::user_logins::UserSecret;
 use crate::ensemble::observed::user_logins::refusing;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 use crate::health::checks::diverged_data::DIVERGED_DATA;
 use crate::health::declaration::Change;
 use crate::health::finding::Severity;
@@ -164,7 +166,7 @@ pub(crate) fn problem(seen: &Observed, user: &str) -> Option<Case> {
         let what = format!("the deletion of user {user} is unfinished: it may still have access");
         let fix = in_namespace(
             seen,
-            &format!("kubectl zk user delete {} {user}", seen.name),
+            &command!("kubectl zk user delete {} {}", seen.name, user),
         );
         return Some(
             Case::new(what)
@@ -188,21 +190,22 @@ pub(crate) fn problem(seen: &Observed, user: &str) -> Option<Case> {
         _ => not_loaded(seen, user, None)?,
     };
     // Any other command would reverse an unfinished deletion, for example.
-    let fix = match seen.change.as_ref().map(|it| it.aim.detail()) {
-        Some(ChangeDetail::User(goal)) if goal.user == user => Some(goal.command(&seen.name)),
-        _ => case.fix.clone(),
-    };
-    Some(case.with_fix(fix.map(|it| in_namespace(seen, &it))))
+    Some(match seen.change.as_ref().map(|it| it.aim.detail()) {
+        Some(ChangeDetail::User(goal)) if goal.user == user => {
+            case.with_fix(in_namespace(seen, &goal.command(&seen.name)))
+        }
+        _ => case,
+    })
 }
 
 /// `user create` does not accept every name that an adoption does.
-fn create_command(seen: &Observed, user: &str) -> String {
+fn create_command(seen: &Observed, user: &str) -> Suggestion {
     let verb = if labels::is_namespace(user) {
         "create"
     } else {
         "passwd"
     };
-    format!("kubectl zk user {verb} {} {user}", seen.name)
+    command!("kubectl zk user {} {} {}", verb, seen.name, user)
 }
 
 fn locked_out(seen: &Observed, user: &str) -> Option<Case> {
@@ -221,7 +224,7 @@ fn locked_out(seen: &Observed, user: &str) -> Option<Case> {
     );
     Some(
         Case::new(what)
-            .with_fix(create_command(seen, user))
+            .with_fix(in_namespace(seen, &create_command(seen, user)))
             .with_severity(Severity::Warning),
     )
 }
@@ -233,11 +236,11 @@ fn unusable(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Case {
     let problem = secret.filter(|it| !is_blank(it)).and_then(|it| it.problem);
     let fix = match problem {
         None | Some(PasswordProblem::Missing | PasswordProblem::NotText) if user == PLUGIN_USER => {
-            format!("kubectl zk update {name}")
+            command!("kubectl zk update {}", name)
         }
-        _ if user == PLUGIN_USER => format!("kubectl delete secret {}", name.user_secret(user)),
+        _ if user == PLUGIN_USER => command!("kubectl delete secret {}", name.user_secret(user)),
         None => create_command(seen, user),
-        _ => format!("kubectl zk user passwd {name} {user}"),
+        _ => command!("kubectl zk user passwd {} {}", name, user),
     };
     let (consequence, severity) = match (has_sasl(seen), secret) {
         (true, _) if user != PLUGIN_USER => (
@@ -261,7 +264,7 @@ fn unusable(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Case {
         "Secret {} {problem}: {consequence}",
         name.user_secret(user)
     ))
-    .with_fix(fix)
+    .with_fix(in_namespace(seen, &fix))
     .with_severity(severity)
 }
 
@@ -277,16 +280,12 @@ fn not_loaded(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Optio
     let refused = login(seen, user)
         .map(|it| refusing(&it.results))
         .unwrap_or_default();
-    let force = if templates.is_empty() || seen.updating {
-        ""
-    } else {
-        " --force-conflicts"
-    };
-    let update = format!("kubectl zk update {name}{force}");
+    let is_edited = !templates.is_empty() && !seen.updating;
+    let update = command!("kubectl zk update {}", name).arg_if(is_edited, "--force-conflicts");
     let named = |ids: &BTreeSet<ServerId>| servers(ids.iter().copied());
     let warning = |what: String| {
         Case::new(what)
-            .with_fix(update.clone())
+            .with_fix(in_namespace(seen, &update))
             .with_severity(Severity::Warning)
     };
     let is_outdated = secret.is_some_and(|it| Some(it.revision) != revision);
@@ -298,7 +297,7 @@ fn not_loaded(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Optio
             let what = format!(
                 "Secret {secret_name} has a password with `${{`: a server that restarts with its present start script can crash"
             );
-            Case::new(what).with_fix(update.clone())
+            Case::new(what).with_fix(in_namespace(seen, &update))
         } else if revision.is_none() && login(seen, user).is_none() {
             let ids = &templates | &pods;
             warning(format!(
@@ -311,7 +310,12 @@ fn not_loaded(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Optio
                 "the servers have not loaded the password in Secret {secret_name}"
             ))
         } else if !templates.is_empty() {
-            warning(format!("the pod template of {} lacks the current login in Secret {secret_name}: a server that starts from it can refuse user {user}", named(&templates))).about(templates)
+            warning(format!(
+                "the pod template of {} lacks the current login in Secret {secret_name}: a server \
+                 that starts from it can refuse user {user}",
+                named(&templates)
+            ))
+            .about(templates)
         } else if !pods.is_empty() {
             warning(format!(
                 "{} started without the current login in Secret {secret_name}",
@@ -319,9 +323,13 @@ fn not_loaded(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Optio
             ))
             .about(pods)
         } else if !refused.is_empty() {
-            warning(format!("the password in Secret {secret_name} is refused by {}: servers read passwords only when they start", named(&refused)))
+            warning(format!(
+                "the password in Secret {secret_name} is refused by {}: servers read passwords \
+                 only when they start",
+                named(&refused)
+            ))
             .about(refused)
-            .with_fix(format!("kubectl zk restart {name}"))
+            .with_fix(in_namespace(seen, &command!("kubectl zk restart {}", name)))
         } else {
             return None;
         },

@@ -8,6 +8,7 @@ use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::inspection::Volume;
+use crate::ensemble::suggestion::command;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
@@ -105,7 +106,7 @@ fn lost_disks(seen: &Observed) -> Vec<Case> {
         servers: gone.collect(),
         ..ChangeGoal::of(Operation::Quorum)
     }
-    .command(&seen.name);
+    .suggestion(&seen.name);
     vec![
         Case::new(what)
             .about(new)
@@ -119,7 +120,7 @@ fn all_lost(seen: &Observed, voters: Vec<ServerId>) -> Option<Case> {
     let is_known = seen.missing_rights.is_empty() && seen.sealed.is(&true) && seen.change.is_none();
     let restore = in_namespace(
         seen,
-        &format!("kubectl zk restore {} --from FILE", seen.name),
+        &command!("kubectl zk restore {} --from FILE", seen.name),
     );
     let what = format!(
         "the disks of all servers are gone or were replaced: unless they were filled since, no quorum can form; bring the old disks back, or restore a backup: {restore}"
@@ -157,7 +158,7 @@ fn unmarked_disk(seen: &Observed) -> Vec<Case> {
         "the {disk} of {} {is} not marked as this ensemble's yet: without a quorum {it} would count as empty",
         servers(ids.iter().copied())
     );
-    let fix = in_namespace(seen, &format!("kubectl zk create {}", seen.name));
+    let fix = in_namespace(seen, &command!("kubectl zk create {}", seen.name));
     vec![Case::new(what).about(ids).with_fix(fix)]
 }
 

@@ -32,10 +32,13 @@ fn large_znode(seen: &Observed) -> Vec<Case> {
     let list = |znode: &Znode| {
         let (path, children, bytes) = (&znode.path, znode.children, list_size(znode));
         if znode.list_size.is_none() {
-            return (u64::from(limit.bytes) <= bytes).then(|| format!(
-                "znode {path} has {children} children: once their names take more than {} bytes (jute.maxbuffer), clients can no longer list them",
-                limit.bytes
-            ));
+            return (u64::from(limit.bytes) <= bytes).then(|| {
+                format!(
+                    "znode {path} has {children} children: once their names take more than {} \
+                     bytes (jute.maxbuffer), clients can no longer list them",
+                    limit.bytes
+                )
+            });
         }
         let part = high_usage_percent(bytes.into(), limit.bytes.into())?;
         Some(format!(

@@ -7,6 +7,9 @@ use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
+use crate::ensemble::settings::access::ALLOW_FROM;
+use crate::ensemble::settings::access::NETWORK_POLICY;
+use crate::ensemble::suggestion::command;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::failure_domains::Domain;
 use crate::health::failure_domains::has_majority_without;
@@ -56,7 +59,7 @@ pub(super) fn blocked_peers(seen: &Observed) -> Vec<Case> {
         "no NetworkPolicy lets the servers reach each other at ports {PEER_PORT} and {ELECTION_PORT}: {}",
         names.join(", ")
     );
-    let describe = format!("kubectl describe networkpolicy {}", names.join(" "));
+    let describe = command!("kubectl describe networkpolicy").args(names);
     vec![Case::new(what).with_fix(in_namespace(seen, &describe))]
 }
 
@@ -91,16 +94,16 @@ fn blocked_clients(seen: &Observed) -> Vec<Case> {
     }
     let should_admit = !ensemble.allow_from.is_empty()
         || ensemble.network_policy_mode != Some(PolicyMode::Isolated);
-    let update = format!("kubectl zk update {}", seen.name);
+    let update = command!("kubectl zk update {}", seen.name);
     let fix = if ingress.is_name_taken {
-        format!("kubectl describe networkpolicy {}", names.join(" "))
+        command!("kubectl describe networkpolicy").args(names)
     } else if ensemble.network_policy && should_admit {
         // The ensemble's own policy was edited or deleted.
-        format!("{update} --force-conflicts")
+        update.args(["--force-conflicts"])
     } else if ingress.isolating.is_empty() {
-        format!("{update} --network-policy=auto")
+        seen.cure(&NETWORK_POLICY.set("auto"))
     } else {
-        format!("{update} --allow-from {}", seen.namespace)
+        seen.cure(&ALLOW_FROM.set_list([&seen.namespace]))
     };
     vec![Case::new(what).with_fix(in_namespace(seen, &fix))]
 }
@@ -122,7 +125,7 @@ fn open_quorum_ports(seen: &Observed) -> Vec<Case> {
     );
     let exposing = &ingress.exposing_quorum;
     if !exposing.is_empty() {
-        let describe = format!("kubectl describe networkpolicy {}", exposing.join(" "));
+        let describe = command!("kubectl describe networkpolicy").args(exposing);
         vec![
             Case::new(format!(
                 "{risk}, because these NetworkPolicies admit them: {}",
@@ -159,17 +162,22 @@ fn policy_mode(seen: &Observed) -> Vec<Case> {
         .network_policy_mode
         .filter(|mode| ingress.has_own_policy && *mode != ingress.neutral_mode());
     let message = match stale {
-Some(PolicyMode::Open) => format!("the ensemble's NetworkPolicy keeps ports open that these policies would close: {}", ingress.isolating.join(", ")),
-Some(PolicyMode::Isolated) if ensemble.allow_from.is_empty() => "no NetworkPolicy admits clients, because the ensemble's own is in isolated mode and no other selects the servers".to_owned(),
-_ => return Vec::new(), };
+        Some(PolicyMode::Open) => format!(
+            "the ensemble's NetworkPolicy keeps ports open that these policies would close: {}",
+            ingress.isolating.join(", ")
+        ),
+        Some(PolicyMode::Isolated) if ensemble.allow_from.is_empty() => {
+            "no NetworkPolicy admits clients, because the ensemble's own is in isolated mode and \
+             no other selects the servers"
+                .to_owned()
+        }
+        _ => return Vec::new(),
+    };
     vec![Case::new(message).with_fix(detect_mode_command(seen))]
 }
 
 fn detect_mode_command(seen: &Observed) -> String {
-    in_namespace(
-        seen,
-        &format!("kubectl zk update {} --network-policy=auto", seen.name),
-    )
+    seen.advice(&NETWORK_POLICY.set("auto").urgent())
 }
 
 pub(super) const NO_PROBE: Rule = Rule {

@@ -126,11 +126,7 @@ pub(crate) fn adoption_scripts(ensemble: &Ensemble) -> ConfigMap {
     ];
     ConfigMap {
         metadata: adoption_metadata(ensemble),
-        data: Some(
-            files
-                .map(|(name, text)| (name.to_owned(), text.to_owned()))
-                .into(),
-        ),
+        data: Some(config_maps::embed(&files)),
         ..ConfigMap::default()
     }
 }

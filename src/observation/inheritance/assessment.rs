@@ -161,8 +161,14 @@ fn notes(source: &Source, remains: &Remains) -> Vec<&'static str> {
     let Some(live) = source.headless_service().and_then(|it| remains.service(it)) else {
         return Vec::new();
     };
-    let unread = (remains.slices.is_none() || remains.endpoints.is_none()).then_some("the addresses of the inherited pod names are unknown without the rights to list endpointslices.discovery.k8s.io and endpoints");
-    let unpublished = selector(live).contains_key(ADOPTED_BY).then_some("the inherited pod names have no Endpoints, so kube-dns cannot resolve them, although CoreDNS can; to add those, run `adopt` again with the Role of `rbac adopt`");
+    let unread = (remains.slices.is_none() || remains.endpoints.is_none()).then_some(
+        "the addresses of the inherited pod names are unknown without the rights to list \
+         endpointslices.discovery.k8s.io and endpoints",
+    );
+    let unpublished = selector(live).contains_key(ADOPTED_BY).then_some(
+        "the inherited pod names have no Endpoints, so kube-dns cannot resolve them, although \
+         CoreDNS can; to add those, run `adopt` again with the Role of `rbac adopt`",
+    );
     unread.into_iter().chain(unpublished).collect()
 }
 

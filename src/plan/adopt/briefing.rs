@@ -9,6 +9,7 @@ use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::ensemble::redact;
 use crate::plan::adopt::advice::preconditions::PolicyEffects;
 use crate::plan::adopt::inspection::Inspection;
 use crate::plan::adopt::source_defaults::describe_resources;
@@ -63,10 +64,18 @@ pub(crate) fn warnings(found: &Inspection, ensemble: &Ensemble) -> Vec<String> {
     let (leader, adoption) = (found.leader(), ensemble.adoption_record());
     let mut all = Vec::new();
     if leader.config.get("skipACL") == Some("yes") {
-        all.push("the old servers ignore ACLs (skipACL=yes), and the new ones enforce them: a client that relies on that gets NoAuth".to_owned());
+        all.push(
+            "the old servers ignore ACLs (skipACL=yes), and the new ones enforce them: a client \
+             that relies on that gets NoAuth"
+                .to_owned(),
+        );
     }
     if adoption.quorum_sasl {
-        all.push("until TLS is on, the new servers accept peers without a login, so only an enforced NetworkPolicy protects their quorum ports".to_owned());
+        all.push(
+            "until TLS is on, the new servers accept peers without a login, so only an enforced \
+             NetworkPolicy protects their quorum ports"
+                .to_owned(),
+        );
     }
     all.extend(ensemble.warnings());
     all
@@ -120,7 +129,7 @@ fn settings(ensemble: &Ensemble, adoption: &Adoption) -> Vec<String> {
     let config = ensemble
         .config
         .iter()
-        .map(|(key, value)| format!("{key}={value}"));
+        .map(|(key, value)| redact::text(&format!("{key}={value}")));
     let config: Vec<String> = config
         .chain(
             ensemble
@@ -163,11 +172,31 @@ fn client_effects(found: &Inspection, adoption: &Adoption) -> Vec<String> {
         .and_then(|it| it.termination_grace_period_seconds)
         .unwrap_or(30);
     let effect = match adoption.method {
-        Method::Copy => format!("they have no server while the old pod stops (at most {grace}s) and a new pod attaches the disks and loads the data: expect 10s to 2m; a session survives only if its timeout is longer than that"),
-        Method::Swap | Method::Seats => "they reconnect several times and keep their sessions; writes pause for a second or two at each election".to_owned(),
+        Method::Copy => format!(
+            "they have no server while the old pod stops (at most {grace}s) and a new pod \
+             attaches the disks and loads the data: expect 10s to 2m; a session survives only if \
+             its timeout is longer than that"
+        ),
+        Method::Swap | Method::Seats => {
+            "they reconnect several times and keep their sessions; writes pause for a second or \
+             two at each election"
+                .to_owned()
+        }
     };
-    let old_libraries = source.headless_service().map(|_| "a client that uses the pods' names and never resolves them again (ZooKeeper's Java client before 3.4.13 or 3.5.5) needs a restart".to_owned());
-    let dead_addresses = source.headless_service().filter(|_| adoption.method != Method::Swap && adoption.pod_names.is_none()).map(|_| "a client that uses the pods' names may wait for its connect timeout at a stopped pod's address, because the old servers listen on the address that DNS gives for their name; to prevent that, first set quorumListenOnAllIPs=true on them".to_owned());
+    let old_libraries = source.headless_service().map(|_| {
+        "a client that uses the pods' names and never resolves them again (ZooKeeper's Java \
+         client before 3.4.13 or 3.5.5) needs a restart"
+            .to_owned()
+    });
+    let dead_addresses = source
+        .headless_service()
+        .filter(|_| adoption.method != Method::Swap && adoption.pod_names.is_none())
+        .map(|_| {
+            "a client that uses the pods' names may wait for its connect timeout at a stopped \
+             pod's address, because the old servers listen on the address that DNS gives for \
+             their name; to prevent that, first set quorumListenOnAllIPs=true on them"
+                .to_owned()
+        });
     [
         format!("these names keep working: {}", names.join(", ")),
         effect,

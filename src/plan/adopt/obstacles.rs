@@ -316,12 +316,26 @@ fn of_services(found: &Inspection, adoption: &Adoption) -> Vec<String> {
 /// A budget that also selects the new servers is deleted, so it must protect nothing else.
 fn of_budgets(found: &Inspection, adoption: &Adoption) -> Vec<String> {
     let shared = found.objects.budgets.iter().filter_map(|budget| {
-  let name = budget.metadata.name.as_ref().filter(|it| adoption.source.overlapping_budgets.contains(*it))?;
-  let selector = budget.spec.as_ref()?.selector.as_ref();
-  let selected = found.objects.pods.iter().filter(|it| selectors::selects(selector, &it.metadata.labels.clone().unwrap_or_default()));
-  let is_general = selectors::selects(selector, &Labels::new()) || selected.filter_map(|it| it.metadata.name.as_ref()).any(|it| is_unrelated(found, it));
-  is_general.then(|| format!("PodDisruptionBudget {name} is not only for its pods and would select the new ones, and a pod with two budgets cannot be evicted"))
- });
+        let name = budget
+            .metadata
+            .name
+            .as_ref()
+            .filter(|it| adoption.source.overlapping_budgets.contains(*it))?;
+        let selector = budget.spec.as_ref()?.selector.as_ref();
+        let selected = found.objects.pods.iter().filter(|it| {
+            selectors::selects(selector, &it.metadata.labels.clone().unwrap_or_default())
+        });
+        let is_general = selectors::selects(selector, &Labels::new())
+            || selected
+                .filter_map(|it| it.metadata.name.as_ref())
+                .any(|it| is_unrelated(found, it));
+        is_general.then(|| {
+            format!(
+                "PodDisruptionBudget {name} is not only for its pods and would select the new \
+                 ones, and a pod with two budgets cannot be evicted"
+            )
+        })
+    });
     shared.collect()
 }
 

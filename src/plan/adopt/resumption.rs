@@ -2,6 +2,7 @@
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::adoption::Adoption;
+use crate::ensemble::diff::Naming;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::plan::adopt::source_logins::SourceLogins;
 
@@ -59,7 +60,7 @@ pub(crate) fn corrected(
         current
     };
     let refused: Vec<String> = allowed
-        .differences(&desired)
+        .changes(&desired, Naming::User)
         .iter()
         .map(ToString::to_string)
         .collect();

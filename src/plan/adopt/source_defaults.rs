@@ -12,7 +12,6 @@ use crate::ensemble::Quantity;
 use crate::ensemble::Size;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::server_config::ServerConfig;
-use crate::ensemble::intent;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::harmful_settings;
 use crate::ensemble::intent::heap;
@@ -29,6 +28,7 @@ use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
 use crate::ensemble::object_fields;
 use crate::ensemble::security::RESERVED_PORTS;
 use crate::ensemble::selectors::isolated_directions;
+use crate::ensemble::settings::servers::default_storage;
 use crate::plan::adopt::inspection::InspectedServer;
 use crate::plan::adopt::inspection::Inspection;
 use crate::plan::adopt::source_logins::SourceLogins;
@@ -210,7 +210,7 @@ impl SourceDefaults {
             size: if 0 < total {
                 Quantity::from_mebibytes(total)
             } else {
-                intent::default_storage()
+                default_storage()
             },
             class: specs
                 .iter()
@@ -246,7 +246,11 @@ impl SourceDefaults {
         }
         if adoption.quorum_sasl {
             security.tls = TlsStage::Both;
-            self.not_carried_over.push("SASL between the servers: at the end, TLS authenticates them instead, unless you add --tls=off".to_owned());
+            self.not_carried_over.push(
+                "SASL between the servers: at the end, TLS authenticates them instead, unless you \
+                 add --tls=off"
+                    .to_owned(),
+            );
         }
     }
 
@@ -365,7 +369,11 @@ impl SourceDefaults {
             "the service account",
             spec.service_account_name.filter(|it| it != "default"),
         );
-        self.not_carried_over.push("the image, other JVM flags, pod labels, annotations and affinity to other pods, and the settings for metrics, the AdminServer and four-letter words".to_owned());
+        self.not_carried_over.push(
+            "the image, other JVM flags, pod labels, annotations and affinity to other pods, and \
+             the settings for metrics, the AdminServer and four-letter words"
+                .to_owned(),
+        );
     }
 }
 

@@ -7,12 +7,13 @@ use crate::ensemble::Observed;
 use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
+use crate::ensemble::notation::Consent;
+use crate::ensemble::settings::weakenings;
 use crate::plan::apply::ownership::is_own;
-use crate::plan::apply::weakening::weakenings;
 
 /// The flags of `apply` that bear on the decision.
 #[derive(Clone, Copy)]
-pub(crate) struct Consent {
+pub(crate) struct GivenFlags {
     pub(crate) delete_users: bool,
     pub(crate) replace_disks: bool,
     pub(crate) weaken_security: bool,
@@ -30,7 +31,7 @@ pub(crate) enum Objection {
     /// A scheduled run would replace disks that have changed since the file was applied.
     ChangedDisks,
     /// The missing flags, and the effects that need them.
-    MissingFlags(Vec<&'static str>, Vec<String>),
+    MissingFlags(Vec<Consent>, Vec<String>),
 }
 
 impl Risks {
@@ -70,7 +71,7 @@ impl Risks {
     /// Returns the reason why the file of `record` may not be applied with these flags.
     pub(crate) fn objection(
         &self,
-        flags: Consent,
+        flags: GivenFlags,
         seen: Option<&Observed>,
         record: &AppliedRecord,
     ) -> Option<Objection> {
@@ -90,12 +91,12 @@ impl Risks {
         let weakened: Vec<&str> = self.weakened.iter().copied().collect();
         let all = [
             (!deleted.is_empty() && !flags.delete_users)
-                .then(|| ("--delete-users", deleted.join(", "))),
-            lacks_disk_flag.then(|| ("--replace-disks", "needs new disks".to_owned())),
+                .then(|| (Consent::DeleteUsers, deleted.join(", "))),
+            lacks_disk_flag.then(|| (Consent::ReplaceDisks, "needs new disks".to_owned())),
             (!weakened.is_empty() && !flags.weaken_security)
-                .then(|| ("--weaken-security", weakened.join(", "))),
+                .then(|| (Consent::WeakenSecurity, weakened.join(", "))),
         ];
-        let (missing, effects): (Vec<&str>, Vec<String>) = all.into_iter().flatten().unzip();
+        let (missing, effects): (Vec<Consent>, Vec<String>) = all.into_iter().flatten().unzip();
         (!missing.is_empty()).then_some(Objection::MissingFlags(missing, effects))
     }
 }

@@ -94,7 +94,8 @@ fn only_a_wider_address_range_weakens_the_policy() {
         ("10.2.0.0/16", true),
         ("a01::/32", true),
     ] {
-        let found = weakening::weakenings(&admitting("10.1.0.0/16"), &admitting(range));
+        let found =
+            crate::ensemble::settings::weakenings(&admitting("10.1.0.0/16"), &admitting(range));
         assert_eq!(found.contains("widens allowFrom"), weakens, "{range}");
     }
 }

@@ -2,7 +2,7 @@
 //! All amounts are in millicores.
 
 use crate::ensemble::Quantity;
-use crate::ensemble::intent::recommended;
+use crate::ensemble::settings::servers::default_cpu;
 
 /// A smaller request protects a server no better than none.
 const MIN_REQUEST: i128 = 10;
@@ -24,14 +24,14 @@ pub(crate) fn default_request(
     range: CpuLimitRange,
     quota: Option<i128>,
 ) -> Option<Quantity> {
-    let wanted = recommended::cpu().millis();
+    let wanted = default_cpu().millis();
     let servers = i128::try_from(servers).unwrap_or(i128::MAX).max(1);
     let bounds = [quota.map(|it| it / 2 / servers), range.default_limit];
     let request = bounds.into_iter().flatten().fold(wanted, i128::min);
     match range.default_request {
         Some(supplied) if request <= supplied => None,
         // The quota must be raised in any case, and then the servers should get the full request.
-        None if request < MIN_REQUEST => Some(recommended::cpu()),
+        None if request < MIN_REQUEST => Some(default_cpu()),
         _ => Some(Quantity::from_millis(request)),
     }
 }

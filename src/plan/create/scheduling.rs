@@ -8,6 +8,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Toleration;
+use crate::ensemble::settings::servers::STORAGE_CLASS;
 
 /// The taint effect that does not prevent scheduling.
 const PREFER_NO_SCHEDULE: &str = "PreferNoSchedule";
@@ -86,7 +87,11 @@ fn requires_anti_affinity(ensemble: &Ensemble) -> bool {
 pub(crate) fn node_problem(ensemble: &Ensemble, nodes: &[Node]) -> Option<String> {
     let (places, servers) = (places(ensemble, nodes), ensemble.roles().len());
     if !nodes.iter().any(|it| it.takes(ensemble)) {
-        return Some("no node can run a server: each is cordoned, too small, lacks a label, or has a taint that is not tolerated".to_owned());
+        return Some(
+            "no node can run a server: each is cordoned, too small, lacks a label, or has a taint \
+             that is not tolerated"
+                .to_owned(),
+        );
     }
     // Anti-affinity does not constrain nodes that lack the topology label.
     let key = ensemble.placement.topology_keys.first();
@@ -110,8 +115,14 @@ pub(crate) fn storage_class_problem(
     let is_meant =
         |(name, is_default): &(String, bool)| wanted.map_or(*is_default, |it| it == name);
     (!classes.iter().any(is_meant)).then(|| match wanted {
-        Some(class) => format!("there is no StorageClass {class}: the servers wait until there are volumes of that class"),
-        None => "the cluster has no default StorageClass: name one with --storage-class, or the servers wait for volumes".to_owned(),
+        Some(class) => format!(
+            "there is no StorageClass {class}: the servers wait until there are volumes of that \
+             class"
+        ),
+        None => format!(
+            "the cluster has no default StorageClass: name one with {STORAGE_CLASS}, or the \
+             servers wait for volumes"
+        ),
     })
 }
 

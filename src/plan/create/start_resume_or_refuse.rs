@@ -6,13 +6,14 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::diff::Difference;
+use crate::ensemble::diff::Naming;
 use crate::ensemble::formatting::servers;
-use crate::ensemble::intent::DEFAULT_SHUTDOWN_DELAY;
 use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::preexisting_objects::ConflictingObject;
 use crate::ensemble::preexisting_objects::Existing;
 use crate::ensemble::preexisting_objects::RetainedDisk;
+use crate::ensemble::settings::pods::DEFAULT_SHUTDOWN_DELAY;
 
 /// The plan for creating an ensemble over the existing objects.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -180,7 +181,7 @@ pub fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
     let goes_on = match &found.intent {
         Intent::Unreadable(why) => return Err(Refusal::Unreadable(why.clone())),
         Intent::Known(current) if **current != *desired => {
-            return Err(Refusal::Different(current.differences(desired)));
+            return Err(Refusal::Different(current.changes(desired, Naming::Stored)));
         }
         Intent::Known(_) => true,
         Intent::Absent => false,

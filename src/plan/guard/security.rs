@@ -3,6 +3,10 @@
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::security_settings::SecuritySettings;
 use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::settings::access::REQUIRE_AUTH;
+use crate::ensemble::settings::access::SASL;
+use crate::ensemble::settings::access::TLS;
 use crate::health::danger::is_true;
 use crate::plan::client_impact::Restriction;
 
@@ -19,7 +23,7 @@ pub(crate) enum Obstacle {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Exposure {
     /// The flags that provide it.
-    pub(crate) flags: Vec<String>,
+    pub(crate) flags: SettingChange,
     /// Whether a required login ends, or all encryption where it was required.
     pub(crate) is_grave: bool,
 }
@@ -58,11 +62,11 @@ pub(super) fn exposure(running: &SecuritySettings, wanted: &SecuritySettings) ->
         .filter(|_| wanted.require_auth.is_none());
     let loses_tls = running.tls.requires_quorum_tls() && wanted.tls < running.tls;
     let flags = [
-        loses_tls.then(|| format!("--tls={}", running.tls.as_str())),
-        (running.has_sasl() && !wanted.has_sasl()).then(|| "--sasl".to_owned()),
-        login.map(|it| format!("--require-auth {}", it.as_str())),
+        loses_tls.then(|| TLS.set(running.tls.as_str())),
+        (running.has_sasl() && !wanted.has_sasl()).then(|| SASL.enable("true")),
+        login.map(|it| REQUIRE_AUTH.set(it.as_str())),
     ];
-    let flags: Vec<String> = flags.into_iter().flatten().collect();
+    let flags: SettingChange = flags.into_iter().flatten().collect();
     let is_grave = login.is_some() || running.tls == TlsStage::Only && !wanted.tls.is_on();
     (!flags.is_empty()).then_some(Exposure { flags, is_grave })
 }

@@ -24,51 +24,54 @@ use crate::plan::step::Step;
 /// The UIDs of the claims to replace. A new claim has another UID, so none is replaced twice.
 pub(crate) type OldDisks = BTreeMap<ServerId, String>;
 
-/// Decides the next step. Without old disks, it is that of the update.
+/// Decides the next step. The update goes first, and the disks are replaced when it is done.
+/// An unusable disk is replaced earlier, because the update would wait for its server for ever.
 pub(crate) fn next(changes: &Changes, old: &OldDisks, seen: &Observed, run: &Run) -> Next {
-    let of_update = update::next(changes, seen, run);
-    let is_old = |member: &&Member| {
+    let update_step = update::next(changes, seen, run);
+    let has_old_disk = |member: &&Member| {
         // The update first recreates a StatefulSet that an interrupted move has deleted.
         let claim = member.workload.as_ref().and(member.claim.as_ref());
         claim.is_some_and(|claim| old.get(&member.id) == Some(&claim.uid))
     };
-    let left: BTreeSet<ServerId> = seen
+    let unmoved: BTreeSet<ServerId> = seen
         .members
         .values()
-        .filter(is_old)
+        .filter(has_old_disk)
         .map(|it| it.id)
         .collect();
-    let roll = Rollout {
+    let rollout = Rollout {
         seen,
         targets: Targets::All.ids(seen),
         run,
         changes_settings: true,
     };
-    let is_announced = seen
+    let is_move_announced = seen
         .change
         .as_ref()
         .is_some_and(|it| it.aim.replaces_disks());
-    match of_update {
-        // An earlier run may have deleted the last disk.
-        Next::Done if left.is_empty() && is_announced => {
-            roll.wait_until_settled().unwrap_or(of_update)
+    match update_step {
+        // An earlier run may have deleted the last old disk, and its server may still be syncing.
+        Next::Done if unmoved.is_empty() && is_move_announced => {
+            rollout.wait_until_settled().unwrap_or(update_step)
         }
-        _ if left.is_empty() => of_update,
-        Next::Do(Step::WriteIntent { .. }) => check_start(&roll, &left).unwrap_or(of_update),
-        // The StatefulSets have the new claim template by now.
+        _ if unmoved.is_empty() => update_step,
+        // Nothing has been written yet, so this is the last chance to refuse.
+        Next::Do(Step::WriteIntent { .. }) => {
+            refuse_if_unhealthy(&rollout, &unmoved).unwrap_or(update_step)
+        }
+        // The StatefulSets have the new claim template by now, so a new claim is right.
         Next::Wait(_) | Next::Do(Step::Restart { .. }) | Next::Refuse(Refusal::Stuck(_)) => {
-            next_unusable(&roll, &left, run).unwrap_or(of_update)
+            replace_unusable_disk(&rollout, &unmoved, run).unwrap_or(update_step)
         }
-        Next::Done => {
-            next_unusable(&roll, &left, run).unwrap_or_else(|| next_serving(&roll, &left))
-        }
-        Next::Do(_) | Next::Refuse(_) => of_update,
+        Next::Done => replace_unusable_disk(&rollout, &unmoved, run)
+            .unwrap_or_else(|| replace_serving_disk(&rollout, &unmoved)),
+        Next::Do(_) | Next::Refuse(_) => update_step,
     }
 }
 
 /// Refuses to begin a move that would only wait for a server that is down.
-fn check_start(roll: &Rollout<'_>, left: &BTreeSet<ServerId>) -> Option<Next> {
-    let seen = roll.seen;
+fn refuse_if_unhealthy(rollout: &Rollout<'_>, unmoved: &BTreeSet<ServerId>) -> Option<Next> {
+    let seen = rollout.seen;
     if seen.updating {
         return None;
     }
@@ -76,13 +79,13 @@ fn check_start(roll: &Rollout<'_>, left: &BTreeSet<ServerId>) -> Option<Next> {
         return Some(Next::Refuse(Refusal::NoQuorum(seen.no_quorum_reason())));
     }
     let mut missing = seen.unconverged_members();
-    missing.retain(|id| !(left.contains(id) && is_unusable(*id, seen)));
-    (!missing.is_empty()).then(|| Next::Refuse(roll.unsynced_refusal(missing)))
+    missing.retain(|id| !(unmoved.contains(id) && has_unusable_disk(*id, seen)));
+    (!missing.is_empty()).then(|| Next::Refuse(rollout.unsynced_refusal(missing)))
 }
 
 /// Whether there is no point in waiting for the server to run on this disk: the claim is being
 /// deleted or has no volume, or it is new and the server cannot start.
-fn is_unusable(id: ServerId, seen: &Observed) -> bool {
+fn has_unusable_disk(id: ServerId, seen: &Observed) -> bool {
     seen.members.get(&id).is_some_and(|member| {
         member.claim.as_ref().is_some_and(|claim| {
             !claim.lasts() || claim.phase == "Pending" || !claim.marked && member.is_stuck(seen)
@@ -91,29 +94,35 @@ fn is_unusable(id: ServerId, seen: &Observed) -> bool {
 }
 
 /// Finishes an interrupted replacement, or replaces a disk that a failed move has created.
-fn next_unusable(roll: &Rollout<'_>, left: &BTreeSet<ServerId>, run: &Run) -> Option<Next> {
-    let id = *left.iter().find(|id| is_unusable(**id, roll.seen))?;
-    let member = roll.seen.members.get(&id)?;
+fn replace_unusable_disk(
+    rollout: &Rollout<'_>,
+    unmoved: &BTreeSet<ServerId>,
+    run: &Run,
+) -> Option<Next> {
+    let id = *unmoved
+        .iter()
+        .find(|id| has_unusable_disk(**id, rollout.seen))?;
+    let member = rollout.seen.members.get(&id)?;
     let is_deleted = member.claim.as_ref()?.deleting && member.pod.is_none();
     if is_deleted || run.emptied == Some(id) {
         return Some(Next::Wait(Reason::Ending([id].into())));
     }
-    let wait = roll
+    let wait = rollout
         .wait_for_termination()
-        .filter(|_| !replace::needs_force(id, roll.seen));
-    Some(wait.unwrap_or_else(|| replace::give_up_disk(id, roll.seen)))
+        .filter(|_| !replace::needs_force(id, rollout.seen));
+    Some(wait.unwrap_or_else(|| replace::give_up_disk(id, rollout.seen)))
 }
 
 /// Replaces the disk of the server that a rolling restart would take next.
-fn next_serving(roll: &Rollout<'_>, left: &BTreeSet<ServerId>) -> Next {
-    let wait = roll.wait_for_termination();
-    match wait.unwrap_or_else(|| roll.next_serving(left)) {
+fn replace_serving_disk(rollout: &Rollout<'_>, unmoved: &BTreeSet<ServerId>) -> Next {
+    let wait = rollout.wait_for_termination();
+    match wait.unwrap_or_else(|| rollout.next_serving(unmoved)) {
         Next::Do(Step::Restart { server, .. }) => {
-            durable_majority_checks::change_refusal(roll.seen, &BTreeSet::new())
+            durable_majority_checks::change_refusal(rollout.seen, &BTreeSet::new())
                 .map(Next::Refuse)
-                .or_else(|| roll.check_preconditions())
-                .or_else(|| roll.check_services())
-                .unwrap_or_else(|| replace::give_up_disk(server, roll.seen))
+                .or_else(|| rollout.check_preconditions())
+                .or_else(|| rollout.check_services())
+                .unwrap_or_else(|| replace::give_up_disk(server, rollout.seen))
         }
         other => other,
     }

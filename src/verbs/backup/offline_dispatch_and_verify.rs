@@ -48,7 +48,10 @@ pub(super) async fn run(
                 ));
             }
             if let Ok(name) = value_parsers::ensemble(&after.to_string_lossy()) {
-                ui.status(&format!("comparing with ./{name} on this machine; for the ensemble, write ensemble/{name}"));
+                ui.status(&format!(
+                    "comparing with ./{name} on this machine; for the ensemble, write \
+                     ensemble/{name}"
+                ));
             }
             let after = BackupSource::new(ui, after, &before.endpoint).await?;
             let before = before.open(ui).await?;

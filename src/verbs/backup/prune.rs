@@ -293,9 +293,14 @@ async fn other_backups(
         } else if is_generated(&name, &made.name) {
             let prefix = place.read_prefix(&name).await;
             match prefix.map(|it| archive_writer::read_manifest(&*it)) {
-                Ok(Some(manifest)) if of(&manifest) == of(made) => others.push((name, (&manifest).into())),
+                Ok(Some(manifest)) if of(&manifest) == of(made) => {
+                    others.push((name, (&manifest).into()));
+                }
                 Ok(Some(_)) => {}
-                Ok(None) => ui.warning(&format!("{name} does not count as a backup, and is not deleted: its manifest cannot be read")),
+                Ok(None) => ui.warning(&format!(
+                    "{name} does not count as a backup, and is not deleted: its manifest cannot \
+                     be read"
+                )),
                 Err(why) => ui.warning(&format!("{name} stays, as it cannot be read: {why}")),
             }
         }

@@ -62,7 +62,14 @@ pub(super) async fn run(
             };
             let image = current.as_deref().map_or(image, |it| image.replacing(it));
             if matches!(image, JobImage::Kept(_)) && !args.encrypt_to.is_empty() {
-                return Err(usage("--encrypt-to needs --image, because the schedule's custom image may be too old to encrypt").hint(format!("add --image with an image of this release; the schedule has {}", image.name())));
+                return Err(usage(
+                    "--encrypt-to needs --image, because the schedule's custom image may be too \
+                     old to encrypt",
+                )
+                .hint(format!(
+                    "add --image with an image of this release; the schedule has {}",
+                    image.name()
+                )));
             }
             let schedule = complete.to_schedule(name, &context.cluster.namespace, image.name());
             apply_schedule(context, &schedule, image, args).await
@@ -166,7 +173,10 @@ async fn apply_schedule(
     }
     secrets::warn_of_external_secret(context.ui, &settings);
     if matches!(store, Store::Bucket(_)) && args.endpoint.url.is_none() {
-        context.ui.hint("the jobs do not get your AWS settings: they write to AWS, unless you add --s3-endpoint, or their Secret has AWS_ENDPOINT_URL");
+        context.ui.hint(
+            "the jobs do not get your AWS settings: they write to AWS, unless you add \
+             --s3-endpoint, or their Secret has AWS_ENDPOINT_URL",
+        );
     }
     context.ui.hint(&format!(
         "make one now, to see that it works: {}",
@@ -192,7 +202,10 @@ async fn registered_secrets(
             if let Ok(Ok(names)) = tokio::time::timeout(DRY_RUN_TIMEOUT, read).await {
                 return Ok(names);
             }
-            context.ui.warning("the ensemble's users could not be read, so the Role may lack their Secrets: run `kubectl zk check` after you apply it");
+            context.ui.warning(
+                "the ensemble's users could not be read, so the Role may lack their Secrets: run \
+                 `kubectl zk check` after you apply it",
+            );
             Ok(BTreeSet::new())
         }
     }
@@ -216,12 +229,19 @@ async fn check_omitted_flags(
         flags.map(String::as_str).collect::<Vec<_>>().join(" ")
     };
     if encrypts(&earlier) && !encrypts(&schedule.flags) {
-        context.ui.warning(&format!("new backups would be unencrypted, and lack the CAs and users; to keep encrypting them, add {}", dropped("--encrypt-to")));
+        context.ui.warning(&format!(
+            "new backups would be unencrypted, and lack the CAs and users; to keep encrypting \
+             them, add {}",
+            dropped("--encrypt-to")
+        ));
         context.confirm("Stop encrypting the scheduled backups?", "changed")?;
     }
     let retention = dropped("--keep");
     if args.keep.flag().is_none() && !retention.is_empty() {
-        context.ui.warning(&format!("the schedule had {retention}; unless you add that again, the next job deletes the backups that the default does not keep"));
+        context.ui.warning(&format!(
+            "the schedule had {retention}; unless you add that again, the next job deletes the \
+             backups that the default does not keep"
+        ));
     }
     Ok(())
 }
@@ -244,7 +264,9 @@ async fn settings(
     };
     Ok(known.unwrap_or_else(|| {
         context.ui.warning(&format!(
-            "the settings of ensemble {name} could not be read: the jobs run as user {DEFAULT_USER}, without its pull secrets, tolerations, node selector, labels and annotations"
+            "the settings of ensemble {name} could not be read: the jobs run as user \
+             {DEFAULT_USER}, without its pull secrets, tolerations, node selector, labels and \
+             annotations"
         ));
         Ensemble::new(name.clone())
     }))

@@ -14,6 +14,7 @@ use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::identity_secret;
@@ -71,18 +72,23 @@ fn record_forgotten(
     let (ui, record) = (context.ui, name.identity());
     if identity.metadata.name.is_none() || earlier.note_older_than(name, identity) {
         ui.warning(&format!(
-            "the backup may lack passwords, because Secret {record}, which lists the users, is missing or was recreated"
+            "the backup may lack passwords, because Secret {record}, which lists the users, is \
+             missing or was recreated"
         ));
         manifest.missing_secrets.push(record.clone());
     }
     for user in earlier.forgotten_users(name, manifest) {
         let secret = name.user_secret(&user);
         ui.warning(&format!(
-            "the backup lacks Secret {secret}, which an earlier one has: {record} no longer lists user {user}, and records no deletion"
+            "the backup lacks Secret {secret}, which an earlier one has: {record} no longer lists \
+             user {user}, and records no deletion"
         ));
-        ui.hint(&context.in_namespace(&format!(
-            "restore that Secret if it is lost, and then: kubectl zk user create {name} {user}"
-        )));
+        ui.hint(
+            &context.in_namespace(
+                &command!("kubectl zk user create {} {}", name, user)
+                    .purpose("restore that Secret if it is lost, and then"),
+            ),
+        );
         manifest.missing_secrets.push(secret);
     }
 }
@@ -97,7 +103,8 @@ pub(super) async fn leave_out(context: &Context<'_>, backup: &mut Backup) -> Res
     if identity.is_err() && (ensemble.security.needs_secrets() || has_digest_acl(&backup.snapshot)?)
     {
         context.ui.warning(&format!(
-            "the backup has no passwords or keys, and may not name every user, because Secret {} could not be read (get secrets)",
+            "the backup has no passwords or keys, and may not name every user, because Secret {} \
+             could not be read (get secrets)",
             name.identity()
         ));
     }
@@ -121,7 +128,8 @@ pub(super) fn warn_of_omitted(ui: &Ui, ensemble: &Ensemble, registered: &BTreeSe
     let names: Vec<String> = secrets_to_save(ensemble, registered).into_keys().collect();
     if !names.is_empty() {
         ui.warning(&format!(
-            "an unencrypted backup leaves out these Secrets, and if they are lost, clients need new passwords or certificates: {}",
+            "an unencrypted backup leaves out these Secrets, and if they are lost, clients need \
+             new passwords or certificates: {}",
             names.join(", ")
         ));
         ui.hint(ENCRYPT_HINT);
@@ -130,7 +138,10 @@ pub(super) fn warn_of_omitted(ui: &Ui, ensemble: &Ensemble, registered: &BTreeSe
 
 pub(super) fn warn_of_external_secret(ui: &Ui, ensemble: &Ensemble) {
     if let Some(secret) = &ensemble.security.tls_secret {
-        ui.warning(&format!("no backup includes your own Secret {secret} (--tls-secret): it must exist before a restore"));
+        ui.warning(&format!(
+            "no backup includes your own Secret {secret} (--tls-secret): it must exist before a \
+             restore"
+        ));
     }
 }
 

@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use crate::backup::input_source::BackupSource;
 use crate::backup::manifest::Manifest;
 use crate::backup::reader;
-use crate::ensemble::shell;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::Format;
@@ -123,11 +123,9 @@ fn walk(
     summary.warn(ui);
     let Some(node) = found else {
         let text = format!("{} has no znode {path:?}", file.name());
-        let show = format!(
-            "to see what it has: kubectl zk backup show {}",
-            shell::quote(&file.path.to_string_lossy())
-        );
-        return Err(Error::new(Kind::NotFound, text).hint(show));
+        let show = command!("kubectl zk backup show {}", file.path.to_string_lossy())
+            .purpose("to see what it has");
+        return Err(Error::new(Kind::NotFound, text).hint(show.unscoped()));
     };
     let acl = lists.remove(&node.acl);
     Ok(RequestedZnode {

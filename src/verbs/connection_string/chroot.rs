@@ -8,6 +8,7 @@ use crate::ensemble::Chroot;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -58,7 +59,7 @@ pub(crate) async fn create(
                 "create it with a client that the ACL allows, or choose another --chroot".to_owned()
             }
             ChrootError::Other(_) => {
-                context.in_namespace(&format!("kubectl zk status {}", args.name))
+                context.in_namespace(&command!("kubectl zk status {}", args.name))
             }
         };
         Error::new(

@@ -11,6 +11,8 @@ use crate::engine::service_address::validated_address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::connect_string::Route;
 use crate::ensemble::security::CLIENT_PORT;
+use crate::ensemble::settings::access::SERVICE_TYPE;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
@@ -150,22 +152,35 @@ fn not_exposed(
 ) -> Error {
     let port = service.port.unwrap_or(CLIENT_PORT);
     let (is_ours, service) = (service.is_ours, &service.name);
-    let forward = format!("kubectl port-forward service/{service} {port}");
+    let forward = command!("kubectl port-forward service/{} {}", service, port);
     let expose = if is_ours {
-        format!("kubectl zk update {name} --service-type LoadBalancer")
+        SERVICE_TYPE.set("LoadBalancer").command(name)
     } else {
-        format!(r#"kubectl patch service {service} -p '{{"spec":{{"type":"LoadBalancer"}}}}'"#)
+        command!(
+            "kubectl patch service {} -p {}",
+            service,
+            r#"{"spec":{"type":"LoadBalancer"}}"#
+        )
     };
     Error::new(
         Kind::NotFound,
-        format!("ensemble {name} has no address outside the cluster: Service {service} is of type {kind}"),
+        format!(
+            "ensemble {name} has no address outside the cluster: Service {service} is of type \
+             {kind}"
+        ),
     )
-    .hint(format!("from this machine only: {}", context.in_namespace(&forward)))
-    .hint(format!("for all clients (NodePort works as well): {}", context.in_namespace(&expose)))
+    .hint(format!(
+        "from this machine only: {}",
+        context.in_namespace(&forward)
+    ))
+    .hint(format!(
+        "for all clients (NodePort works as well): {}",
+        context.in_namespace(&expose)
+    ))
 }
 
 fn pending_error(context: &Context<'_>, name: &EnsembleName, service: &str, why: &str) -> Error {
-    let wait = format!("kubectl zk connection-string {name} --external --wait");
+    let wait = command!("kubectl zk connection-string {} --external --wait", name);
     Error::new(
         Kind::NotFound,
         format!("ensemble {name} has no address outside the cluster yet: Service {service}: {why}"),
@@ -180,10 +195,14 @@ fn timeout_error(
     why: &str,
 ) -> Error {
     let name = &args.name;
-    let describe = format!("kubectl describe service {service}");
+    let describe = command!("kubectl describe service {}", service);
     Error::new(
         Kind::Deadline,
-        format!("ensemble {name} has no address outside the cluster after {:?}: Service {service}: {why}", args.timeout),
+        format!(
+            "ensemble {name} has no address outside the cluster after {:?}: Service {service}: \
+             {why}",
+            args.timeout
+        ),
     )
     .hint(context.in_namespace(&describe))
 }

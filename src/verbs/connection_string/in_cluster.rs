@@ -16,6 +16,8 @@ use crate::ensemble::ServerId;
 use crate::ensemble::connect_string::Route;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::security::CLIENT_PORT;
+use crate::ensemble::settings::access::TLS;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::verbs::connection_string::ConnectionStringArgs;
@@ -162,7 +164,7 @@ pub(crate) async fn client_service(
 
 fn no_service(context: &Context<'_>, name: &EnsembleName) -> Error {
     let service = name.client_service();
-    let list = format!("kubectl zk connection-string {name} --servers");
+    let list = command!("kubectl zk connection-string {} --servers", name);
     Error::new(
         Kind::NotFound,
         format!("ensemble {name} has no Service {service}"),
@@ -184,7 +186,7 @@ pub(crate) fn select_port(
     }
     service.plaintext.map(|it| *it).ok_or_else(|| {
         let name = &args.name;
-        let update = context.in_namespace(&format!("kubectl zk update {name} --tls=both"));
+        let update = context.advice(name, &TLS.set("both"));
         Error::new(
             Kind::Refused,
             format!("ensemble {name} serves clients only over TLS"),
@@ -202,8 +204,8 @@ pub(crate) fn port_of(
     service: &ClientService,
 ) -> Result<u16, Error> {
     service.port.ok_or_else(|| {
-        let all = format!("kubectl zk connection-string {name}");
-        let look = format!("kubectl get service {}", service.name);
+        let all = command!("kubectl zk connection-string {}", name);
+        let look = command!("kubectl get service {}", service.name);
         let error = Error::new(
             Kind::Cluster,
             format!("Service {} has no port for clients", service.name),
@@ -290,7 +292,7 @@ fn missing_list_reason(seen: &Observed) -> String {
 }
 
 fn member_list_error(context: &Context<'_>, name: &EnsembleName, why: &str) -> Error {
-    let status = format!("kubectl zk status {name}");
+    let status = command!("kubectl zk status {}", name);
     Error::new(
         Kind::Cluster,
         format!("cannot list the servers of ensemble {name}: {why}"),

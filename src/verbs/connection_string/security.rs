@@ -7,6 +7,9 @@ use secrecy::SecretString;
 use crate::engine::Context;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::observed::security_state::ServerSecurity;
+use crate::ensemble::settings::access::SASL;
+use crate::ensemble::settings::access::TLS;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::credential_secrets;
@@ -47,7 +50,7 @@ pub(super) async fn resolve(
         return Err(Error::new(Kind::Refused, text).hint("finish the update, or add --plaintext"));
     }
     if !is_tls && flags.tls_dir.is_some() {
-        let update = context.in_namespace(&format!("kubectl zk update {name} --tls"));
+        let update = context.advice(name, &TLS.enable("both"));
         let text = format!("ensemble {name} has no TLS");
         return Err(Error::new(Kind::Refused, text)
             .hint(format!("leave out --tls-dir, or turn it on: {update}")));
@@ -124,7 +127,7 @@ fn password_login(
     };
     if servers.is_empty() {
         let text = format!("ensemble {name} has no pod that shows which logins it accepts");
-        let status = context.in_namespace(&format!("kubectl zk status {name}"));
+        let status = context.in_namespace(&command!("kubectl zk status {}", name));
         return Err(Error::new(Kind::Cluster, text).hint(status));
     }
     let has_sasl = servers.iter().any(|it| it.has_sasl);
@@ -139,7 +142,7 @@ fn password_login(
             let hint = if args.security.plaintext {
                 "leave out --plaintext".to_owned()
             } else {
-                context.in_namespace(&format!("kubectl zk update {name} --tls"))
+                context.advice(name, &TLS.enable("both"))
             };
             return Err(Error::new(Kind::Refused, text).hint(hint));
         }
@@ -150,7 +153,7 @@ fn password_login(
         Some(form) if is_tls && form != For::Jaas => return Ok(None),
         Some(_) => {
             let text = format!("this login needs SASL, which ensemble {name} does not have");
-            let update = context.in_namespace(&format!("kubectl zk update {name} --sasl"));
+            let update = context.advice(name, &SASL.enable("true"));
             return Err(Error::new(Kind::Refused, text).hint(update));
         }
     };
@@ -183,7 +186,7 @@ async fn read_password(
         let text = format!(
             "ensemble {name} has no user {user}: Secret {secret} is missing or has no password"
         );
-        let create = context.in_namespace(&format!("kubectl zk user create {name} {user}"));
+        let create = context.in_namespace(&command!("kubectl zk user create {} {}", name, user));
         Error::new(Kind::NotFound, text).hint(create)
     })
 }

@@ -4,6 +4,8 @@
 use crate::cluster::observe::client_services::Exposure;
 use crate::engine::Context;
 use crate::ensemble::intent::security_settings::AuthScheme;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 use crate::verbs::connection_string::ClientFormat;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Resolved;
@@ -22,13 +24,19 @@ pub(super) fn print(
     if args.form.is_some() {
         print_file_hints(context, args, security);
     } else if !security.client.is_empty() {
-        context.ui.status("note: the string alone is not enough: --for prints a client's settings for TLS and logins");
+        context.ui.status(
+            "note: the string alone is not enough: --for prints a client's settings for TLS and \
+             logins",
+        );
     }
     if security.client.tls.is_some() {
         warn_of_tls(context, args, found, security);
     }
     if args.form == Some(ClientFormat::Solr) && security.client.sasl_login().is_some() {
-        context.ui.warning("Solr's security policy forbids a SASL login: add SOLR_SECURITY_MANAGER_ENABLED=false to solr.in.sh, or use --require-auth x509");
+        context.ui.warning(
+            "Solr's security policy forbids a SASL login: add SOLR_SECURITY_MANAGER_ENABLED=false \
+             to solr.in.sh, or use --require-auth x509",
+        );
     }
     if requires(&security.servers, AuthScheme::Sasl) && security.client.sasl_login().is_none() {
         let remedy = match args.form {
@@ -51,7 +59,7 @@ pub(super) fn print(
 fn print_file_hints(context: &Context<'_>, args: &ConnectionStringArgs, security: &Security) {
     let name = &args.name;
     let user = args.security.login.as_deref().unwrap_or("USER");
-    let hint = |purpose: &str, command: &str| {
+    let hint = |purpose: &str, command: &Suggestion| {
         let command = context.in_namespace(command);
         context.ui.hint(&format!("{purpose}: {command}"));
     };
@@ -59,7 +67,7 @@ fn print_file_hints(context: &Context<'_>, args: &ConnectionStringArgs, security
         let directory = &tls.directory;
         hint(
             "to write the TLS files (or a Secret, with --secret instead of -o)",
-            &format!("kubectl zk tls client {name} {user} -o {directory}"),
+            &command!("kubectl zk tls client {} {} -o {}", name, user, directory),
         );
     }
     match security.client.sasl_login() {
@@ -68,8 +76,10 @@ fn print_file_hints(context: &Context<'_>, args: &ConnectionStringArgs, security
             .status("note: for SASL, Patroni needs the Python package pure-sasl"),
         Some(login) => hint(
             &format!("to print {}", login.jaas_file),
-            &format!(
-                "kubectl zk connection-string {name} --for jaas --login {user} --show-password"
+            &command!(
+                "kubectl zk connection-string {} --for jaas --login {} --show-password",
+                name,
+                user
             ),
         ),
         None => {}
@@ -84,7 +94,10 @@ fn warn_of_tls(
 ) {
     let ui = context.ui;
     if security.servers.is_empty() && args.form.is_some() {
-        ui.warning("no pod could be read, so these settings assume that the ensemble has no --require-auth");
+        ui.warning(
+            "no pod could be read, so these settings assume that the ensemble has no \
+             --require-auth",
+        );
     }
     if security.servers.iter().any(|it| !it.tls.is_on()) {
         ui.warning("not every server has TLS: until the update is finished, use --plaintext");
@@ -97,7 +110,10 @@ fn warn_of_tls(
         } else {
             "use --plaintext"
         };
-        ui.warning(&format!("the Solr Operator's init container may not get the TLS files (apache/solr-operator#717); if it fails, {remedy}"));
+        ui.warning(&format!(
+            "the Solr Operator's init container may not get the TLS files \
+             (apache/solr-operator#717); if it fails, {remedy}"
+        ));
     }
     let mut services = found.services.iter();
     let uses_nodes =
@@ -107,6 +123,9 @@ fn warn_of_tls(
         .as_ref()
         .is_some_and(|it| it != "cluster.local");
     if (uses_nodes || has_other_domain) && !args.verify {
-        ui.status("note: the servers' certificate has these hosts only if --tls-name added them; --verify checks it");
+        ui.status(
+            "note: the servers' certificate has these hosts only if --tls-name added them; \
+             --verify checks it",
+        );
     }
 }

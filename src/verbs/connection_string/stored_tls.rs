@@ -52,7 +52,10 @@ impl StoredTls {
             }
         }
         if stored.trusted.is_none() {
-            context.ui.warning("the certificate's issuer is not verified: the ensemble's TLS Secrets cannot be read");
+            context.ui.warning(
+                "the certificate's issuer is not verified: the ensemble's TLS Secrets cannot be \
+                 read",
+            );
         }
         Ok(stored)
     }

@@ -8,6 +8,7 @@ use crate::ensemble::connect_string::Route;
 use crate::ensemble::membership::WILDCARD_HOST;
 use crate::ensemble::observed::external_and_standalone::describe_standalone;
 use crate::ensemble::observed::third_party::Reach;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::verbs::connection_string::ConnectionStringArgs;
@@ -35,7 +36,7 @@ pub(crate) async fn service_of(
             None => "no pods, by which its Service is found".to_owned(),
         };
         let text = format!("ensemble {} has {what}", seen.name);
-        let services = context.in_namespace("kubectl get services");
+        let services = context.in_namespace(&command!("kubectl get services"));
         Error::new(Kind::NotFound, text).hint(services)
     })
 }
@@ -47,7 +48,7 @@ pub(crate) fn warn_of_standalone(context: &Context<'_>, seen: &Observed) {
         context.ui.warning(&format!(
             "{}: what a client reads depends on the server that it reaches; see {}",
             describe_standalone(&separate),
-            context.in_namespace(&format!("kubectl zk status {}", seen.name))
+            context.in_namespace(&command!("kubectl zk status {}", seen.name))
         ));
     }
 }

@@ -13,7 +13,8 @@ use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::engine::client_session;
 use crate::ensemble::connect_string::Route;
-use crate::ensemble::shell::quote;
+use crate::ensemble::settings::access::TLS_NAMES;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
@@ -143,13 +144,22 @@ fn verification_error(
     checks: &[Check],
     kind: Kind,
 ) -> Error {
-    let command = |verb: &str, flags: &str| {
-        context.in_namespace(&format!("kubectl zk {verb} {}{flags}", args.name))
+    let command = |verb: &str| {
+        context.in_namespace(
+            &command!("kubectl zk")
+                .args(verb.split(' '))
+                .args([&args.name]),
+        )
     };
     // All servers have the same ACLs, so one of them speaks for all.
     for check in checks {
         if let Err(why @ Failure::Denied { user, path }) = &check.result {
-            let grant = command("user create", &format!(" {user} --path {}", quote(path)));
+            let grant = context.in_namespace(&command!(
+                "kubectl zk user create {} {} --path {}",
+                args.name,
+                user,
+                path
+            ));
             return Error::new(
                 kind,
                 format!("not printed, as it could not be verified: {why}"),
@@ -180,7 +190,7 @@ fn verification_error(
             Rejection::Chain(why) => why.remedy(secret),
             Rejection::Fallback => format!(
                 "to see why Secret {secret} is not loaded: {}",
-                command("status", "")
+                command("status")
             ),
         });
     }
@@ -188,14 +198,14 @@ fn verification_error(
         Some(Failure::Certificate(Rejection::Name(host))) => error
             .hint(format!(
                 "for a new address of a Service: {}",
-                command("tls rotate", "")
+                command("tls rotate")
             ))
             .hint(format!(
                 "for other hosts, list them all: {}",
-                command("update", &format!(" --tls-name {host}"))
+                context.advice(&args.name, &TLS_NAMES.set_list([host]))
             )),
-        Some(Failure::Certificate(_)) => error.hint(command("tls status", "")),
-        _ => error.hint(command("status", "")),
+        Some(Failure::Certificate(_)) => error.hint(command("tls status")),
+        _ => error.hint(command("status")),
     }
 }
 

@@ -11,6 +11,7 @@ use crate::engine::Context;
 use crate::engine::lease::ChangeLease;
 use crate::engine::lease::preempted_error;
 use crate::ensemble::ServerId;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
@@ -177,7 +178,7 @@ async fn wait_for_deletion(
         }
         (Kind::Deadline, Ok(things)) if !things.is_empty() => {
             let text = format!("still there: {}", things.join(", "));
-            let describe = format!("kubectl describe {}", things[0]);
+            let describe = command!("kubectl describe {}", things[0]);
             Error::new(Kind::Deadline, text)
                 .caused_by(error)
                 .hint(context.in_namespace(&describe))

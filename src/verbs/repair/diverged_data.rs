@@ -22,7 +22,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::data_comparison::Evidence;
-use crate::ensemble::shell::quote;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -98,7 +98,10 @@ impl DataRepair<'_> {
             return Ok(Exit::Success);
         }
         let text = "the result is inconclusive: the copies differ, but the servers' znode counts and digests do not confirm it";
-        Err(Error::new(Kind::Refused, text).hint("writes between the copies can cause that: stop the clients that write, and run the same command again"))
+        Err(Error::new(Kind::Refused, text).hint(
+            "writes between the copies can cause that: stop the clients that write, and run the \
+             same command again",
+        ))
     }
 
     fn leader_of(&self, seen: &Observed) -> Result<ServerId, Error> {
@@ -108,7 +111,7 @@ impl DataRepair<'_> {
             let text = format!("cannot compare the data of ensemble {name}: {why}");
             let status = self
                 .context
-                .in_namespace(&format!("kubectl zk status {name}"));
+                .in_namespace(&command!("kubectl zk status {}", name));
             Error::new(Kind::Refused, text).hint(status)
         })
     }
@@ -187,7 +190,8 @@ impl DataRepair<'_> {
             diff.print(ui)?;
         } else if let Some(evidence) = evidence {
             ui.data(&format!(
-                "server {id} {evidence}; the difference is in ephemeral or unreachable znodes, in metadata, or where clients are writing\n"
+                "server {id} {evidence}; the difference is in ephemeral or unreachable znodes, in \
+                 metadata, or where clients are writing\n"
             ))?;
         }
         Ok(!diff.is_empty() || evidence.is_some())
@@ -203,23 +207,21 @@ impl DataRepair<'_> {
         needs_choice: bool,
     ) -> Error {
         let name = self.name;
-        let command = |line: String| self.context.in_namespace(&format!("kubectl zk {line}"));
         let is_intact = leader.manifest.is_good();
         let restore = |tree: &SavedTree| {
-            let file = quote(&tree.path.to_string_lossy());
-            let inexact = if tree.manifest.is_good() {
-                ""
-            } else {
-                " --allow-inexact"
-            };
-            // The restore's own backup of a damaged leader would fail.
-            let backup = if is_intact { "" } else { " --no-backup" };
-            let line = command(format!("restore {name} --from {file}{inexact}{backup}"));
+            let restore = command!("kubectl zk restore {} --from {}", name, tree.path.display())
+                .arg_if(!tree.manifest.is_good(), "--allow-inexact")
+                // The restore's own backup of a damaged leader would fail.
+                .arg_if(!is_intact, "--no-backup");
+            let line = self.context.in_namespace(&restore);
             format!("to keep the tree of server {}: {line}", tree.id)
         };
         // A server can give up its disk only if the other voters are a majority.
         let can_replace = is_intact && 2 < seen.voters_in_sync().len();
-        let replace = |id: &ServerId| command(format!("replace {name} --id {id}"));
+        let replace = |id: &ServerId| {
+            self.context
+                .in_namespace(&command!("kubectl zk replace {} --id {}", name, id))
+        };
         // A replaced server copies the tree of whichever other server leads.
         let is_leader_stale = stale.contains(&leader.id);
         if can_replace
@@ -248,7 +250,9 @@ impl DataRepair<'_> {
             format!("the servers of ensemble {name} have different trees: choose the one to keep")
         };
         let error = Error::new(Kind::Refused, text).hint(keep_leaders);
-        (differing.iter().map(restore).fold(error, Error::hint))
-            .hint("a restore discards the writes after its backup: if clients are writing, stop them and run this command again")
+        (differing.iter().map(restore).fold(error, Error::hint)).hint(
+            "a restore discards the writes after its backup: if clients are writing, stop them \
+             and run this command again",
+        )
     }
 }

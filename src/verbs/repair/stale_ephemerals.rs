@@ -70,7 +70,8 @@ impl StaleEphemerals {
             for (path, owner) in znodes.iter().filter(|it| self.is_difference(it)) {
                 let path = escape::name(path);
                 ui.data(&format!(
-                    "server {id} still has the ephemeral znode {path} of session {owner:#x}, which has ended\n"
+                    "server {id} still has the ephemeral znode {path} of session {owner:#x}, \
+                     which has ended\n"
                 ))?;
             }
         }

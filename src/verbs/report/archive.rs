@@ -9,8 +9,8 @@ use serde_json::Value;
 use tar::Builder;
 use tar::Header;
 
+use crate::ensemble::redact;
 use crate::ui::format::serialize;
-use crate::view::redact;
 
 pub(super) struct Archive {
     builder: Builder<GzEncoder<Vec<u8>>>,

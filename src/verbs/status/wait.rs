@@ -16,6 +16,7 @@ use crate::engine::quorum_wait::stage_fingerprint;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::quorum::Unverified;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::health;
@@ -144,7 +145,7 @@ fn explain_timeout(
     } else {
         format!("ensemble {name} {}: {last}", goal.missed())
     };
-    let status = context.in_namespace(&format!("kubectl zk status {name}"));
+    let status = context.in_namespace(&command!("kubectl zk status {}", name));
     Error::new(Kind::Deadline, what)
         .caused_by(error)
         .hint(status)

@@ -83,8 +83,15 @@ pub(super) async fn run(
     let stored = secrets.certificates(ensemble);
     let authority = require_authority(context, &secrets, ensemble)?;
     if let Some(external) = &ensemble.security.tls_secret {
-        match stored.presented().filter(|it| it.load_problem.is_none()).map(|it| it.rejection(cluster.api_time())) {
-            None => context.ui.warning(&format!("Secret {external} is missing or unusable, so ca.crt may lack the CA of the certificate that the servers present")),
+        match stored
+            .presented()
+            .filter(|it| it.load_problem.is_none())
+            .map(|it| it.rejection(cluster.api_time()))
+        {
+            None => context.ui.warning(&format!(
+                "Secret {external} is missing or unusable, so ca.crt may lack the CA of the \
+                 certificate that the servers present"
+            )),
             Some(Some(why)) => certificate_checks::warn(context, external, &why),
             Some(None) => {}
         }

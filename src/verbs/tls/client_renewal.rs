@@ -10,6 +10,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::client_record::ClientRecord;
 use crate::ensemble::certificate::client_secret::ClientSecret;
 use crate::ensemble::observed::security_state::StoredCertificates;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::certificates::ClientStep;
@@ -75,11 +76,18 @@ impl<'a> ClientRenewal<'a> {
             ui.warning(&format!(
                 "Secret {secret} is not renewed, because user {user} may have been deleted"
             ));
-            ui.hint(&context.in_namespace(&format!(
-                "if a client needs it, renew it once yourself: {}",
-                orphan.renewal(name)
-            )));
-            ui.hint(&context.in_namespace(&format!("otherwise: kubectl delete secret {secret}")));
+            ui.hint(
+                &context.in_namespace(
+                    &orphan
+                        .renewal(name)
+                        .purpose("if a client needs it, renew it once yourself"),
+                ),
+            );
+            ui.hint(
+                &context.in_namespace(
+                    &command!("kubectl delete secret {}", secret).purpose("otherwise"),
+                ),
+            );
         }
         let exported = due.extract_if(.., |it| is_exported(it)).collect();
         Ok(Self {
@@ -114,10 +122,12 @@ impl<'a> ClientRenewal<'a> {
             let identity = self.ensemble.name.identity();
             return Err(Error::new(Kind::Refused, text)
                 .hint("run the same command again, if necessary as a user who may read that Secret")
-                .hint(self.context.in_namespace(&format!(
-                    "if it is no longer used, remove {} from the annotations: kubectl edit secret {identity}",
-                    secret.entry()
-                ))));
+                .hint(self.context.in_namespace(
+                    &command!("kubectl edit secret {}", identity).purpose(format!(
+                        "if it is no longer used, remove {} from the annotations",
+                        secret.entry()
+                    )),
+                )));
         }
         if self.exported.is_empty() {
             return Ok(());

@@ -12,6 +12,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::certificate::TlsSecret;
 use crate::ensemble::observed::security_state::StoredCertificates;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -75,7 +76,10 @@ pub(super) async fn run(
         certificate_rotation::simulate(ensemble, &mut secrets, rotation, cluster.api_time())?;
     let after = secrets.certificates(ensemble);
     if !args.drop_old_ca && replaces_every_client_ca(&before, &after) {
-        ui.warning("the client CA has expired or is lost, and is replaced: every client needs new files from `tls client`, and a restart");
+        ui.warning(
+            "the client CA has expired or is lost, and is replaced: every client needs new files \
+             from `tls client`, and a restart",
+        );
     }
     let mut clients = Box::pin(ClientRenewal::plan(context, ensemble, rotation, &after)).await?;
 
@@ -140,7 +144,7 @@ fn report(
 ) -> Result<(), Error> {
     let (cluster, name, ui) = (context.cluster, &args.name, context.ui);
     let (client, is_dry_run) = (&after.client, args.steps.dry_run != DryRun::None);
-    let drop = context.in_namespace(&format!("kubectl zk tls rotate {name} --drop-old-ca"));
+    let drop = context.in_namespace(&command!("kubectl zk tls rotate {} --drop-old-ca", name));
     let drop_hint =
         format!("give every client new files from `tls client`, restart it, and then run: {drop}");
     if client
@@ -152,9 +156,14 @@ fn report(
         let hint = if client.retains_old_ca() {
             drop_hint
         } else {
-            context.in_namespace(&format!("kubectl zk tls rotate {name} --ca"))
+            context.in_namespace(&command!("kubectl zk tls rotate {} --ca", name))
         };
-        return Err(Error::new(Kind::Refused, "the certificate of the client ports expires within 30 days, and its CA cannot renew it").hint(hint));
+        return Err(Error::new(
+            Kind::Refused,
+            "the certificate of the client ports expires within 30 days, and its CA cannot renew \
+             it",
+        )
+        .hint(hint));
     }
     let result = if steps.is_empty() {
         "unchanged"
@@ -179,7 +188,10 @@ fn report(
                 ui.hint(hint);
             }
         } else {
-            ui.status(&format!("the client port presents the certificate in Secret {external}, which the plugin does not renew"));
+            ui.status(&format!(
+                "the client port presents the certificate in Secret {external}, which the plugin \
+                 does not renew"
+            ));
         }
         if !is_dry_run {
             certificate_checks::require_loadable(context, external, after.presented())?;
@@ -192,7 +204,10 @@ fn report(
         }
     }
     if client.lacks_cross_certificate() {
-        ui.warning("the key of the old client CA is lost, so clients need the new CA before the certificate of the client port can be renewed");
+        ui.warning(
+            "the key of the old client CA is lost, so clients need the new CA before the \
+             certificate of the client port can be renewed",
+        );
     }
     if client.retains_old_ca() && !is_dry_run {
         ui.hint(&drop_hint);

@@ -7,6 +7,9 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::network_policy::PolicyDetection;
+use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::apply_to_intent::apply_update;
@@ -87,24 +90,27 @@ fn with_needed_ttl_keys(
     seen: &Observed,
     mut previous: Ensemble,
 ) -> Ensemble {
-    let mut flags: Vec<String> = Vec::new();
+    let mut rest = SettingChange::default();
     for key in keys_kept_by_undo(seen, &previous) {
         context.ui.warning(&format!(
-            "{key}=true is kept: without it the servers would delete TTL znodes, and no server can show whether there are any"
+            "{key}=true is kept: without it the servers would delete TTL znodes, and no server \
+             can show whether there are any"
         ));
-        flags.push(
+        rest = rest.and(
             match previous.config.insert(key.to_owned(), "true".to_owned()) {
-                Some(value) => format!("--config {key}={value}"),
-                None => format!("--config {key}-"),
+                Some(value) => CONFIG.set_entry(key, value),
+                None => CONFIG.remove_entry(key),
             },
         );
     }
-    if !flags.is_empty() {
-        context.ui.hint(&context.in_namespace(&format!(
-            "to roll that back too, once the ensemble serves: kubectl zk update {} {}",
-            previous.name,
-            flags.join(" ")
-        )));
+    if !rest.is_empty() {
+        context.ui.hint(
+            &context.in_namespace(
+                &rest
+                    .command(&previous.name)
+                    .purpose("to roll that back too, once the ensemble serves"),
+            ),
+        );
     }
     previous
 }
@@ -149,7 +155,7 @@ async fn on_present_disks(
         let text = format!(
             "the last update of ensemble {name} is a move to new disks, and going back replaces them again"
         );
-        let undo = format!("kubectl zk update {name} --undo --replace-disks");
+        let undo = command!("kubectl zk update {} --undo --replace-disks", name);
         return Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&undo)));
     }
     context
@@ -160,6 +166,6 @@ async fn on_present_disks(
 
 fn unreadable(context: &Context<'_>, name: &EnsembleName) -> Error {
     let text = format!("cannot update ensemble {name}: its intent cannot be read");
-    let look = context.in_namespace(&format!("kubectl get configmap {} -o yaml", name.intent()));
+    let look = context.in_namespace(&command!("kubectl get configmap {} -o yaml", name.intent()));
     Error::new(Kind::Refused, text).hint(look)
 }

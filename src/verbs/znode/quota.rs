@@ -2,6 +2,7 @@
 
 use crate::cluster::server::admin_report::access_settings;
 use crate::engine::plan_output::print_view;
+use crate::ensemble::settings::servers::CONFIG;
 use crate::error::Error;
 use crate::verbs::znode::args::PathArgs;
 use crate::verbs::znode::args::SetQuotaArgs;
@@ -54,7 +55,10 @@ async fn check_enforcement(client: &mut ZnodeClient<'_>) -> Result<Option<bool>,
                 .ui
                 .warning("the servers do not enforce quotas, because they lack enforceQuota=true");
             if !client.seen.is_third_party() {
-                context.ui.hint(&context.in_namespace(&format!("to enforce them, with a rolling restart: kubectl zk update {} --config enforceQuota=true", client.seen.name)));
+                let update = client.seen.advice(&CONFIG.set_entry("enforceQuota", true));
+                context.ui.hint(&format!(
+                    "to enforce them, with a rolling restart: {update}"
+                ));
             }
         }
         None => context.ui.warning(

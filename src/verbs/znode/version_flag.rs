@@ -5,7 +5,10 @@ use crate::ui::Ui;
 
 /// Warns, and asks on a terminal. A script continues, because it may well mean the log level.
 pub(super) fn confirm_log_level(ui: &Ui, level: u8, is_dry_run: bool) -> Result<(), Error> {
-    ui.warning(&format!("-v {level} sets the log level, as in kubectl, and checks no version: use --version {level} to change one znode only at that version, or --v {level} for the log level"));
+    ui.warning(&format!(
+        "-v {level} sets the log level, as in kubectl, and checks no version: use --version \
+         {level} to change one znode only at that version, or --v {level} for the log level"
+    ));
     if is_dry_run {
         return Ok(());
     }

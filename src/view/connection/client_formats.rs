@@ -113,25 +113,65 @@ fn fits_hbase(string: &ConnectString) -> Result<(), FormatError> {
 fn notes(software: Software, string: &ConnectString) -> Vec<String> {
     let chroot = string.chroot.path();
     let note = match (software, chroot) {
-        (Software::Kafka, _) => Some("for server.properties of Kafka 3 and older: Kafka 4 runs without ZooKeeper".to_owned()),
-        (Software::Solr, Some(path)) => Some(format!("for solr.in.sh; Solr does not create the znode {path}: --create-chroot does, or solr zk mkroot {}", quote(path))),
+        (Software::Kafka, _) => Some(
+            "for server.properties of Kafka 3 and older: Kafka 4 runs without ZooKeeper".to_owned(),
+        ),
+        (Software::Solr, Some(path)) => Some(format!(
+            "for solr.in.sh; Solr does not create the znode {path}: --create-chroot does, or solr \
+             zk mkroot {}",
+            quote(path)
+        )),
         (Software::Solr, None) => Some("for solr.in.sh".to_owned()),
-        (Software::Hbase, Some(_)) => Some("for hbase-site.xml: the hosts have no ports there, and the chroot is HBase's parent znode".to_owned()),
-        (Software::Hbase, None) => Some("for hbase-site.xml: the hosts have no ports there".to_owned()),
-        (Software::Clickhouse, Some(path)) => Some(format!("for a file in config.d; ClickHouse takes the chroot as <root> and does not create the znode {path}: --create-chroot does")),
+        (Software::Hbase, Some(_)) => Some(
+            "for hbase-site.xml: the hosts have no ports there, and the chroot is HBase's parent \
+             znode"
+                .to_owned(),
+        ),
+        (Software::Hbase, None) => {
+            Some("for hbase-site.xml: the hosts have no ports there".to_owned())
+        }
+        (Software::Clickhouse, Some(path)) => Some(format!(
+            "for a file in config.d; ClickHouse takes the chroot as <root> and does not create \
+             the znode {path}: --create-chroot does"
+        )),
         (Software::Clickhouse, None) => Some("for a file in config.d".to_owned()),
-        (Software::Pinot, Some(path)) => Some(format!("for the configuration file of every Pinot component; Pinot does not create the znode {path}: --create-chroot does")),
-        (Software::Pinot, None) => Some("for the configuration file of every Pinot component".to_owned()),
-        (Software::Pulsar, Some(path)) => Some(format!("for broker.conf; pulsar initialize-cluster-metadata takes the same URL, and creates the znode {path}")),
-        (Software::Pulsar, None) => Some("for broker.conf; pulsar initialize-cluster-metadata takes the same URL".to_owned()),
-        (Software::Patroni, Some(_)) => Some("for patroni.yaml; the chroot is Patroni's namespace, which it creates".to_owned()),
-        (Software::Patroni, None) => Some("for patroni.yaml; Patroni keeps its znodes below its namespace, /service by default".to_owned()),
-        (Software::Druid, Some(_)) => Some("for common.runtime.properties; the chroot is Druid's base path".to_owned()),
-        (Software::Druid, None) => Some("for common.runtime.properties; Druid keeps its znodes below its base path, /druid by default".to_owned()),
-        (Software::SolrOperator, Some(path)) => Some(format!("for a SolrCloud object; the operator creates the znode {path}")),
+        (Software::Pinot, Some(path)) => Some(format!(
+            "for the configuration file of every Pinot component; Pinot does not create the znode \
+             {path}: --create-chroot does"
+        )),
+        (Software::Pinot, None) => {
+            Some("for the configuration file of every Pinot component".to_owned())
+        }
+        (Software::Pulsar, Some(path)) => Some(format!(
+            "for broker.conf; pulsar initialize-cluster-metadata takes the same URL, and creates \
+             the znode {path}"
+        )),
+        (Software::Pulsar, None) => Some(
+            "for broker.conf; pulsar initialize-cluster-metadata takes the same URL".to_owned(),
+        ),
+        (Software::Patroni, Some(_)) => {
+            Some("for patroni.yaml; the chroot is Patroni's namespace, which it creates".to_owned())
+        }
+        (Software::Patroni, None) => Some(
+            "for patroni.yaml; Patroni keeps its znodes below its namespace, /service by default"
+                .to_owned(),
+        ),
+        (Software::Druid, Some(_)) => {
+            Some("for common.runtime.properties; the chroot is Druid's base path".to_owned())
+        }
+        (Software::Druid, None) => Some(
+            "for common.runtime.properties; Druid keeps its znodes below its base path, /druid by \
+             default"
+                .to_owned(),
+        ),
+        (Software::SolrOperator, Some(path)) => Some(format!(
+            "for a SolrCloud object; the operator creates the znode {path}"
+        )),
         (Software::SolrOperator, None) => Some("for a SolrCloud object".to_owned()),
         (Software::Spring, _) => Some("for application.properties".to_owned()),
-        (Software::Env, _) if string.port().is_none() => Some("the addresses have several ports, so there is no ZOOKEEPER_CLIENT_PORT".to_owned()),
+        (Software::Env, _) if string.port().is_none() => Some(
+            "the addresses have several ports, so there is no ZOOKEEPER_CLIENT_PORT".to_owned(),
+        ),
         (Software::Curator | Software::Java | Software::Env | Software::Jaas, _) => None,
     };
     note.into_iter().collect()

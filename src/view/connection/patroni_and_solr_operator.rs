@@ -51,7 +51,8 @@ pub(crate) fn solr_operator(string: &ConnectString, security: &ClientSecurity) -
     let chroot = path.map(|path| format!("      chroot: {}\n", quoted(path)));
     let acl = security.login.as_ref().map(|login| {
         format!(
-            "      acl:\n        secret: {}\n        usernameKey: username\n        passwordKey: password\n",
+            "      acl:\n        secret: {}\n        usernameKey: username\n        passwordKey: \
+             password\n",
             login.secret
         )
     });

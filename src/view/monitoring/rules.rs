@@ -10,9 +10,17 @@ pub(crate) fn rule_file(target: &AlertTarget<'_>) -> Value {
     let AlertTarget {
         namespace, name, ..
     } = target;
-    let rules: Vec<Value> = target.alerts().map(|alert| {
-let command = format!("kubectl zk {} -n {namespace}", target.expand(alert.command));
-let severity = if alert.severity == Severity::Critical { "critical" } else { "warning" };
+    let rules: Vec<Value> = target
+        .alerts()
+        .map(|alert| {
+            let command = format!("kubectl zk {} -n {namespace}", target.expand(alert.command));
+            let summary = alert.summary;
+            let description = format!("Ensemble {namespace}/{name}: {summary}. Run: {command}");
+            let severity = if alert.severity == Severity::Critical {
+                "critical"
+            } else {
+                "warning"
+            };
             json!({
                 "alert": alert.name,
                 "expr": target.expand(&(alert.condition)()),
@@ -20,10 +28,11 @@ let severity = if alert.severity == Severity::Critical { "critical" } else { "wa
                 "labels": {"severity": severity, "namespace": namespace, "ensemble": name},
                 "annotations": {
                     "summary": alert.summary,
-                    "description": format!("Ensemble {namespace}/{name}: {}. Run: {command}", alert.summary),
+                    "description": description,
                     "documentation": alert.finding.anchor(),
                 },
             })
-}).collect();
+        })
+        .collect();
     json!({"groups": [{"name": format!("zookeeper/{namespace}/{name}"), "rules": rules}]})
 }

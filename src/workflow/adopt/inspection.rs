@@ -11,6 +11,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
 use crate::ensemble::Mode;
 use crate::ensemble::adoption::source::SourceWorkload;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::adoption::inherited_names::as_before_pinning;
@@ -31,7 +32,7 @@ pub(super) async fn inspect(
             Kind::Refused,
             format!("cannot adopt ensemble {name}: {why}"),
         )
-        .hint(context.in_namespace(&format!("kubectl zk status {name}")))
+        .hint(context.in_namespace(&command!("kubectl zk status {}", name)))
     };
     if seen.is_managed() || seen.has_lost_intent() {
         return Err(refusal("kubectl zk manages it already"));

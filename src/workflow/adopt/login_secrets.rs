@@ -36,7 +36,16 @@ pub(super) async fn missing_secrets(
     for secret in secrets(logins, ensemble) {
         let name = secret.metadata.name.clone().unwrap_or_default();
         match context.cluster.get::<Secret>(&name).await? {
-            Some(existing) if existing.data != secret.data => return Err(Error::new(Kind::Refused, format!("Secret {name} exists, and does not have the source's login")).hint("if the login has changed since the adoption began, use --undo and begin again; otherwise choose another --name")),
+            Some(existing) if existing.data != secret.data => {
+                return Err(Error::new(
+                    Kind::Refused,
+                    format!("Secret {name} exists, and does not have the source's login"),
+                )
+                .hint(
+                    "if the login has changed since the adoption began, use --undo and begin \
+                     again; otherwise choose another --name",
+                ));
+            }
             Some(_) => {}
             None => missing.push(secret),
         }

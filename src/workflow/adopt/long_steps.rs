@@ -16,6 +16,7 @@ use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::adoption::Method;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::adoption::trials::TRIAL;
@@ -77,17 +78,26 @@ pub(super) async fn test_dns(
     cluster.delete_trials(&ensemble.name, &adoption).await?;
     match resolved {
         Ok(None) => context.ui.warning(&format!(
-            "pod {} has no getent, so it is unknown whether DNS can lead the old pods' names to other servers",
+            "pod {} has no getent, so it is unknown whether DNS can lead the old pods' names to \
+             other servers",
             pod.name
         )),
         Ok(Some(_)) => {}
         Err(error) if error.kind == Kind::Deadline => {
             let hint = match denial {
                 Some(fault) => without_endpoints(context, &fault),
-                None if uses_endpoints => "the cluster's DNS must publish the names in the EndpointSlices or the Endpoints of a headless Service".to_owned(),
-                None => "if the cluster's DNS reads only Endpoints, as kube-dns does, first set quorumListenOnAllIPs=true on the old servers".to_owned(),
+                None if uses_endpoints => {
+                    "the cluster's DNS must publish the names in the EndpointSlices or the \
+                     Endpoints of a headless Service"
+                        .to_owned()
+                }
+                None => "if the cluster's DNS reads only Endpoints, as kube-dns does, first set \
+                    quorumListenOnAllIPs=true on the old servers"
+                    .to_owned(),
             };
-            return Err(options.refusal(&format!("{host} does not resolve in pod {}", pod.name)).hint(hint));
+            return Err(options
+                .refusal(&format!("{host} does not resolve in pod {}", pod.name))
+                .hint(hint));
         }
         Err(error) => return Err(error),
     }
@@ -97,7 +107,7 @@ pub(super) async fn test_dns(
 pub(super) fn without_endpoints(context: &Context<'_>, denial: &Fault) -> String {
     format!(
         "the old pods' names are not published as Endpoints, which kube-dns needs and CoreDNS does not: {denial}; this Role has the rights: {}",
-        context.in_namespace("kubectl zk rbac adopt")
+        context.in_namespace(&command!("kubectl zk rbac adopt"))
     )
 }
 

@@ -7,7 +7,8 @@ use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::adoption::Adoption;
-use crate::ensemble::shell;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -192,37 +193,32 @@ impl AdoptOptions {
         )
     }
 
-    /// Returns the flags that a later run must repeat, because the record may not have them.
-    pub(super) fn flags(&self, observe_only: bool) -> String {
-        let backup = match self.backup_folder.as_ref().map(|it| it.to_string_lossy()) {
-            Some(folder) => (folder != ".").then(|| format!("--save-to {}", shell::quote(&folder))),
-            None => Some("--no-backup".to_owned()),
-        };
-        let flags = [
-            observe_only.then(|| "--observe".to_owned()),
-            self.controller_stopped
-                .then(|| "--controller-stopped".to_owned()),
-            self.keep_release.then(|| "--keep-release".to_owned()),
-            backup,
-            self.dns_delay
-                .map(|it| format!("--dns-delay {}s", it.as_secs())),
-        ];
-        flags
-            .into_iter()
-            .flatten()
-            .collect::<Vec<String>>()
-            .join(" ")
-    }
-
-    /// Returns this command for ensemble `name`, with more flags.
-    pub(super) fn command(
+    /// Returns the command with the flags of this run, because the record may not have them.
+    pub(super) fn rerun_command(
         &self,
         context: &Context<'_>,
         name: &EnsembleName,
-        flags: &str,
+        observe_only: bool,
     ) -> String {
-        context.in_namespace(
-            format!("kubectl zk adopt {} --name {name} {flags}", self.source).trim_end(),
-        )
+        let folder = self.backup_folder.iter().map(|it| it.to_string_lossy());
+        let delay = self.dns_delay.map(|it| format!("{}s", it.as_secs()));
+        let command = self
+            .adopt(name)
+            .arg_if(observe_only, "--observe")
+            .arg_if(self.controller_stopped, "--controller-stopped")
+            .arg_if(self.keep_release, "--keep-release")
+            .flag("--save-to", folder.filter(|it| it != "."))
+            .arg_if(self.backup_folder.is_none(), "--no-backup")
+            .flag("--dns-delay", delay);
+        context.in_namespace(&command)
+    }
+
+    /// Returns this command for ensemble `name`, with one flag unless `flag` is empty.
+    pub(super) fn command(&self, context: &Context<'_>, name: &EnsembleName, flag: &str) -> String {
+        context.in_namespace(&self.adopt(name).arg_if(!flag.is_empty(), flag))
+    }
+
+    fn adopt(&self, name: &EnsembleName) -> Suggestion {
+        command!("kubectl zk adopt {} --name {}", self.source, name)
     }
 }

@@ -18,6 +18,7 @@ use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::shell;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::create::EnsembleFlags;
@@ -311,7 +312,10 @@ async fn new_ensemble(
             Kind::Usage,
             format!("{flag} could cut off the source's clients"),
         );
-        return Err(error.hint("leave it out, and use it with `kubectl zk update` after the adoption, which lists the affected clients"));
+        return Err(error.hint(
+            "leave it out, and use it with `kubectl zk update` after the adoption, which lists \
+             the affected clients",
+        ));
     }
     let new_pod = ensemble_pod_labels(&ensemble);
     let mut record = initial_record(found, &new_pod);
@@ -326,7 +330,10 @@ async fn new_ensemble(
         };
         let [v4, v6] = ["0.0.0.0/0", "::/0"].map(|it| ClientSource::Cidr(it.to_owned()));
         (ensemble.allow_from, omitted.policy) = (vec![pods, v4, v6], PolicyDetection::Required);
-        context.ui.status("the source admits every client, so --allow-from defaults to all namespaces and addresses");
+        context.ui.status(
+            "the source admits every client, so --allow-from defaults to all namespaces and \
+             addresses",
+        );
     }
     let mut ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
     if omitted.policy != PolicyDetection::None && ensemble.network_policy {
@@ -498,14 +505,28 @@ fn with_offline_migration(
         .iter()
         .map(|it| shell::quote(&format!(".{it}/version-2")))
         .collect();
-    let exec = context.in_namespace(&format!(
+    let exec = context.in_namespace(&command!(
         "kubectl exec {} -c {}",
-        leader.facts.name, leader.facts.container
+        leader.facts.name,
+        leader.facts.container
     ));
-    let backup = context.in_namespace(&format!(
-        "kubectl zk backup {source} --from - -o {source}.tgz"
+    let backup = context.in_namespace(&command!(
+        "kubectl zk backup {} --from - -o {}.tgz",
+        source,
+        source
     ));
     error
-        .hint(format!("to migrate with downtime instead, stop the clients and take a backup: {exec} -- tar -C / -cz {} | {backup}", Vec::from_iter(directories).join(" ")))
-        .hint(format!("then create a new ensemble for them: {}", context.in_namespace(&format!("kubectl zk create {name} --from {source}.tgz"))))
+        .hint(format!(
+            "to migrate with downtime instead, stop the clients and take a backup: {exec} -- tar \
+             -C / -cz {} | {backup}",
+            Vec::from_iter(directories).join(" ")
+        ))
+        .hint(format!(
+            "then create a new ensemble for them: {}",
+            context.in_namespace(&command!(
+                "kubectl zk create {} --from {}.tgz",
+                name,
+                source
+            ))
+        ))
 }

@@ -96,7 +96,11 @@ pub(super) async fn drive(
                 waiting_for.take()
             ),
         )
-        .caused_by(error).hint("if one server has lost its disk or its node for good, delete its claim and its pod, and it gets the data from the others"),
+        .caused_by(error)
+        .hint(
+            "if one server has lost its disk or its node for good, delete its claim and its pod, \
+             and it gets the data from the others",
+        ),
         _ => error,
     })
 }
@@ -176,7 +180,11 @@ impl Reconciler for AdoptReconciler<'_> {
                 if (step == AdoptStep::MoveNames || adoption.has_moved_names())
                     && state.has_old_leader()
                 {
-                    context.ui.warning("the old servers have formed a second ensemble, and writes that it acknowledged are only on the old disks: keep those, and compare them with `kubectl zk backup diff`");
+                    context.ui.warning(
+                        "the old servers have formed a second ensemble, and writes that it \
+                         acknowledged are only on the old disks: keep those, and compare them \
+                         with `kubectl zk backup diff`",
+                    );
                 }
                 Ok(Decision::Do(
                     step,
@@ -195,7 +203,14 @@ impl Reconciler for AdoptReconciler<'_> {
                     .get(&id)
                     .and_then(|it| Some((id, it.trouble(&seen)?)));
                 // Its hints are for `create`.
-                Err(Error { hints: vec!["fix the cause; a later run accepts other values for flags such as --memory and --image".to_owned()], ..startup_error(context, &seen, trouble.as_slice()).await })
+                Err(Error {
+                    hints: vec![
+                        "fix the cause; a later run accepts other values for flags such as \
+                         --memory and --image"
+                            .to_owned(),
+                    ],
+                    ..startup_error(context, &seen, trouble.as_slice()).await
+                })
             }
         }
     }

@@ -21,6 +21,7 @@ use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::observed::security_state::StoredCertificates;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -161,7 +162,8 @@ pub(crate) async fn apply(
         domain.server_secret(name),
         domain.ca_secret(name)
     );
-    let hint = format!("restore the Secret, or replace the CA: kubectl zk tls rotate {name}");
+    let hint =
+        command!("kubectl zk tls rotate {}", name).purpose("restore the Secret, or replace the CA");
     Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&hint)))
 }
 
@@ -311,7 +313,11 @@ async fn issue_clients(
             let existing = &objects[&client.name];
             let renewed = issue(renewed_trust(&stored, client, now))?.stored_in(existing);
             cluster.write_secret(Some(existing), &renewed).await?;
-            context.ui.status(&format!("renewed the client certificate in Secret {}; its clients must load it before the old one expires", client.name));
+            context.ui.status(&format!(
+                "renewed the client certificate in Secret {}; its clients must load it before the \
+                 old one expires",
+                client.name
+            ));
         } else {
             let (name, files) = (&it.record.name, issue(stored.client_trust())?);
             write_secret(context, ensemble, &it.record, &files, DryRun::None).await?;
@@ -364,9 +370,12 @@ fn warn_of_orphans<'a>(
         context.ui.warning(&format!(
             "Secret {name} is not renewed, because user {user} may have been deleted"
         ));
-        context.ui.hint(&context.in_namespace(&format!(
-            "if a client needs it, {keep}; otherwise: kubectl delete secret {name}"
-        )));
+        context.ui.hint(
+            &context.in_namespace(
+                &command!("kubectl delete secret {}", name)
+                    .purpose(format!("if a client needs it, {keep}; otherwise")),
+            ),
+        );
     }
 }
 
@@ -404,6 +413,12 @@ fn warn_of_authorities(context: &Context<'_>, name: &EnsembleName, stored: &Stor
             ),
         };
         ui.warning(&format!("Secret {secret} {problem}"));
-        ui.hint(&context.in_namespace(&format!("{advice}: kubectl zk tls rotate {name}{flag}")));
+        ui.hint(
+            &context.in_namespace(
+                &command!("kubectl zk tls rotate {}", name)
+                    .args(flag.split_whitespace())
+                    .purpose(advice),
+            ),
+        );
     }
 }

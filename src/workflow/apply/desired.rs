@@ -19,6 +19,8 @@ use crate::ensemble::file_defaults::Requests;
 use crate::ensemble::formatting::hex;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
+use crate::ensemble::settings::servers::STORAGE_CLASS;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::ensemble_file::EnsembleFile;
@@ -78,7 +80,7 @@ fn forget_stated(defaults: &mut FileDefaults, spec: &Spec, omitted: OmittedFlags
     defaults.requests.take_if(|_| !omitted.cpu);
     defaults
         .storage_class
-        .take_if(|_| spec.storage_class.is_some());
+        .take_if(|_| spec.get::<String>(STORAGE_CLASS).is_some());
     defaults.policy.take_if(|policy| match omitted.policy {
         PolicyDetection::None => true,
         PolicyDetection::Required => policy.mode.is_none(),
@@ -180,9 +182,10 @@ pub(crate) fn unreadable_defaults(
     cause: serde_json::Error,
 ) -> Error {
     let text = format!("cannot read the defaults that apply recorded for ensemble {name}");
-    let forget = context.in_namespace(&format!(
-        "kubectl annotate configmap {} {APPLIED}-",
-        name.intent()
+    let forget = context.in_namespace(&command!(
+        "kubectl annotate configmap {} {}-",
+        name.intent(),
+        APPLIED
     ));
     Error::new(Kind::Refused, text)
         .caused_by(cause)

@@ -14,6 +14,7 @@ use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::view::monitoring::objects;
@@ -45,10 +46,15 @@ pub(crate) async fn changes(
             "skipping {}, because this cluster lacks the CRDs of prometheus-operator",
             skipped.join(" and ")
         ));
-        context.ui.hint(&context.in_namespace(&format!(
-            "for a plain Prometheus: kubectl zk monitoring {} --for prometheus-rules",
-            declaration.ensemble.name
-        )));
+        context.ui.hint(
+            &context.in_namespace(
+                &command!(
+                    "kubectl zk monitoring {} --for prometheus-rules",
+                    declaration.ensemble.name
+                )
+                .purpose("for a plain Prometheus"),
+            ),
+        );
     }
     Ok(writes
         .iter()
@@ -125,7 +131,7 @@ async fn compare(context: &Context<'_>, declaration: &Declaration) -> Result<Com
             Lookup::Found(live) if live["metadata"]["labels"][MONITORS] != name.as_str() => {
                 let object = subject(&document);
                 let text = format!("{object} exists, and does not belong to ensemble {name}");
-                let hint = format!("to see whose it is: kubectl describe {object}");
+                let hint = command!("kubectl describe {}", object).purpose("to see whose it is");
                 return Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&hint)));
             }
             Lookup::Found(live) => ["metadata", "spec", "data"]

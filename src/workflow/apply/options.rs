@@ -10,10 +10,9 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Size;
-use crate::flags::apply_to_intent::disk_size;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers::duration;
-use crate::plan::apply::consent::Consent;
+use crate::plan::apply::consent::GivenFlags;
 use crate::plan::members::scale::Goal;
 use crate::ui::Format;
 use crate::workflow::create::options::CreateOptions;
@@ -58,8 +57,8 @@ impl ApplyFlags {
         self.dry_run != DryRun::None
     }
 
-    pub(super) fn consent(&self) -> Consent {
-        Consent {
+    pub(super) fn consent(&self) -> GivenFlags {
+        GivenFlags {
             delete_users: self.delete_users,
             replace_disks: self.replace_disks,
             weaken_security: self.weaken_security,
@@ -108,7 +107,7 @@ impl ApplyFlags {
             // A flag that stays in a pipeline must not replace a disk that was expanded by hand.
             replace_disks: self.replace_disks
                 && (current.storage != desired.storage || seen.is_moving_disks()),
-            sets_disk_size: disk_size(current) != disk_size(desired),
+            sets_disk_size: current.disk_size() != desired.disk_size(),
             follows_changes: false,
             missing_rights: MissingRights::Named,
             ..UpdateOptions::of_other_verb(seen.name.clone(), how)

@@ -1,9 +1,7 @@
 //! The permissions of the workflows that `apply` runs.
 
-use crate::rights::groups::AWAIT_RESTART;
 use crate::rights::groups::LIST_OBJECTS;
 use crate::rights::groups::PROBE_SERVERS;
-use crate::rights::groups::RESTART_PODS;
 use crate::rights::groups::each;
 use crate::rights::groups::needs;
 use crate::rights::requirement::BUDGETS;
@@ -11,9 +9,15 @@ use crate::rights::requirement::DISKS;
 use crate::rights::requirement::NETWORK_POLICIES;
 use crate::rights::requirement::Need;
 use crate::rights::requirement::STATEFUL_SETS;
-use crate::rights::requirement::optional;
+use crate::workflow::backup_schedule::objects::BACKUP_NEEDS;
+use crate::workflow::create::permissions::CREATE_NEEDS;
 use crate::workflow::create::permissions::LIST_LIMIT_RANGES;
 use crate::workflow::create::permissions::LIST_QUOTAS;
+use crate::workflow::permissions::SCALE_NEEDS;
+use crate::workflow::permissions::TLS_NEEDS;
+use crate::workflow::permissions::UPDATE_NEEDS;
+use crate::workflow::permissions::USER_NEEDS;
+use crate::workflow::update::disk_move::DISK_MOVE_NEEDS;
 
 const WRITE: [&str; 3] = ["create", "patch", "delete"];
 const WHY_CONFIG: &str = "intent, seal, configuration and the record of the file";
@@ -27,36 +31,20 @@ const ALERT_RULES: &str = "prometheusrules.monitoring.coreos.com";
 /// They do not depend on the file, because removing a field needs permissions too.
 pub(crate) const APPLY_NEEDS: &[Need] = needs![
     SURVEY_NEEDS,
-    RESTART_PODS,
-    &each("configmaps", WRITE, WHY_CONFIG),
-    &each(STATEFUL_SETS, WRITE, "the servers"),
-    &each(
-        "controllerrevisions.apps",
-        ["get"],
-        "which servers need no restart"
-    ),
-    &each(DISKS, WRITE, "the disks"),
-    &each("services", WRITE, "the servers' addresses"),
-    &each(BUDGETS, ["create", "patch"], "the disruption budget"),
-    &each(NETWORK_POLICIES, WRITE, "the ensemble's policy"),
-    &each("secrets", WRITE, WHY_SECRETS),
+    CREATE_NEEDS,
+    SCALE_NEEDS,
+    UPDATE_NEEDS,
+    DISK_MOVE_NEEDS,
+    USER_NEEDS,
+    TLS_NEEDS,
+    // Kubernetes lets nobody write a Role with permissions that they lack.
+    BACKUP_NEEDS,
     &each("cronjobs.batch", WRITE, WHY_SCHEDULE),
     &each("serviceaccounts", WRITE, WHY_SCHEDULE),
     &each(ROLES, WRITE, WHY_SCHEDULE),
     &each(ROLE_BINDINGS, WRITE, WHY_SCHEDULE),
     &each(POD_MONITORS, WRITE, "monitoring"),
     &each(ALERT_RULES, WRITE, "monitoring"),
-    &each(
-        "pods",
-        ["create"],
-        "the trials of a new pod and of a new disk"
-    ),
-    AWAIT_RESTART,
-    &[optional(
-        "pods/log",
-        "get",
-        "the end of the log of a server that crashed",
-    )],
 ];
 
 /// The permissions for comparing an ensemble with its file.

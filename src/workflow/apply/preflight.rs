@@ -8,6 +8,11 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::diff::Naming;
+use crate::ensemble::notation::Consent;
+use crate::ensemble::notation::Consent::ReplaceDisks;
+use crate::ensemble::notation::Notation;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -18,7 +23,6 @@ use crate::plan::apply::consent::Risks;
 use crate::plan::apply::ownership::foreign_change;
 use crate::plan::apply::ownership::is_own;
 use crate::workflow::apply::options::ApplyFlags;
-use crate::workflow::apply::schedule;
 use crate::workflow::apply::survey::Survey;
 use crate::workflow::create;
 use crate::workflow::scale;
@@ -47,7 +51,7 @@ pub(super) async fn check_other_change(
         return Ok(());
     };
     let why = format!("{change}, and a scheduled run leaves that change alone");
-    let status = context.in_namespace(&format!("kubectl zk status {}", seen.name));
+    let status = context.in_namespace(&command!("kubectl zk status {}", seen.name));
     Err(refusal(&seen.name, &why).hint(format!("to see how to finish it: {status}")))
 }
 
@@ -76,18 +80,23 @@ pub(super) async fn check_flags(
         &survey.users,
         moves_disks,
     );
-    risks.weakened.extend(schedule::weakening(&survey.schedule));
+    risks.weakened.extend(survey.schedule.weakening);
     let (missing, effects) = match risks.objection(flags.consent(), seen, &survey.record) {
         None => return Ok(risks.is_destructive()),
         Some(Objection::MissingFlags(missing, effects)) => (missing, effects),
         Some(Objection::ChangedDisks) => {
             let why = "its disks have changed since the file was applied, and a scheduled run does not replace them";
-            return Err(refusal(&desired.name, why).hint("put their class and size into the file, or apply it with --replace-disks and without --scheduled"));
+            return Err(refusal(&desired.name, why).hint(format!(
+                "put their class and size into the file, or apply it with {ReplaceDisks} in an \
+                 unscheduled run"
+            )));
         }
     };
-    let export = context.in_namespace(&format!("kubectl zk export {}", desired.name));
-    let error = refusal(&desired.name, &format!("the file {}", effects.join(", ")))
-        .hint(format!("if that is intended, add {}", missing.join(" ")));
+    let export = context.in_namespace(&command!("kubectl zk export {}", desired.name));
+    let error = refusal(&desired.name, &format!("the file {}", effects.join(", "))).hint(format!(
+        "if that is intended, add {}",
+        Consent::list(&missing)
+    ));
     Err(match seen {
         Some(_) => error.hint(format!("to see the file of its present state: {export}")),
         None => error,
@@ -115,6 +124,11 @@ pub(super) async fn check_bootstrap(
         .values()
         .any(|it| it.founded.is_some())
         || seen.is_some_and(|it| it.leader().is_some());
+    let no_bootstrap = match Notation::current() {
+        Notation::Chart => "the chart value `bootstrap: false`",
+        Notation::Flags | Notation::File => "--bootstrap=false",
+    };
+    let forbidden = format!("it has no data, and {no_bootstrap} forbids an empty ensemble");
     let (why, flag) = match (flags.scheduled && seen.is_none(), has_data) {
         (true, _) => (
             "it does not exist, and a scheduled run creates no ensemble",
@@ -125,12 +139,9 @@ pub(super) async fn check_bootstrap(
             "it has never started, and a scheduled run creates no ensemble",
             "--scheduled",
         ),
-        (false, false) => (
-            "it has no data, and --bootstrap=false forbids an empty ensemble",
-            "--bootstrap=false",
-        ),
+        (false, false) => (&*forbidden, no_bootstrap),
     };
-    let restore = context.in_namespace(&format!("kubectl zk create {name} --from FILE"));
+    let restore = context.in_namespace(&command!("kubectl zk create {} --from FILE", name));
     Err(refusal(name, why)
         .hint(format!(
             "if its data is lost, restore a backup first: {restore}"
@@ -207,7 +218,7 @@ pub(super) async fn check_stages(
 /// Lists the changes, and asks once for all workflows if anything is removed.
 pub(super) fn confirm(context: &Context<'_>, survey: &Survey, deletes: bool) -> Result<(), Error> {
     let Context { ui, cluster } = context;
-    let (current, changes) = (survey.origin(), survey.changes());
+    let (current, changes) = (survey.origin(), survey.changes(Naming::User));
     if !changes.is_empty() {
         ui.status("planned steps:");
     }

@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use crate::cluster::Fault;
 use crate::cluster::change::write_desired_state::Written;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
@@ -15,6 +16,8 @@ use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::declaration::Declaration;
+use crate::ensemble::diff::Naming;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::ensemble_file::EnsembleFile;
@@ -25,7 +28,6 @@ use crate::plan::conflict::Resolution;
 use crate::plan::conflict::resolve_observed;
 use crate::poll;
 use crate::workflow::apply::certificates;
-use crate::workflow::apply::hints;
 use crate::workflow::apply::monitoring;
 use crate::workflow::apply::options::ApplyFlags;
 use crate::workflow::apply::preflight;
@@ -55,11 +57,13 @@ pub(crate) async fn run(
     context: &Context<'_>,
     file: &EnsembleFile,
     flags: &ApplyFlags,
+    naming: Naming,
 ) -> (Vec<Change>, Result<(), Error>) {
     let mut run = Run {
         context,
         file,
         flags,
+        naming,
         done: Vec::new(),
         new_users: Vec::new(),
         known_file: None,
@@ -67,7 +71,7 @@ pub(crate) async fn run(
         attempted: None,
         collisions: 0,
     };
-    let mut result = Box::pin(run.converge()).await.map_err(hints::for_file);
+    let mut result = Box::pin(run.converge()).await;
     let is_stopped = result
         .as_ref()
         .is_err_and(|it| matches!(it.kind, Kind::Interrupted | Kind::Terminated));
@@ -93,6 +97,7 @@ struct Run<'a> {
     context: &'a Context<'a>,
     file: &'a EnsembleFile,
     flags: &'a ApplyFlags,
+    naming: Naming,
     done: Vec<Change>,
     /// The users to create. A rollout makes them look complete before their logins are tried.
     new_users: Vec<Change>,
@@ -141,9 +146,9 @@ impl Run<'_> {
         }
         // Secrets and the objects of backups and monitoring are written without the lease.
         if self.collisions < MAX_COLLISIONS
-            && ["(AlreadyExists)", "(Conflict)"]
-                .iter()
-                .any(|it| error.message.contains(it))
+            && error
+                .find_cause()
+                .is_some_and(|it: &Fault| it.is_conflict() || it.is_already_exists())
         {
             self.collisions += 1;
             tokio::time::sleep(Duration::from_secs(1)).await;
@@ -203,7 +208,7 @@ impl Run<'_> {
         {
             Box::pin(preflight::check_stages(context, flags, &survey)).await?;
             if flags.is_dry_run() {
-                self.done = survey.changes();
+                self.done = survey.changes(self.naming);
                 return Ok(true);
             }
             preflight::confirm(context, &survey, deletes)?;
@@ -371,14 +376,17 @@ impl Run<'_> {
             }
             if is_outdated && seen.is_some_and(|it| it.sealed.is(&false) && !it.remembered) {
                 let delete =
-                    context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
-                error = error.hint(format!("the creation keeps the size and settings that it began with; to start over without its data: {delete}"));
+                    context.in_namespace(&command!("kubectl zk delete {} --delete-data", name));
+                error = error.hint(format!(
+                    "the creation keeps the size and settings that it began with; to start over \
+                     without its data: {delete}"
+                ));
             }
             return Err(error);
         }
         self.known_file
             .get_or_insert_with(|| survey.record.file.clone());
-        self.done.push(survey.describe(Stage::Create));
+        self.done.push(survey.describe(Stage::Create, self.naming));
         if survey.current.is_some() {
             // The other stages could not be checked without the servers.
             self.checked = None;
@@ -427,7 +435,7 @@ impl Run<'_> {
             .await?;
             update::follow_up::advise(context, seen, &desired);
         }
-        self.done.push(survey.describe(stage));
+        self.done.push(survey.describe(stage, self.naming));
         Ok(())
     }
 
@@ -518,11 +526,11 @@ impl Run<'_> {
         Box::pin(schedule::apply(
             context,
             declaration,
-            &survey.schedule,
+            &survey.schedule.changes,
             timeout,
         ))
         .await?;
-        self.done.extend_from_slice(&survey.schedule);
+        self.done.extend_from_slice(&survey.schedule.changes);
         Box::pin(monitoring::apply(
             context,
             declaration,
@@ -603,6 +611,6 @@ impl Run<'_> {
 
     fn status_command(&self) -> String {
         self.context
-            .in_namespace(&format!("kubectl zk status {}", self.file.name))
+            .in_namespace(&command!("kubectl zk status {}", self.file.name))
     }
 }

@@ -13,9 +13,9 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::declaration::Action;
-use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::declaration::Declaration;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::backup_schedule;
@@ -40,20 +40,18 @@ const INHERITED: &str = "kubectl-zk/inherited-settings";
 
 const STOPS_ENCRYPTING: &str = "stops encrypting the backups";
 
-/// Completes "the file …" if these changes need `--weaken-security`.
-pub(super) fn weakening(changes: &[Change]) -> Option<&'static str> {
-    changes
-        .iter()
-        .any(|it| it.detail.contains(STOPS_ENCRYPTING))
-        .then_some(STOPS_ENCRYPTING)
+#[derive(Default)]
+pub(crate) struct ScheduleChanges {
+    pub(super) changes: Vec<Change>,
+    /// What needs `--weaken-security`.
+    pub(super) weakening: Option<&'static str>,
 }
 
 pub(crate) async fn changes(
     context: &Context<'_>,
     seen: Option<&Observed>,
     declaration: &Declaration,
-    _record: Option<&AppliedRecord>,
-) -> Result<Vec<Change>, Error> {
+) -> Result<ScheduleChanges, Error> {
     let (cluster, ensemble) = (context.cluster, &declaration.ensemble);
     let name = &ensemble.name;
     let change = |action, detail| Change {
@@ -63,11 +61,13 @@ pub(crate) async fn changes(
     };
     let has_record = seen.is_some_and(Observed::has_backup_schedule);
     let job = cron_job(context, name, has_record || declaration.backup.is_some()).await?;
+    let mut found = ScheduleChanges::default();
     let Some(arguments) = &declaration.backup else {
         let removal = change(Action::Delete, "the backups that were made stay".to_owned());
-        return Ok(Vec::from_iter(
-            (job.is_some() || has_record).then_some(removal),
-        ));
+        found
+            .changes
+            .extend((job.is_some() || has_record).then_some(removal));
+        return Ok(found);
     };
     let (flags, image) = resolve(arguments, job.as_ref())?;
     let schedule = flags.to_schedule(name, &cluster.namespace, &image);
@@ -76,6 +76,7 @@ pub(crate) async fn changes(
         let mut details = Vec::from_iter(flag_difference(job, &flags));
         if flags.encrypt_to.is_empty() && schedule_flags(job).is_some_and(|it| encrypts(&it)) {
             details.push(STOPS_ENCRYPTING.to_owned());
+            found.weakening = Some(STOPS_ENCRYPTING);
         }
         warn_of_risks(context, job, &flags);
         let recorded = job
@@ -98,7 +99,7 @@ pub(crate) async fn changes(
             }
         }
         if details.is_empty() {
-            return Ok(Vec::new());
+            return Ok(found);
         }
         change(Action::Update, details.join("; "))
     } else {
@@ -108,7 +109,8 @@ pub(crate) async fn changes(
         )
     };
     require_dependencies(context, &schedule).await?;
-    Ok(vec![needed])
+    found.changes.push(needed);
+    Ok(found)
 }
 
 pub(crate) async fn apply(
@@ -149,9 +151,8 @@ pub(crate) async fn current(
     let flags = existing_flags(&job).ok_or_else(|| {
         let name = seen.name.backup_job();
         let text = format!("CronJob {name} has a command or a schedule that no file can declare");
-        let hint = format!(
-            "run `backup --schedule` again; to see the CronJob: kubectl get cronjob {name} -o yaml"
-        );
+        let hint = command!("kubectl get cronjob {} -o yaml", name)
+            .purpose("run `backup --schedule` again; to see the CronJob");
         Error::new(Kind::Refused, text).hint(context.in_namespace(&hint))
     })?;
     Ok(Some(flags.arguments()))
@@ -255,7 +256,11 @@ fn warn_of_risks(context: &Context<'_>, job: &CronJob, declared: &ScheduleFlags)
     if declared.keep.or(declared.keep_days).is_none()
         && retention != backup_schedule::retention_flags(None, None)
     {
-        context.ui.warning(&format!("the schedule had {}; without spec.backup.keep or keepDays, the next job deletes the backups that the default does not keep", retention.join(" ")));
+        context.ui.warning(&format!(
+            "the schedule had {}; without spec.backup.keep or keepDays, the next job deletes the \
+             backups that the default does not keep",
+            retention.join(" ")
+        ));
     }
     let env = Env::from_process();
     let is_current =
@@ -265,7 +270,10 @@ fn warn_of_risks(context: &Context<'_>, job: &CronJob, declared: &ScheduleFlags)
         && earlier.image == declared.image
         && !is_current
     {
-        context.ui.warning("spec.backup.image is unchanged and may be too old to encrypt: every backup fails unless it has this version of kubectl-zk");
+        context.ui.warning(
+            "spec.backup.image is unchanged and may be too old to encrypt: every backup fails \
+             unless it has this version of kubectl-zk",
+        );
     }
 }
 

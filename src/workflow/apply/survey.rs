@@ -14,6 +14,7 @@ use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::declaration::Declaration;
+use crate::ensemble::diff::Naming;
 use crate::ensemble::formatting::format_member_counts;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
@@ -28,6 +29,8 @@ use crate::workflow::apply::certificates;
 use crate::workflow::apply::desired;
 use crate::workflow::apply::monitoring;
 use crate::workflow::apply::schedule;
+use crate::workflow::apply::schedule::ScheduleChanges;
+use crate::workflow::apply::scripts;
 use crate::workflow::apply::users;
 
 /// All that separates an ensemble from its file.
@@ -41,7 +44,7 @@ pub(crate) struct Survey {
     pub(crate) stages: Vec<Stage>,
     pub(super) users: Vec<Change>,
     pub(super) certificates: Vec<Change>,
-    pub(super) schedule: Vec<Change>,
+    pub(super) schedule: ScheduleChanges,
     pub(super) monitoring: Vec<Change>,
 }
 
@@ -106,7 +109,7 @@ impl Survey {
                 &declaration,
                 stored
             )),
-            Box::pin(schedule::changes(context, observed, &declaration, stored)),
+            Box::pin(schedule::changes(context, observed, &declaration)),
             Box::pin(monitoring::changes(context, observed, &declaration, stored)),
         )?;
         let stages = stages(
@@ -114,7 +117,19 @@ impl Survey {
             &desired,
             Condition::of(observed, &record.file),
         );
-        declaration.ensemble = desired;
+        let mut kept = None;
+        if let Some((seen, current)) = observed.zip(current.as_ref())
+            && stages.contains(&Stage::Update)
+            && !stages.contains(&Stage::Create)
+        {
+            kept = Box::pin(scripts::to_keep(
+                context,
+                seen,
+                &at_size_of(current, &desired),
+            ))
+            .await?;
+        }
+        declaration.ensemble = desired.with_kept_config(kept.as_ref());
         Ok(Self {
             seen,
             current,
@@ -143,7 +158,7 @@ impl Survey {
         [
             &self.users,
             &self.certificates,
-            &self.schedule,
+            &self.schedule.changes,
             &self.monitoring,
         ]
         .into_iter()
@@ -151,12 +166,12 @@ impl Survey {
     }
 
     /// Returns all changes, in order.
-    pub(super) fn changes(&self) -> Vec<Change> {
-        let stages = self.stages.iter().map(|it| self.describe(*it));
+    pub(super) fn changes(&self, naming: Naming) -> Vec<Change> {
+        let stages = self.stages.iter().map(|it| self.describe(*it, naming));
         stages.chain(self.upkeep().cloned()).collect()
     }
 
-    pub(crate) fn describe(&self, stage: Stage) -> Change {
+    pub(crate) fn describe(&self, stage: Stage, naming: Naming) -> Change {
         let origin = self.origin();
         let (action, detail) = match stage {
             Stage::Create => (
@@ -167,7 +182,7 @@ impl Survey {
                 let size = format_member_counts(voters.get().into(), observers.into());
                 (Action::Update, format!("scale to {size}"))
             }
-            Stage::Update => match &origin.differences(&self.settings())[..] {
+            Stage::Update => match &origin.changes(&self.settings(), naming)[..] {
                 [] => (Action::Update, "finish the rolling update".to_owned()),
                 fields => (
                     Action::Update,

@@ -1,6 +1,7 @@
 //! Chooses the image of a schedule's jobs.
 
 use crate::ensemble::intent::image;
+use crate::ensemble::settings::servers::IMAGE;
 
 /// The image of this release. `hack/release-build` sets it, so a build from source has none.
 pub(crate) const RELEASE_IMAGE: Option<&str> = option_env!("KUBECTL_ZK_RELEASE_IMAGE");
@@ -46,7 +47,7 @@ impl<'a> JobImage<'a> {
             Self::Flag(_) => None,
             Self::Release(name) => Some(format!("the jobs use this release's image, {name}")),
             Self::Kept(name) => Some(format!(
-                "the jobs keep their image, {name}; use --image to change it"
+                "the jobs keep their image, {name}; use {IMAGE} to change it"
             )),
         }
     }

@@ -6,7 +6,7 @@ use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::Storage;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::create::scheduling;
@@ -47,9 +47,8 @@ async fn check_volumes(context: &Context<'_>, found: &Preflight) -> Result<(), E
     match cluster.free_volumes(class).await {
         Ok(free) if found.objects.stateful_sets.len() <= free => {}
         Ok(_) => {
-            return Err(
-                Error::new(Kind::Refused, why).hint(scope::in_cluster("kubectl get storageclass"))
-            );
+            return Err(Error::new(Kind::Refused, why)
+                .hint(command!("kubectl get storageclass").in_cluster()));
         }
         Err(_) => context.ui.warning(&why),
     }
@@ -64,7 +63,7 @@ async fn check_nodes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), E
         .map(|all| scheduling::node_problem(ensemble, &all))
     {
         Ok(Some(why)) => Err(Error::new(Kind::Refused, why)
-            .hint(scope::in_cluster("kubectl describe nodes"))
+            .hint(command!("kubectl describe nodes").in_cluster())
             .hint("a dry run cannot know of nodes that an autoscaler would add")),
         answer => warn_if_forbidden(context, "size and placement", answer.map(drop)),
     }
@@ -90,7 +89,8 @@ fn warn_if_forbidden(
         Err(Fault::Forbidden(denied)) if denied.right.is_named() => {
             let right = &denied.right;
             context.ui.warning(&format!(
-                "whether Kubernetes would accept the servers' {what} is unknown; this right is missing: {right}"
+                "whether Kubernetes would accept the servers' {what} is unknown; this right is \
+                 missing: {right}"
             ));
             Ok(())
         }

@@ -9,6 +9,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::preexisting_objects::Existing;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -35,8 +36,8 @@ pub async fn discard(
         return Ok(false);
     }
     if !matches!(existing.intent, Intent::Absent) {
-        let create = context.in_namespace(&format!("kubectl zk create {name}"));
-        let delete = context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
+        let create = context.in_namespace(&command!("kubectl zk create {}", name));
+        let delete = context.in_namespace(&command!("kubectl zk delete {} --delete-data", name));
         return Err(Error::new(
             Kind::Refused,
             format!(
@@ -76,7 +77,7 @@ fn explain_timeout(context: &Context<'_>, name: &EnsembleName, error: Error) -> 
         return error;
     }
     let text = format!("the old data of ensemble {name} is being deleted, and is not gone yet");
-    let describe = format!("kubectl describe pvc -l {}={name}", labels::INSTANCE);
+    let describe = command!("kubectl describe pvc -l {}={}", labels::INSTANCE, name);
     Error::new(Kind::Deadline, text)
         .caused_by(error)
         .hint(format!(
@@ -96,8 +97,8 @@ async fn unused_objects(
         object.kind == delete::Kind::StatefulSet || object.name == name.intent()
     };
     if objects.iter().any(lives) || !context.cluster.remaining_pods(name).await?.is_empty() {
-        let create = context.in_namespace(&format!("kubectl zk create {name}"));
-        let delete = context.in_namespace(&format!("kubectl zk delete {name}"));
+        let create = context.in_namespace(&command!("kubectl zk create {}", name));
+        let delete = context.in_namespace(&command!("kubectl zk delete {}", name));
         let text = format!("ensemble {name} exists: its data is in use");
         return Err(Error::new(Kind::Refused, text)
             .hint(format!("to continue with it and its data: {create}"))

@@ -17,9 +17,10 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::observed::Intent;
-use crate::ensemble::scope;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
+use crate::ensemble::settings::access::NETWORK_POLICY;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::create::EnsembleFlags;
@@ -124,7 +125,9 @@ impl PreflightChecks<'_> {
             return check_result(id, fine, Ok(()));
         }
         let what = format!("these rights are missing: {}", missing.join(", "));
-        let role = self.context.in_namespace("kubectl zk rbac create");
+        let role = self
+            .context
+            .in_namespace(&command!("kubectl zk rbac create"));
         CheckedView::before(id, CheckResult::Critical, what, Some(role))
     }
 
@@ -204,7 +207,7 @@ impl PreflightChecks<'_> {
             Ok(Some(what)) => what,
             answer => return check_result(id, fine, answer.map(drop)),
         };
-        let fix = scope::in_cluster("kubectl get storageclass");
+        let fix = command!("kubectl get storageclass").in_cluster();
         CheckedView::before(id, CheckResult::Warning, what, Some(fix))
     }
 
@@ -226,7 +229,7 @@ impl PreflightChecks<'_> {
                 "there are only {places} places to keep servers apart: some of the {servers} servers would fail together"
             ),
         };
-        let fix = scope::in_cluster("kubectl describe nodes");
+        let fix = command!("kubectl describe nodes").in_cluster();
         CheckedView::before(id, CheckResult::Warning, what, Some(fix))
     }
 
@@ -246,18 +249,17 @@ impl PreflightChecks<'_> {
         };
         let fix = match (outwards.is_empty(), inwards.is_empty()) {
             (true, true) => return check_result(id, fine, Ok(())),
-            (true, false) if self.found.is_some_and(exists) => {
-                let update = format!(
-                    "kubectl zk update {} --network-policy=auto",
-                    self.ensemble.name
-                );
-                self.context.in_namespace(&update)
-            }
+            (true, false) if self.found.is_some_and(exists) => self
+                .context
+                .advice(&self.ensemble.name, &NETWORK_POLICY.set("auto")),
             (true, false) => {
-                "add --network-policy=isolated: it lets the servers reach each other".to_owned()
+                format!(
+                    "add {}: it lets the servers reach each other",
+                    NETWORK_POLICY.set("isolated")
+                )
             }
             (false, _) => {
-                let edit = format!("kubectl edit networkpolicy {}", outwards.join(" "));
+                let edit = command!("kubectl edit networkpolicy").args(&outwards);
                 self.context.in_namespace(&edit)
             }
         };

@@ -19,9 +19,11 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::diff::Naming;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::change_state::ChangeState;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -31,6 +33,7 @@ use crate::plan::conflict::Resolution;
 use crate::plan::conflict::resolve;
 use crate::plan::create::start_resume_or_refuse;
 use crate::plan::create::start_resume_or_refuse::Begin;
+use crate::plan::create::start_resume_or_refuse::Refusal;
 use crate::poll;
 use crate::workflow::create::admission::check_admission;
 use crate::workflow::create::discard_data;
@@ -141,6 +144,12 @@ pub(super) async fn plan_creation(
     if !found.existing.strangers.is_empty() {
         relabelled_error::refuse_relabelled(context, &found.ensemble.name, "create").await?;
     }
+    let refusal = match (refusal, &found.existing.intent) {
+        (Refusal::Different(_), Intent::Known(current)) => {
+            Refusal::Different(current.changes(&found.ensemble, Naming::User))
+        }
+        (other, _) => other,
+    };
     Err(create_refusal_error(
         context,
         &found.ensemble,
@@ -173,7 +182,7 @@ pub(super) fn check_create_conflict(
                 Kind::Refused,
                 format!("cannot create ensemble {name}: {told}: {why}"),
             );
-            let finish = change.aim.command(name);
+            let finish = change.aim.suggestion(name);
             Err(finish.into_iter().fold(error, |error, command| {
                 let command = context.in_namespace(&command);
                 error.hint(format!("finish that first: {command}"))
@@ -302,7 +311,7 @@ async fn preflight(
         (Kind::Deadline, Some(thing)) => {
             Error::new(Kind::Deadline, format!("{thing} is still being deleted"))
                 .caused_by(error)
-                .hint(context.in_namespace(&format!("kubectl get {thing} -o yaml")))
+                .hint(context.in_namespace(&command!("kubectl get {} -o yaml", thing)))
         }
         _ => error,
     })
@@ -326,11 +335,12 @@ fn require_retained_tls_mode(
             "cannot create ensemble {name}: its retained disks belong to TLS mode {}",
             mode.as_str()
         );
-        return Err(
-            Error::new(Kind::Refused, text).hint(context.in_namespace(&format!(
-                "start it as it was, and then change the mode with update: kubectl zk create {name}"
-            ))),
-        );
+        return Err(Error::new(Kind::Refused, text).hint(
+            context.in_namespace(
+                &command!("kubectl zk create {}", name)
+                    .purpose("start it as it was, and then change the mode with update"),
+            ),
+        ));
     }
     check_security(&found.ensemble)
 }

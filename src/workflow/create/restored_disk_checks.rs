@@ -3,7 +3,9 @@
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::diff::Naming;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::workflow::create::options::CreateOptions;
@@ -41,7 +43,7 @@ pub(super) async fn require_restored_uuid(
 }
 
 fn replaced_error_with_hint(context: &Context<'_>, name: &EnsembleName) -> Error {
-    replaced_error().hint(context.in_namespace(&format!("kubectl zk status {name}")))
+    replaced_error().hint(context.in_namespace(&command!("kubectl zk status {}", name)))
 }
 
 fn replaced_error() -> Error {
@@ -62,7 +64,7 @@ pub(super) fn require_restored_settings(
         && existing.identity.is_none()
         && existing.claims.values().any(|disk| disk.restored);
     let differences = match remembered {
-        Intent::Known(kept) if is_waiting => kept.differences(&found.ensemble),
+        Intent::Known(kept) if is_waiting => kept.changes(&found.ensemble, Naming::User),
         _ => Vec::new(),
     };
     if differences.is_empty() || options.restored.is_some() || options.discard_data {
@@ -73,7 +75,7 @@ pub(super) fn require_restored_settings(
         "cannot create ensemble {name}: its backup was restored with other settings: {}",
         listed.join("; ")
     );
-    let create = context.in_namespace(&format!("kubectl zk create {name}"));
+    let create = context.in_namespace(&command!("kubectl zk create {}", name));
     Err(Error::new(Kind::Refused, text)
         .hint(format!("to keep them: {create}"))
         .hint("to change only what your flags say, add --from and the same backup"))

@@ -7,7 +7,9 @@ use k8s_openapi::api::core::v1::ConfigMap;
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
+use crate::ensemble::diff::Naming;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::flags::create::EnsembleFlags;
 use crate::plan::guard::Evidence;
@@ -42,9 +44,12 @@ pub(super) async fn keep(
         return Ok(found);
     }
     let merged = merged.map_err(|error| {
-        error.hint(context.in_namespace(&format!(
-            "the retained disks supply the omitted settings; start it as it was, and then use update: kubectl zk create {name}"
-        )))
+        error.hint(
+            context.in_namespace(&command!("kubectl zk create {}", name).purpose(
+                "the retained disks supply the omitted settings; start it as it was, and then use \
+                 update",
+            )),
+        )
     })?;
     guard::check_retained(context, retained, &merged)?;
     if merged == found.ensemble {
@@ -74,12 +79,16 @@ pub(super) fn warn_of_discarded(context: &Context<'_>, found: &Preflight, desire
     let transition = Transition::between(&found.ensemble, desired);
     if let Some(exposure) = review(&transition, &Evidence::default()).exposure {
         context.ui.warning(&format!(
-            "--discard-data also discards the security settings; to protect the new ensemble like the old one, add {}",
-            exposure.flags.join(" ")
+            "--discard-data also discards the security settings; to protect the new ensemble like \
+             the old one, add {}",
+            exposure.flags
         ));
     }
     if desired.allow_from.is_empty() && !found.ensemble.allow_from.is_empty() {
-        context.ui.warning("--discard-data also discards the list of admitted clients; to restrict them again, add --allow-from");
+        context.ui.warning(
+            "--discard-data also discards the list of admitted clients; to restrict them again, \
+             add --allow-from",
+        );
     }
 }
 
@@ -105,7 +114,7 @@ async fn has_kept_settings(context: &Context<'_>, ensemble: &Ensemble) -> Result
 
 /// Names the fields without their values, which may be confidential.
 fn differing_fields(one: &Ensemble, other: &Ensemble) -> String {
-    let differences = one.differences(other);
+    let differences = one.changes(other, Naming::User);
     let fields = differences.iter().map(|it| match it.field.split_once('.') {
         Some((whole @ "podTemplate", _)) => whole,
         _ => it.field.as_str(),

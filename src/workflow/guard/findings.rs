@@ -9,6 +9,7 @@ use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::notation::Consent::Force;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::health::declaration::Change;
@@ -51,7 +52,9 @@ pub(super) fn check(
     if !outages.is_empty() && !insists {
         let error = refusal(&outages, "to repair it");
         return Err(match route {
-            Route::Update { .. } => error.hint("or add --force to restart the servers regardless"),
+            Route::Update { .. } => {
+                error.hint(format!("or add {Force} to restart the servers regardless"))
+            }
             _ => error,
         });
     }

@@ -9,6 +9,13 @@ use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::formatting::count;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::notation::Consent::Force;
+use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::settings::access::ALLOW_FROM;
+use crate::ensemble::settings::access::SASL;
+use crate::ensemble::settings::access::TLS;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::health::danger::Mismatch;
@@ -60,12 +67,27 @@ impl Verdict<'_> {
         let (text, hint) = match review.obstacle {
             None => return Ok(()),
             Some(Obstacle::NoDisks) => (
-                format!("ensemble {name} has no disks, so its servers cannot change to or from TLS mode only while it runs"),
-                format!("copy it instead: {}", self.command("clone", &format!("NEW --tls={}", security.tls.as_str()))),
+                format!(
+                    "ensemble {name} has no disks, so its servers cannot change to or from TLS mode only while it runs"
+                ),
+                format!(
+                    "copy it instead: {}",
+                    self.context.in_namespace(&command!(
+                        "kubectl zk clone {} NEW --tls={}",
+                        name,
+                        security.tls.as_str()
+                    ))
+                ),
             ),
             Some(Obstacle::OwnQuorumTls) => (
-                format!("the servers of ensemble {name} use quorum TLS from --config, and would refuse the plugin's certificates"),
-                "turn it off first, with one update for --config portUnification=true and another for --config sslQuorum=false".to_owned(),
+                format!(
+                    "the servers of ensemble {name} use quorum TLS from {CONFIG}, and would refuse the plugin's certificates"
+                ),
+                format!(
+                    "turn it off first, with one update for {} and another for {}",
+                    CONFIG.set_entry("portUnification", true),
+                    CONFIG.set_entry("sslQuorum", false)
+                ),
             ),
         };
         Err(Error::new(Kind::Refused, text).hint(hint))
@@ -93,7 +115,7 @@ impl Verdict<'_> {
         if !deletes && (self.route.is_forced() || !all.iter().any(is_harmful)) {
             return Ok(());
         }
-        let flags = sizing::flags(data, &self.transition.wanted, all);
+        let flags = sizing::change(data, &self.transition.wanted, all);
         let is_lowered = all
             .iter()
             .any(|it| self.transition.lowers_any(&[it.setting]));
@@ -106,7 +128,8 @@ impl Verdict<'_> {
         let error = error.hint(if is_pending {
             format!(
                 "a server that restarts may get those settings, so correct them now: {}",
-                self.command("update", &flags)
+                self.context
+                    .advice(&self.transition.wanted.name, &flags.clone().urgent())
             )
         } else {
             let is_about_clients =
@@ -118,7 +141,10 @@ impl Verdict<'_> {
             }
         });
         Err(if deletes {
-            error.hint("or delete those znodes with `znode rm`, stop the clients that create them, and try again")
+            error.hint(
+                "or delete those znodes with `znode rm`, stop the clients that create them, and \
+                 try again",
+            )
         } else {
             error.hint(format!("or {}", self.way_to_insist()))
         })
@@ -149,9 +175,15 @@ impl Verdict<'_> {
         ));
         Err(match self.route {
             Route::RetainedDisks | Route::Adoption => error.hint(self.way_to_insist()),
-            Route::Update { .. } | Route::Pending => error.hint(self.command("status", "")).hint(
-                format!("if there are no TTL znodes, {}", self.way_to_insist()),
-            ),
+            Route::Update { .. } | Route::Pending => error
+                .hint(self.context.in_namespace(&command!(
+                    "kubectl zk status {}",
+                    self.transition.wanted.name
+                )))
+                .hint(format!(
+                    "if there are no TTL znodes, {}",
+                    self.way_to_insist()
+                )),
         })
     }
 
@@ -184,37 +216,43 @@ impl Verdict<'_> {
         }
         if self.route == Route::Pending {
             return Err(self
-                .refusal(&format!("the servers would get the settings of an unfinished change, and {clients} would be cut off"))
+                .refusal(&format!(
+                    "the servers would get the settings of an unfinished change, and {clients} \
+                     would be cut off"
+                ))
                 .hint(again)
                 .hint(format!("or {}", self.way_to_insist())));
         }
         let mut error = self.refusal(&format!("{clients} would be cut off"));
         if is_denied {
-            error = error.hint(
-                "every update writes the NetworkPolicy; to admit them, give --allow-from its \
-                 present values and their namespaces or addresses",
-            );
+            error = error.hint(format!(
+                "every update writes the NetworkPolicy; to admit them, give {ALLOW_FROM} its \
+                 present values and their namespaces or addresses"
+            ));
         }
         let flags = self.flags_for_all_clients();
         if !flags.is_empty() {
             error = error.hint(format!(
                 "first serve both kinds of clients: {}",
-                self.command("update", &flags)
+                self.context.advice(&self.transition.wanted.name, &flags)
             ));
         }
-        Err(error.hint(format!("{again}, or add --force to cut them off")))
+        Err(error.hint(format!("{again}, or add {Force} to cut them off")))
     }
 
     pub(super) fn way_to_insist(&self) -> String {
+        let name = &self.transition.wanted.name;
         match self.route {
-            Route::Update { .. } => "add --force".to_owned(),
+            Route::Update { .. } => format!("add {Force}"),
             Route::Pending => format!(
                 "finish the change regardless: {}",
-                self.command("update", "--force")
+                self.context
+                    .in_namespace(&command!("kubectl zk update {} --force", name))
             ),
             Route::RetainedDisks => format!(
                 "start it as it was, and then change the setting with update: {}",
-                self.command("create", "")
+                self.context
+                    .in_namespace(&command!("kubectl zk create {}", name))
             ),
             Route::Adoption => {
                 "adopt it with its present settings, and then change them with update".to_owned()
@@ -223,7 +261,7 @@ impl Verdict<'_> {
     }
 
     /// Returns the flags of an intermediate state in which clients can be reconfigured.
-    fn flags_for_all_clients(&self) -> String {
+    fn flags_for_all_clients(&self) -> SettingChange {
         let mut flags = BTreeSet::new();
         for (id, Ensemble { security, .. }) in &self.transition.running {
             let restrictions = self.transition.restrictions(*id).into_iter();
@@ -231,19 +269,16 @@ impl Verdict<'_> {
                 Restriction::NoPlaintext | Restriction::Require(AuthScheme::X509)
                     if !security.tls.is_on() =>
                 {
-                    Some("--tls=both")
+                    Some(TLS.set("both"))
                 }
-                Restriction::NoTls if security.tls == TlsStage::Only => Some("--tls=both"),
-                Restriction::Require(AuthScheme::Sasl) if !security.has_sasl() => Some("--sasl"),
+                Restriction::NoTls if security.tls == TlsStage::Only => Some(TLS.set("both")),
+                Restriction::Require(AuthScheme::Sasl) if !security.has_sasl() => {
+                    Some(SASL.enable("true"))
+                }
                 _ => None,
             }));
         }
-        Vec::from_iter(flags).join(" ")
-    }
-
-    fn command(&self, verb: &str, flags: &str) -> String {
-        let command = format!("kubectl zk {verb} {} {flags}", self.transition.wanted.name);
-        self.context.in_namespace(command.trim_end())
+        flags.into_iter().collect()
     }
 
     fn refusal(&self, why: &str) -> Error {

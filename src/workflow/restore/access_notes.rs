@@ -4,7 +4,8 @@ use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::formatting::abridged;
 use crate::ensemble::security::SUPERUSER;
-use crate::ensemble::shell::quote;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 use crate::zookeeper::snapshot::acl_repair::AclRepair;
 use crate::zookeeper::snapshot::acl_repair::Outcome;
 use crate::zookeeper::snapshot::acl_usage::AclUsage;
@@ -51,7 +52,7 @@ impl AccessNotes<'_> {
                     ));
                     self.hint(
                         "in that case, delete it afterwards",
-                        &format!("user delete {name} {user}"),
+                        &command!("kubectl zk user delete {} {}", name, user),
                     );
                 }
                 Outcome::Kept(Mismatch::DeletedUser) => ui.warning(&format!(
@@ -78,13 +79,13 @@ impl AccessNotes<'_> {
         for path in &usage.subtrees {
             self.hint(
                 purpose,
-                &format!("user create {name} {user} --path {}", quote(path)),
+                &command!("kubectl zk user create {} {} --path {}", name, user, path),
             );
         }
         if usage.subtrees.len() == MAX_SUBTREES {
             self.hint(
                 "to find further znodes",
-                &format!("znode acl audit {name} --superuser"),
+                &command!("kubectl zk znode acl audit {} --superuser", name),
             );
         }
     }
@@ -97,7 +98,7 @@ impl AccessNotes<'_> {
         ));
         self.hint(
             "to keep that password, restore the Secret, and run",
-            &format!("user create {} {user}", self.name),
+            &command!("kubectl zk user create {} {}", self.name, user),
         );
         self.reassign_hints(user, "or give it a new password");
     }
@@ -119,16 +120,16 @@ impl AccessNotes<'_> {
         names.extend(others.next().map(|_| "…".to_owned()));
         if !names.is_empty() {
             self.context.ui.status(&format!(
-                "these logins are no users of ensemble {}, and keep the passwords that the restored \
-                 ACLs admit: {}",
+                "these logins are no users of ensemble {}, and keep the passwords that the \
+                 restored ACLs admit: {}",
                 self.name,
                 names.join(", ")
             ));
         }
     }
 
-    pub(super) fn hint(&self, purpose: &str, command: &str) {
-        let command = self.context.in_namespace(&format!("kubectl zk {command}"));
+    pub(super) fn hint(&self, purpose: &str, command: &Suggestion) {
+        let command = self.context.in_namespace(command);
         self.context.ui.hint(&format!("{purpose}: {command}"));
     }
 }

@@ -14,6 +14,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::security::SUPERUSER;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::manifest::credential_secrets;
 use crate::manifest::user_records::digest_ids;
@@ -336,7 +337,7 @@ impl<'a> CurrentAccess<'a> {
             if security.has_sasl() && !security.sasl_users.contains_key(user) {
                 notes.hint(
                     "afterwards, enable its SASL login",
-                    &format!("user create {name} {user}"),
+                    &command!("kubectl zk user create {} {}", name, user),
                 );
             }
         }
@@ -347,7 +348,7 @@ impl<'a> CurrentAccess<'a> {
             );
             notes.hint(
                 "to issue new files",
-                &format!("tls client {name} USER --secret"),
+                &command!("kubectl zk tls client {} USER --secret", name),
             );
         }
     }

@@ -9,6 +9,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -65,7 +66,7 @@ async fn require_no_doubts(context: &Context<'_>, seen: &Observed) -> Result<(),
     };
     let (name, why) = (&seen.name, finding.what);
     let text = format!("cannot discard the old data of ensemble {name}: {why}");
-    let status = || context.in_namespace(&format!("kubectl zk status {name}"));
+    let status = || context.in_namespace(&command!("kubectl zk status {}", name));
     Err(Error::new(Kind::Refused, text).hint(finding.fix.unwrap_or_else(status)))
 }
 
@@ -84,7 +85,7 @@ fn serving_first_pod<'a>(context: &Context<'_>, seen: &'a Observed) -> Result<&'
         "cannot discard the old data of ensemble {}: {why}",
         seen.name
     );
-    let status = context.in_namespace(&format!("kubectl zk status {}", seen.name));
+    let status = context.in_namespace(&command!("kubectl zk status {}", seen.name));
     Err(Error::new(Kind::Refused, text).hint(status))
 }
 

@@ -27,6 +27,7 @@ use crate::engine::lease::preempted_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::restore_pods_and_claims;
@@ -205,8 +206,8 @@ impl<'a> DiskHelper<'a> {
         self.created.replace(made.as_ref().ok().cloned());
         made.map_err(|fault| {
             if fault.is_user_rejected() {
-                let hint =
-                    "to let OpenShift choose the user, use create --from or clone with --run-as-user none";
+                let hint = "to let OpenShift choose the user, use create --from or clone with \
+                    --run-as-user none";
                 Error::from(fault).hint(hint)
             } else {
                 fault.into()
@@ -266,7 +267,7 @@ impl<'a> DiskHelper<'a> {
         };
         let text = format!("the disk {claim} is not available: {why}");
         let pod = self.ensemble.name.restore_pod();
-        let delete = format!("kubectl delete pod/{pod} pvc/{claim}");
+        let delete = command!("kubectl delete pod/{} pvc/{}", pod, claim);
         let delete = self.context.in_namespace(&delete);
         Err(Error::new(Kind::Refused, text)
             .hint("create the StorageClass, and run the same command again")

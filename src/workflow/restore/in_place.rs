@@ -16,6 +16,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -132,7 +133,7 @@ impl InPlaceRestore<'_> {
                     self.name
                 );
                 return Err(Error::new(Kind::Refused, text)
-                    .hint(context.in_namespace(&format!("kubectl zk status {}", self.name))));
+                    .hint(context.in_namespace(&command!("kubectl zk status {}", self.name))));
             }
             if let Some(backup) = &mut backup {
                 self.write_users(&now, backup, &confirmed).await?;
@@ -264,11 +265,14 @@ impl InPlaceRestore<'_> {
         }
         let disks = seen.disks.difference(&change.aim.servers).count();
         if change.aim.verb == Operation::Quorum && error.kind == Kind::Deadline && 1 < disks {
-            error = error.hint("if a disk can never be mounted again, and another disk has the data, add its server to --lost: it is then deleted unread");
+            error = error.hint(
+                "if a disk can never be mounted again, and another disk has the data, add its \
+                 server to --lost: it is then deleted unread",
+            );
         }
         let undo = self
             .context
-            .in_namespace(&format!("kubectl zk restore {} --undo", self.name));
+            .in_namespace(&command!("kubectl zk restore {} --undo", self.name));
         error.hint(format!("or start the servers with their old data: {undo}"))
     }
 
@@ -290,7 +294,12 @@ impl InPlaceRestore<'_> {
                 intent(seen)?,
                 Severity::Unusable,
             );
-            fits.map_err(|it| it.hint("or restore under another name: a new ensemble gets the settings that its data needs"))?;
+            fits.map_err(|it| {
+                it.hint(
+                    "or restore under another name: a new ensemble gets the settings that its \
+                     data needs",
+                )
+            })?;
             Box::pin(settings_for_data::require_free_space(context, data, seen)).await?;
             settings_for_data::warn_of_applications(context.ui, data);
         } else if let Some(update) = seen.max_buffer_fix().filter(|_| goal.servers.is_empty()) {
@@ -348,12 +357,13 @@ impl InPlaceRestore<'_> {
         let (context, name) = (self.context, self.name);
         let seen = require_managed(context, name, "restore").await?;
         let change = restore::undoable(seen.change.as_ref()).map_err(|why| {
+            let status = command!("kubectl zk status {}", name);
             let hint = match &why {
-                UndoRefusal::Starting => format!("kubectl zk create {name}"),
-                UndoRefusal::NoRestore => format!("kubectl zk status {name}"),
-                UndoRefusal::Committed(goal) => {
-                    format!("finish it: {}", goal.command(name).unwrap_or_default())
-                }
+                UndoRefusal::Starting => command!("kubectl zk create {}", name),
+                UndoRefusal::NoRestore => status,
+                UndoRefusal::Committed(goal) => goal
+                    .suggestion(name)
+                    .map_or(status, |it| it.purpose("finish it")),
             };
             let text = format!("cannot undo a restore of ensemble {name}: {why}");
             Error::new(Kind::Refused, text).hint(context.in_namespace(&hint))

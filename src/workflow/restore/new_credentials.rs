@@ -14,6 +14,7 @@ use crate::ensemble::certificate::client_record::ClientRecord;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::security::SUPERUSER;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::client_secret;
@@ -350,7 +351,7 @@ impl NewCredentials {
         if !self.chosen.by_name.is_empty() && !data.is_from(context, name) {
             notes.hint(
                 "clients need the new address",
-                &format!("connection-string {name}"),
+                &command!("kubectl zk connection-string {}", name),
             );
         }
     }
@@ -375,7 +376,10 @@ impl NewCredentials {
                  until they have its ca.crt, and a new certificate if they present one",
             );
             if self.chosen.untrusted.is_empty() {
-                notes.hint("to issue both", &format!("tls client {name} USER --secret"));
+                notes.hint(
+                    "to issue both",
+                    &command!("kubectl zk tls client {} USER --secret", name),
+                );
             }
         }
         for record in &self.chosen.displaced {
@@ -384,7 +388,11 @@ impl NewCredentials {
             ));
             notes.hint(
                 "to issue another",
-                &format!("tls client {name} {} --secret-name SECRET", record.user),
+                &command!(
+                    "kubectl zk tls client {} {} --secret-name SECRET",
+                    name,
+                    record.user
+                ),
             );
         }
         for record in &self.chosen.untrusted {
@@ -432,7 +440,7 @@ fn secret_names(ensemble: &Ensemble, users: &BTreeSet<String>) -> Vec<String> {
 fn unusable_error(context: &Context<'_>, name: &EnsembleName, unusable: &Unusable) -> Error {
     let Unusable { secret, problem } = unusable;
     let text = format!("cannot restore ensemble {name}: the existing Secret {secret} {problem}");
-    let delete = context.in_namespace(&format!("kubectl delete secret {secret}"));
+    let delete = context.in_namespace(&command!("kubectl delete secret {}", secret));
     Error::new(Kind::Refused, text)
         .hint("correct that Secret, or choose another name")
         .hint(format!("or, if nobody needs it: {delete}"))

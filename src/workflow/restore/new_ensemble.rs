@@ -11,6 +11,7 @@ use crate::engine::refusal_hints::create::create_refusal_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -121,7 +122,7 @@ async fn restore_first_disk(
         }
         if !credentials.repair(&prepared).is_empty() {
             let audit =
-                context.in_namespace(&format!("kubectl zk znode acl audit {name} --superuser"));
+                context.in_namespace(&command!("kubectl zk znode acl audit {} --superuser", name));
             ui.hint(&format!(
                 "if a user's Secret has changed since, check the ACLs: {audit}"
             ));

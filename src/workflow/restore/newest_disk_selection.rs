@@ -15,7 +15,7 @@ use crate::backup::reader::Dataset;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
-use crate::ensemble::shell;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file_argument::write_error;
@@ -116,17 +116,26 @@ pub(super) async fn newest_survivor(
         ));
     }
     let (context, profile) = (helper.context, &newest.data.profile);
-    settings_for_data::require_settings(context, profile, helper.ensemble, Severity::Fatal).map_err(|error| {
-        let inexact = if newest.state().logs == Logs::Complete { "" } else { " --allow-inexact" };
-        let create = format!(
-            "a new ensemble gets the default settings, and those that the data needs: kubectl zk create NAME --from {}{inexact}",
-            shell::quote(&newest.copy.to_string_lossy())
-        );
-        // `update` is refused while the repair is unfinished.
-        let undo = context.in_namespace(&format!("kubectl zk restore {} --undo", helper.ensemble.name));
-        let update = format!("to keep this ensemble, run {undo}, which may report that the servers crash, and then: {}", settings_for_data::update_command(context, profile, helper.ensemble));
-        Error { hints: vec![context.in_namespace(&create), update], ..error }
-    })?;
+    settings_for_data::require_settings(context, profile, helper.ensemble, Severity::Fatal)
+        .map_err(|error| {
+            let create = command!("kubectl zk create NAME --from {}", newest.copy.display())
+                .arg_if(newest.state().logs != Logs::Complete, "--allow-inexact")
+                .purpose("a new ensemble gets the default settings, and those that the data needs");
+            // `update` is refused while the repair is unfinished.
+            let undo = context.in_namespace(&command!(
+                "kubectl zk restore {} --undo",
+                helper.ensemble.name
+            ));
+            let update = format!(
+                "to keep this ensemble, run {undo}, which may report that the servers crash, and \
+                 then: {}",
+                settings_for_data::update_command(context, profile, helper.ensemble)
+            );
+            Error {
+                hints: vec![context.in_namespace(&create), update],
+                ..error
+            }
+        })?;
     settings_for_data::warn_of_applications(context.ui, profile);
     helper.context.ui.status(&format!(
         "the ensemble continues with the data of server {}",
@@ -142,7 +151,7 @@ pub(super) fn stale_disks_error(context: &Context<'_>, name: &EnsembleName) -> E
 
 /// Builds the error for cases in which only the user can decide which data is correct.
 fn manual_choice_error(context: &Context<'_>, name: &EnsembleName, why: &str) -> Error {
-    let restore = context.in_namespace(&format!("kubectl zk restore {name} --from FILE"));
+    let restore = context.in_namespace(&command!("kubectl zk restore {} --from FILE", name));
     Error::new(Kind::Refused, why).hint(format!(
         "choose one of the copies, or a backup, yourself: {restore}"
     ))
@@ -192,10 +201,8 @@ async fn read_disk(
     let data = match data {
         Ok(data) => data,
         Err(why) if why.is_damage() => {
-            let restore = format!(
-                "to restore other data: kubectl zk restore {} --from FILE",
-                helper.ensemble.name
-            );
+            let restore = command!("kubectl zk restore {} --from FILE", helper.ensemble.name)
+                .purpose("to restore other data");
             let error = why
                 .explain(what, &path)
                 .hint(helper.context.in_namespace(&restore));

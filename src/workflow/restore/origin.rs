@@ -16,7 +16,10 @@ pub(super) async fn print(context: &Context<'_>, name: &EnsembleName, backup: &M
             "the backup is of another ensemble than {name} in namespace {namespace}"
         ));
     } else if is_of_namesake(context, name, backup).await {
-        ui.warning("the backup is of another ensemble with the same name: one in another cluster, or this one before it was recreated");
+        ui.warning(
+            "the backup is of another ensemble with the same name: one in another cluster, or \
+             this one before it was recreated",
+        );
     }
 }
 

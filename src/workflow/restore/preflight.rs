@@ -17,6 +17,7 @@ use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::formatting::count;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file_argument::write_error;
@@ -45,23 +46,22 @@ pub(super) fn check_refusal(
         return Ok(());
     };
     let name = &seen.name;
-    let status = format!("kubectl zk status {name}");
+    let status = command!("kubectl zk status {}", name);
     let force = |id| {
-        format!(
-            "if its node is gone, make sure that the machine is off, and then: kubectl delete pod {} --force",
-            name.pod(id)
-        )
+        command!("kubectl delete pod {} --force", name.pod(id))
+            .purpose("if its node is gone, make sure that the machine is off, and then")
     };
     let hints = match refusal {
         Refusal::Runs(id) => vec![
-            format!(
-                "stop it: kubectl scale statefulset {} --replicas 0",
+            command!(
+                "kubectl scale statefulset {} --replicas 0",
                 name.stateful_set(id)
-            ),
+            )
+            .purpose("stop it"),
             force(id),
         ],
         Refusal::Unreachable(id) => vec![status, force(id)],
-        Refusal::NoneLeft => vec![format!("kubectl zk restore {name} --from FILE")],
+        Refusal::NoneLeft => vec![command!("kubectl zk restore {} --from FILE", name)],
         _ => vec![status],
     };
     let error = Error::new(
@@ -110,10 +110,13 @@ pub(super) async fn check_can_start(
         .await
     {
         Err(fault) if fault.is_conflict() => {
-            let back = context.in_namespace(&format!(
-                "first take the fields back: kubectl zk create {} --force-conflicts --no-wait",
-                ensemble.name
-            ));
+            let back = context.in_namespace(
+                &command!(
+                    "kubectl zk create {} --force-conflicts --no-wait",
+                    ensemble.name
+                )
+                .purpose("first take the fields back"),
+            );
             return Err(Error::new(Kind::Refused, fault.to_string()).hint(back));
         }
         applied => applied?,
@@ -130,7 +133,8 @@ pub(super) async fn check_can_start(
             );
             Err(error.caused_by(fault).hint(
                 context.in_namespace(
-                    "raise the quota that this shows: kubectl describe resourcequota",
+                    &command!("kubectl describe resourcequota")
+                        .purpose("raise the quota that this shows"),
                 ),
             ))
         }
@@ -305,7 +309,7 @@ pub(crate) async fn require_permissions(
             )
             .await?
         {
-            let role = context.in_namespace(&format!("kubectl zk rbac {verbs}"));
+            let role = context.in_namespace(&command!("kubectl zk rbac").args(verbs.split(' ')));
             let error = Error::new(
                 Kind::Refused,
                 format!(

@@ -21,6 +21,7 @@ use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::service::Exposure;
 use crate::ensemble::intent::variable_defaults;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::restore_pods_and_claims::FillParams;
@@ -125,7 +126,10 @@ impl PreparedSnapshot {
     ) -> Result<Ensemble, Error> {
         let ui = context.ui;
         let Some(known) = self.manifest.ensemble.clone() else {
-            ui.warning("the settings of the former ensemble are not in the backup: those of `create` are taken");
+            ui.warning(
+                "the settings of the former ensemble are not in the backup: those of `create` are \
+                 taken",
+            );
             return Ok(Ensemble::recommended(name.clone()));
         };
         let known: Ensemble = serde_json::from_value(known).map_err(|why| {
@@ -155,9 +159,15 @@ impl PreparedSnapshot {
             } else {
                 "its certificate names the source"
             };
-            ui.warning(&format!("the source's --tls-secret {secret} is not taken over, because {why}; without that flag, clients that trust only its issuer cannot connect"));
-            let update =
-                context.in_namespace(&format!("kubectl zk update {name} --tls-secret {secret}"));
+            ui.warning(&format!(
+                "the source's --tls-secret {secret} is not taken over, because {why}; without \
+                 that flag, clients that trust only its issuer cannot connect"
+            ));
+            let update = context.in_namespace(&command!(
+                "kubectl zk update {} --tls-secret {}",
+                name,
+                secret
+            ));
             ui.hint(&format!(
                 "once that Secret has a certificate for this ensemble: {update}"
             ));

@@ -10,7 +10,8 @@ use crate::ensemble::intent::heap;
 use crate::ensemble::intent::pod_template::references::Reference;
 use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::Pod;
-use crate::ensemble::shell;
+use crate::ensemble::settings::servers::STORAGE;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::create::UpdateFlags;
@@ -43,21 +44,21 @@ pub(super) fn adapt_settings(
         .into_iter()
         .partition(|it| flags.0.contains(&it.setting));
     if explicit.iter().any(|it| Severity::Unusable <= it.severity) {
-        let hint = format!("use {}", sizing::flags(data, ensemble, &explicit));
+        let hint = format!("use {}", sizing::change(data, ensemble, &explicit));
         return Err(refusal(ensemble, &explicit).hint(hint));
     }
     if !explicit.is_empty() {
         ui.warning(&format!(
             "{}; consider {}",
             problems(&explicit),
-            sizing::flags(data, ensemble, &explicit)
+            sizing::change(data, ensemble, &explicit)
         ));
     }
     if !free.is_empty() {
         ui.warning(&format!(
             "{}, so the ensemble gets {}",
             problems(&free),
-            sizing::flags(data, ensemble, &free)
+            sizing::change(data, ensemble, &free)
         ));
     }
     for warning in warnings {
@@ -116,8 +117,8 @@ pub(super) fn update_command(
     data: &DataProfile,
     ensemble: &Ensemble,
 ) -> String {
-    let flags = sizing::flags(data, ensemble, &review(data, ensemble).mismatches);
-    context.in_namespace(&format!("kubectl zk update {} {flags}", ensemble.name))
+    let flags = sizing::change(data, ensemble, &review(data, ensemble).mismatches);
+    context.in_namespace(&flags.command(&ensemble.name))
 }
 
 /// Refuses if the first disk lacks space for both the old and the new data. Without `pods/exec`,
@@ -153,12 +154,16 @@ pub(super) async fn require_free_space(
     );
     let size = (i128::from(volume.used >> 20) + needed) * 2 / 1024 + 1;
     Err(Error::new(Kind::Refused, text)
-        .hint(context.in_namespace(&format!(
-            "run this first: kubectl zk update {name} --storage {size}Gi"
-        )))
-        .hint(context.in_namespace(&format!(
-            "or delete the data from before an earlier restore: kubectl zk restore {name} --discard"
-        ))))
+        .hint(format!(
+            "run this first: {}",
+            seen.advice(&STORAGE.set(format!("{size}Gi")).urgent())
+        ))
+        .hint(
+            context.in_namespace(
+                &command!("kubectl zk restore {} --discard", name)
+                    .purpose("or delete the data from before an earlier restore"),
+            ),
+        ))
 }
 
 /// Refuses if a Secret or ConfigMap of the pod template is known to be missing, as no server could start.
@@ -178,14 +183,15 @@ pub(crate) async fn require_references(
         names.join(" and ")
     );
     let hints = missing.iter().map(|reference| {
-        let (kind, name) = match reference {
-            Reference::Secret(name) => ("secret generic", name),
-            Reference::ConfigMap(name) => ("configmap", name),
+        let create = match reference {
+            Reference::Secret(name) => {
+                command!("kubectl create secret generic {} --from-file FILE", name)
+            }
+            Reference::ConfigMap(name) => {
+                command!("kubectl create configmap {} --from-file FILE", name)
+            }
         };
-        context.in_namespace(&format!(
-            "create it first: kubectl create {kind} {} --from-file FILE",
-            shell::quote(name)
-        ))
+        context.in_namespace(&create.purpose("create it first"))
     });
     Err(hints.fold(Error::new(Kind::Refused, text), Error::hint))
 }

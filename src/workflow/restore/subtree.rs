@@ -16,7 +16,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::formatting;
 use crate::ensemble::observed::Intent;
-use crate::ensemble::shell;
+use crate::ensemble::suggestion::command;
 use crate::ensemble::znode_path::is_below;
 use crate::error::Error;
 use crate::error::Exit;
@@ -283,10 +283,10 @@ async fn require_parent(
     if session.exists(above).await.map_err(scan_error)?.is_some() {
         return Ok(());
     }
-    let create = format!(
+    let create = command!(
         "kubectl zk connection-string {} --chroot {} --create-chroot",
         options.name,
-        shell::quote(above)
+        above
     );
     let error = Error::new(Kind::NotFound, format!("the znode {above} does not exist"));
     Err(error.hint(format!("create it: {}", context.in_namespace(&create))))
@@ -320,7 +320,8 @@ pub(crate) fn skip_large_sequence_gaps<'a>(
         if MAX_SEQUENCE_GAP < times {
             let above = parent(op.path()).filter(|above| !above.is_empty());
             context.ui.warning(&format!(
-                "the numbers of sequential znodes below {} begin again: {times} are missing, which would take too long",
+                "the numbers of sequential znodes below {} begin again: {times} are missing, \
+                 which would take too long",
                 above.unwrap_or("/")
             ));
         }
@@ -339,7 +340,11 @@ fn write_error(error: BatchError) -> Error {
                     .caused_by(client_session::describe_session_error(why)),
             );
             if error.is_alone {
-                failed.hint(format!("znode {} is large: do the servers have the jute.maxbuffer that the others had?", error.path))
+                failed.hint(format!(
+                    "znode {} is large: do the servers have the jute.maxbuffer that the others \
+                     had?",
+                    error.path
+                ))
             } else {
                 failed
             }
@@ -356,9 +361,13 @@ fn rejected_znode_error(path: &str, code: Code) -> Error {
             error.hint("someone changed it meanwhile: run the same command again")
         }
         Code::NoAuth => error.hint(
-            "the superuser may write it: its password is read with the right to get secrets, and servers learn a new one when they restart",
+            "the superuser may write it: its password is read with the right to get secrets, and \
+             servers learn a new one when they restart",
         ),
-        Code::InvalidAcl => error.hint("these servers do not know a scheme of its ACL, such as sasl: see \"Logins\" in docs/backup.md"),
+        Code::InvalidAcl => error.hint(
+            "these servers do not know a scheme of its ACL, such as sasl: see \"Logins\" in \
+             docs/backup.md",
+        ),
         _ => error,
     }
 }

@@ -122,7 +122,7 @@ pub(super) async fn require_no_conflict(
     };
     let told = change.describe(context.cluster.now());
     let error = Error::new(Kind::Refused, format!("{outcome} ensemble {name}: {told}"));
-    let finish = change.aim.command(name).map(|it| {
+    let finish = change.aim.suggestion(name).map(|it| {
         format!(
             "wait for that change, or finish it: {}",
             context.in_namespace(&it)

@@ -4,6 +4,7 @@ use crate::cluster::change::delete;
 use crate::cluster::change::restore_disk::RestoreClaimState;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::restore_pods_and_claims;
@@ -39,7 +40,7 @@ pub(super) async fn prepare_claim(
     let prepared = poll::until(helper.time_left(), prepare)
         .await
         .map_err(with_rerun_hint)?;
-    let delete = context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
+    let delete = context.in_namespace(&command!("kubectl zk delete {} --delete-data", name));
     match prepared {
         RestoreClaimState::Acquired | RestoreClaimState::Changing => {
             // A concurrent `create` either sees the disk or is detected here.
@@ -47,7 +48,7 @@ pub(super) async fn prepare_claim(
             Ok(disk)
         }
         RestoreClaimState::Filled => {
-            let create = context.in_namespace(&format!("kubectl zk create {name}"));
+            let create = context.in_namespace(&command!("kubectl zk create {}", name));
             Err(refused(name, &format!("its disk {disk} has data already"))
                 .hint(format!("create the ensemble from it: {create}"))
                 .hint("or choose another name")
@@ -59,7 +60,7 @@ pub(super) async fn prepare_claim(
             // The pod may belong to a restore that is still running, so deleting it is left to the user.
             if context.cluster.helper_pod(name).await?.is_some() {
                 let pod =
-                    context.in_namespace(&format!("kubectl delete pod {}", name.restore_pod()));
+                    context.in_namespace(&command!("kubectl delete pod {}", name.restore_pod()));
                 error = error.hint(format!(
                     "if no other restore is running, first delete the pod that uses the disk: {pod}"
                 ));
@@ -89,9 +90,9 @@ pub(super) async fn require_name_free(
         return Ok(());
     };
     let why = format!("{other} exists, and no existing data is replaced");
-    let delete = context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
+    let delete = context.in_namespace(&command!("kubectl zk delete {} --delete-data", name));
     let change = context.cluster.announced(name).await.ok().flatten();
-    if let Some(finish) = change.and_then(|it| it.aim.command(name)) {
+    if let Some(finish) = change.and_then(|it| it.aim.suggestion(name)) {
         let finish = context.in_namespace(&finish);
         return Err(refused(name, &why)
             .hint(format!(

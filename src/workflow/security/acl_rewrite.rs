@@ -10,6 +10,7 @@ use crate::engine::client_session::open_any_session;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Observed;
 use crate::ensemble::formatting::count;
+use crate::ensemble::suggestion::command;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
@@ -60,7 +61,7 @@ pub(crate) async fn superuser_session(
         name.identity()
     );
     Err(Error::new(Kind::Cluster, text)
-        .hint(context.in_namespace(&format!("kubectl zk restart {name}"))))
+        .hint(context.in_namespace(&command!("kubectl zk restart {}", name))))
 }
 
 /// Calls `each` with the path and the ACL of `root` and of its descendants.
@@ -215,7 +216,11 @@ async fn set_acl(
             Err(SessionError::Server(Code::InvalidAcl)) => {}
             result => {
                 if result.is_ok() && kept.len() < acl.len() {
-                    context.ui.warning(&format!("the ACL of {path:?} lost its {} entries, which the servers no longer support", dropped.join(" and ")));
+                    context.ui.warning(&format!(
+                        "the ACL of {path:?} lost its {} entries, which the servers no longer \
+                         support",
+                        dropped.join(" and ")
+                    ));
                 }
                 return result.map(drop);
             }

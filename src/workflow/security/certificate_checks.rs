@@ -9,6 +9,8 @@ use crate::ensemble::Observed;
 use crate::ensemble::certificate::TlsSecret;
 use crate::ensemble::certificate::service_names;
 use crate::ensemble::certificate::verification::Rejection;
+use crate::ensemble::settings::access::TLS_SECRET;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::credential_secrets;
@@ -23,7 +25,7 @@ pub(super) async fn check(context: &Context<'_>, ensemble: &Ensemble) -> Result<
     let secret = read(context, name).await?;
     let secret = require_loadable(context, name, secret.as_ref())?;
     if let Some(why) = secret.rejection(context.cluster.api_time()) {
-        if why.is_fatal() && !Box::pin(is_in_use(context, ensemble)).await {
+        if why.is_fatal() && !Box::pin(adds_no_risk(context, ensemble)).await {
             return Err(refusal(context, name, &why.to_string(), &why.remedy(name)));
         }
         warn(context, name, &why);
@@ -32,8 +34,9 @@ pub(super) async fn check(context: &Context<'_>, ensemble: &Ensemble) -> Result<
     Ok(())
 }
 
-/// Whether clients depend on the Secret already, and will not depend on it more.
-async fn is_in_use(context: &Context<'_>, wanted: &Ensemble) -> bool {
+/// Whether the servers already present this Secret, and `wanted` neither raises the TLS mode nor
+/// requires another login. A rejected certificate must not block such an unrelated change.
+async fn adds_no_risk(context: &Context<'_>, wanted: &Ensemble) -> bool {
     let Ok(Some(seen)) = context
         .cluster
         .observe(&wanted.name, ProbeOptions::nobody())
@@ -53,14 +56,17 @@ async fn is_in_use(context: &Context<'_>, wanted: &Ensemble) -> bool {
         seen.ensemble().cloned()
     };
     let wanted = &wanted.security;
-    effective.as_ref().map(|it| &it.security).is_some_and(|it| {
-        it.tls_secret == wanted.tls_secret
-            && wanted.tls <= it.tls
-            && [None, it.require_auth].contains(&wanted.require_auth)
-    })
+    effective
+        .as_ref()
+        .map(|it| &it.security)
+        .is_some_and(|running| {
+            running.tls_secret == wanted.tls_secret
+                && wanted.tls <= running.tls
+                && [None, running.require_auth].contains(&wanted.require_auth)
+        })
 }
 
-/// Warns of the names that the servers of `ensemble` need, and of a chain that clients reject.
+/// Like `check`, but only warns: of names that the certificate lacks, and of a chain that clients reject.
 pub(crate) async fn advise(context: &Context<'_>, ensemble: &Ensemble) {
     let Some(name) = &ensemble.security.tls_secret else {
         return;
@@ -84,6 +90,7 @@ pub(super) async fn read(context: &Context<'_>, name: &str) -> Result<Option<Tls
     Ok(secret.as_ref().map(credential_secrets::certificates))
 }
 
+/// Fails if the Secret is missing, or if a server could not build a key store from it.
 pub(crate) fn require_loadable<'a>(
     context: &Context<'_>,
     name: &str,
@@ -91,11 +98,13 @@ pub(crate) fn require_loadable<'a>(
 ) -> Result<&'a TlsSecret, Error> {
     let Some(secret) = secret else {
         let text = format!(
-            "Secret {name} of --tls-secret does not exist in namespace {}",
+            "Secret {name} of {TLS_SECRET} does not exist in namespace {}",
             context.cluster.namespace
         );
-        let create = format!(
-            "kubectl create secret generic {name} --type kubernetes.io/tls --from-file {ALL_FILES}"
+        let create = command!(
+            "kubectl create secret generic {} --type kubernetes.io/tls --from-file {}",
+            name,
+            ALL_FILES
         );
         return Err(Error::new(Kind::NotFound, text).hint(context.in_namespace(&create)));
     };
@@ -105,7 +114,7 @@ pub(crate) fn require_loadable<'a>(
     }
 }
 
-/// Fails if the pods of `seen` would have to normalise the Secret, and cannot.
+/// Fails if the Secret's PEM files need converting, which the scripts of an earlier release cannot do.
 pub(crate) fn require_tidy(
     context: &Context<'_>,
     seen: &Observed,
@@ -116,11 +125,12 @@ pub(crate) fn require_tidy(
         return Ok(());
     };
     let text = format!("Secret {name} {why}, which the pods of an earlier release cannot load");
-    let update = context.in_namespace(&format!("kubectl zk update {}", seen.name));
+    let update = context.in_namespace(&command!("kubectl zk update {}", seen.name));
     Err(Error::new(Kind::Refused, text)
         .hint(format!("to replace them with pods that can: {update}")))
 }
 
+/// Warns that clients reject the certificate, and says how to store a better one.
 pub(crate) fn warn(context: &Context<'_>, name: &str, why: &Rejection) {
     context
         .ui
@@ -153,5 +163,11 @@ fn refusal(context: &Context<'_>, name: &str, why: &str, remedy: &str) -> Error 
 
 /// The command that stores files of the working directory in a Secret, and keeps its other keys.
 fn store_command(context: &Context<'_>, name: &str, files: &str) -> String {
-    context.in_namespace(&format!("kubectl create secret generic {name} --from-file {files} --dry-run=client -o json | kubectl patch secret {name} --patch-file /dev/stdin"))
+    let print = command!(
+        "kubectl create secret generic {} --from-file {} --dry-run=client -o json",
+        name,
+        files
+    );
+    let patch = command!("kubectl patch secret {} --patch-file /dev/stdin", name);
+    format!("{} | {}", print.in_cluster(), context.in_namespace(&patch))
 }

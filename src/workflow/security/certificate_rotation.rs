@@ -16,6 +16,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::observed::security_state::Handshakes;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::certificates::CertificateDecision;
@@ -87,7 +88,7 @@ impl CertificateRun<'_> {
             .caused_by(reason.take())
             .hint(
                 self.context
-                    .in_namespace(&format!("kubectl zk tls status {name}")),
+                    .in_namespace(&command!("kubectl zk tls status {}", name)),
             )
             .hint(RUN_AGAIN),
             Kind::Interrupted | Kind::Terminated => {
@@ -118,7 +119,10 @@ impl CertificateReconciler<'_> {
             && fault.is_forbidden()
             && before.is_none()
         {
-            context.ui.warning("the servers can take two minutes to receive each certificate; this right is missing: patch pods");
+            context.ui.warning(
+                "the servers can take two minutes to receive each certificate; this right is \
+                 missing: patch pods",
+            );
         }
     }
 
@@ -136,7 +140,10 @@ impl CertificateReconciler<'_> {
                 .rejecting_server(seen, domain, &identity)
                 .await
             {
-                return Ok(self.wait(format!("server {id} does not accept the certificate in Secret {name} ({why}); check the clock of its node")));
+                return Ok(self.wait(format!(
+                    "server {id} does not accept the certificate in Secret {name} ({why}); check \
+                     the clock of its node"
+                )));
             }
         }
         if seen.tls_servers().next().is_none() {

@@ -17,7 +17,7 @@ use crate::ensemble::certificate::client_secret::ClientSecret;
 use crate::ensemble::certificate::client_secret::WITHOUT_USER;
 use crate::ensemble::certificate::to_pem;
 use crate::ensemble::observed::security_state::StoredCertificates;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -88,7 +88,7 @@ pub(crate) fn require_authority(
             Kind::Refused,
             format!("ensemble {name} has no client CA that its servers trust"),
         )
-        .hint(context.in_namespace(&format!("kubectl zk tls rotate {name}")))
+        .hint(context.in_namespace(&command!("kubectl zk tls rotate {}", name)))
     })
 }
 
@@ -115,11 +115,8 @@ pub(crate) async fn existing_secret(
         Some(_) => {
             let owner = format!("client {} of ensemble {home}/{name}", record.user);
             let text = format!("Secret {record} exists, and does not belong to {owner}");
-            let describe = format!(
-                "kubectl describe secret {} {}",
-                record.name,
-                scope::flags(&target.namespace)
-            );
+            let describe =
+                command!("kubectl describe secret {}", record.name).in_namespace(&target.namespace);
             Err(Error::new(Kind::Refused, text)
                 .hint(format!("to see whose it is: {describe}"))
                 .hint("choose another name with --secret-name"))
@@ -140,9 +137,11 @@ fn access_error(record: &ClientRecord, fault: Fault) -> Error {
                 "this needs the verbs get, create and patch on secrets in the namespace {namespace}"
             ))
             .hint("or use --print-secret, and give the manifest to someone who has them"),
-        _ if fault.is_not_found() => error.hint(scope::in_cluster(&format!(
-            "create the namespace first: kubectl create namespace {namespace}"
-        ))),
+        _ if fault.is_not_found() => error.hint(
+            command!("kubectl create namespace {}", namespace)
+                .purpose("create the namespace first")
+                .in_cluster(),
+        ),
         _ => fault.into(),
     }
 }

@@ -17,6 +17,8 @@ use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::user_logins::PasswordProblem;
+use crate::ensemble::settings::access::TLS_SECRET;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::credential_secrets;
@@ -78,9 +80,9 @@ pub(crate) fn name_taken_error(context: &Context<'_>, name: &EnsembleName, secre
         Kind::Refused,
         format!("Secret {secret} exists, and does not belong to ensemble {name}"),
     )
-    .hint(context.in_namespace(&format!(
-        "to see whose it is: kubectl describe secret {secret}"
-    )))
+    .hint(context.in_namespace(
+        &command!("kubectl describe secret {}", secret).purpose("to see whose it is"),
+    ))
 }
 
 /// Issues the certificates that are missing, unusable, due or lack a name. The servers load them
@@ -137,7 +139,10 @@ pub(crate) async fn ensure(
             match cluster.write_secret(existing.as_ref(), &secret).await {
                 Err(fault) if !fault.is_already_exists() => return Err(fault.into()),
                 _ if user == PLUGIN_USER => {}
-                _ => context.ui.warning(&format!("user {user} has a new password in Secret {name}; existing ACLs of the digest scheme do not match it")),
+                _ => context.ui.warning(&format!(
+                    "user {user} has a new password in Secret {name}; existing ACLs of the digest \
+                     scheme do not match it"
+                )),
             }
         }
         Ok(())
@@ -218,7 +223,8 @@ pub(crate) async fn with_current_users(
             {
                 let (name, secret) = (&current.name, current.name.user_secret(&user));
                 let text = format!("Secret {secret} {problem}, which SASL cannot use");
-                let passwd = context.in_namespace(&format!("kubectl zk user passwd {name} {user}"));
+                let passwd =
+                    context.in_namespace(&command!("kubectl zk user passwd {} {}", name, user));
                 return Err(Error::new(Kind::Refused, text).hint(passwd));
             }
             users.insert(user, credential_secrets::password_revision(&secret));
@@ -264,7 +270,7 @@ pub(crate) async fn require_mountable(
             effect = "the plugin could not log in to the servers";
         }
         if let Some(problem) = problem {
-            let rotate = context.in_namespace(&format!("kubectl zk tls rotate {name}"));
+            let rotate = context.in_namespace(&command!("kubectl zk tls rotate {}", name));
             return Err(refusal(effect, &secret, &problem).hint(rotate));
         }
     }
@@ -277,10 +283,12 @@ pub(crate) async fn require_mountable(
         Ok(Some(Some(why))) => (why.to_string(), why.remedy(secret)),
         Ok(Some(None)) | Err(_) => return Ok(()),
     };
-    let effect = "a server that starts now could not present the certificate of --tls-secret";
-    Err(refusal(effect, secret, &problem).hint(context.in_namespace(&format!(
-        "{remedy}, or first switch to the ensemble's own CA: kubectl zk update {name} --unset tls-secret"
-    ))))
+    let effect =
+        &format!("a server that starts now could not present the certificate of {TLS_SECRET}");
+    Err(refusal(effect, secret, &problem).hint(format!(
+        "{remedy}, or first switch to the ensemble's own CA: {}",
+        context.advice(name, &TLS_SECRET.unset().urgent())
+    )))
 }
 
 /// Like `require_mountable`, for a verb that keeps the pod templates of `seen`. It also warns of

@@ -25,6 +25,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::security::SUPERUSER;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -119,7 +120,7 @@ pub(crate) async fn rotate(
         name.identity()
     );
     Err(Error::new(Kind::Cluster, text)
-        .hint(context.in_namespace(&format!("kubectl zk status {name}")))
+        .hint(context.in_namespace(&command!("kubectl zk status {}", name)))
         .hint(RUN_AGAIN))
 }
 
@@ -154,7 +155,7 @@ async fn begin(context: &Context<'_>, name: &EnsembleName) -> Result<Secret, Err
             Kind::NotFound,
             format!("Secret {} is missing", name.identity()),
         )
-        .hint(context.in_namespace(&format!("kubectl zk create {name}")))
+        .hint(context.in_namespace(&command!("kubectl zk create {}", name)))
     };
     let identity: Secret = context
         .cluster

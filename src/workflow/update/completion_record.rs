@@ -10,6 +10,7 @@ use crate::engine::ensemble_lookup::deleted_error;
 use crate::engine::last_transient_fault::LastTransientFault;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::refusal::Refusal;
@@ -82,7 +83,7 @@ pub(super) fn external_edit_error(context: &Context<'_>, options: &UpdateOptions
         options,
         "someone else changed its StatefulSets while this command was running",
     );
-    let diff = format!("kubectl zk diff {}", options.name);
+    let diff = command!("kubectl zk diff {}", options.name);
     error
         .hint(context.in_namespace(&diff))
         .hint(continue_hint(context, options))
@@ -90,6 +91,6 @@ pub(super) fn external_edit_error(context: &Context<'_>, options: &UpdateOptions
 
 fn refused(context: &Context<'_>, options: &UpdateOptions, why: &str) -> Error {
     let text = format!("cannot update ensemble {}: {why}", options.name);
-    let status = context.in_namespace(&format!("kubectl zk status {}", options.name));
+    let status = context.in_namespace(&command!("kubectl zk status {}", options.name));
     Error::new(Kind::Refused, text).hint(status)
 }

@@ -4,14 +4,17 @@ use crate::cluster::Fault;
 use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::Compared;
 use crate::engine::Context;
+use crate::engine::plan_output::naming;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
-use crate::ensemble::scope;
+use crate::ensemble::notation::Consent::ForceConflicts;
+use crate::ensemble::notation::Consent::ReplaceDisks;
+use crate::ensemble::settings::pods::POD_TEMPLATE;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::apply_to_intent::disk_size;
 use crate::manifest;
 use crate::observation::object_facts::qualified_name;
 use crate::plan::rolling::move_disks::OldDisks;
@@ -29,7 +32,9 @@ pub(super) async fn changes(
     desired: &Ensemble,
     old_disks: &OldDisks,
 ) -> Result<(Changes, Templates), Error> {
-    let current = seen.ensemble().map(|current| current.differences(desired));
+    let current = seen
+        .ensemble()
+        .map(|current| current.changes(desired, naming(&options.how.output)));
     let intent = current.unwrap_or_default();
     let force = options.force_conflicts;
     let compared = context
@@ -41,10 +46,11 @@ pub(super) async fn changes(
             "{} must be recreated for this, and would lose what others set in it",
             set.object
         );
-        let diff = context.in_namespace(&format!("to see what: kubectl zk diff {}", options.name));
-        return Err(Error::new(Kind::Refused, text)
-            .hint(diff)
-            .hint("add --force-conflicts; what shall stay belongs in --pod-template"));
+        let diff = context
+            .in_namespace(&command!("kubectl zk diff {}", options.name).purpose("to see what"));
+        return Err(Error::new(Kind::Refused, text).hint(diff).hint(format!(
+            "add {ForceConflicts}; what shall stay belongs in {POD_TEMPLATE}"
+        )));
     }
     let (mut templates, mut same) = (BTreeSet::new(), BTreeSet::new());
     for (id, template) in compared.iter().filter_map(|it| it.template.as_ref()) {
@@ -95,7 +101,7 @@ async fn disks_to_grow(
     desired: &Ensemble,
     is_kept: impl Fn(ServerId) -> bool,
 ) -> Result<Option<(BTreeSet<ServerId>, String)>, Error> {
-    let Some(size) = disk_size(desired) else {
+    let Some(size) = desired.disk_size() else {
         return Ok(None);
     };
     let small = context
@@ -111,10 +117,15 @@ fn resize_error(fault: Fault, size: &Quantity) -> Error {
     let fixed = fault.is_resize_unsupported();
     let error = Error::from(fault);
     if fixed {
-        error.hint(format!(
-        "the disks cannot grow to {size}: their StorageClass has no allowVolumeExpansion ({})", scope::in_cluster("kubectl get storageclass")
-    ))
-    .hint("add --replace-disks to move the servers to larger disks, one at a time")
+        error
+            .hint(format!(
+                "the disks cannot grow to {size}: their StorageClass has no allowVolumeExpansion \
+                 ({})",
+                command!("kubectl get storageclass").in_cluster()
+            ))
+            .hint(format!(
+                "add {ReplaceDisks} to move the servers to larger disks, one at a time"
+            ))
     } else {
         error
     }

@@ -18,8 +18,13 @@ use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::Storage;
+use crate::ensemble::notation::Notation;
+use crate::ensemble::settings::servers::REPLICAS;
+use crate::ensemble::settings::servers::STORAGE;
+use crate::ensemble::settings::servers::STORAGE_CLASS;
+use crate::ensemble::suggestion::command;
+use crate::ensemble::suggestion::scale_command;
 use crate::error::Error;
-use crate::flags::apply_to_intent::disk_size;
 use crate::health::checks::disk_forecast::smallest_disk;
 use crate::manifest;
 use crate::plan::quota_room::claim_usage;
@@ -38,7 +43,7 @@ use crate::workflow::update::options::UpdateOptions;
 use crate::workflow::update::options::continue_hint;
 
 /// The rights without which a move would stop halfway.
-const NEEDS: &[Need] = &[
+pub(crate) const DISK_MOVE_NEEDS: &[Need] = &[
     required(DISKS, "delete", "the old disks"),
     required(DISKS, "create", "the trial"),
     required("pods", "create", "the trial"),
@@ -50,7 +55,13 @@ const NEEDS: &[Need] = &[
 ];
 
 /// The verbs whose Role grants those rights. That of `update` alone cannot delete a disk.
-const ROLE: &str = "update replace restore";
+fn role() -> &'static str {
+    if Notation::is_declarative() {
+        "apply"
+    } else {
+        "update replace restore"
+    }
+}
 
 /// The disks that one command replaces. There are none without `--replace-disks`.
 pub(super) struct DiskMove<'a> {
@@ -78,12 +89,12 @@ pub(super) async fn with_named_class(
         } = &mut named.storage
         && let Some(mut claim) = manifest::disk_trial::claim(desired)
     {
-        require_permissions(context, desired, &[NEEDS], ROLE).await?;
+        require_permissions(context, desired, &[DISK_MOVE_NEEDS], role()).await?;
         claim.metadata.name = Some(format!("{}-default", desired.name.disk_trial()));
         let admitted = context.cluster.as_admitted(&claim).await?;
         let default = class_of(&admitted).ok_or_else(|| {
             refusal(&desired.name, "the cluster has no default StorageClass")
-                .hint("name a class with --storage-class")
+                .hint(format!("name a class with {STORAGE_CLASS}"))
         })?;
         // An interrupted rollback has already named the default class in the intent.
         let is_going_back = seen
@@ -95,8 +106,10 @@ pub(super) async fn with_named_class(
             let why = format!(
                 "the previous settings name no class, and the default is now {present}, the class to leave"
             );
-            let back = format!(
-                "kubectl zk update {name} --storage-class CLASS --storage {size} --replace-disks"
+            let back = command!(
+                "kubectl zk update {} --storage-class CLASS --storage {} --replace-disks",
+                name,
+                size
             );
             let hint = format!(
                 "name the class to go back to: {}",
@@ -156,7 +169,7 @@ impl<'a> DiskMove<'a> {
         if self.old.is_empty() {
             return Ok(None);
         }
-        require_permissions(context, desired, &[NEEDS], ROLE).await?;
+        require_permissions(context, desired, &[DISK_MOVE_NEEDS], role()).await?;
         self.check_shrink(seen)?;
         self.check_fit(seen).await?;
         self.warn_of_retained_disks(seen);
@@ -194,7 +207,7 @@ impl<'a> DiskMove<'a> {
         if self.old.is_empty() {
             return Ok(());
         }
-        require_permissions(self.context, self.desired, &[NEEDS], ROLE).await?;
+        require_permissions(self.context, self.desired, &[DISK_MOVE_NEEDS], role()).await?;
         self.check_shrink(seen)?;
         self.check_fit(seen).await?;
         if self.context.cluster.is_trial_gone(&seen.name).await? {
@@ -221,10 +234,10 @@ impl<'a> DiskMove<'a> {
         if retained.is_empty() {
             return;
         }
-        let command = match self.smaller_size() {
-            Some(size) => format!("{} --storage {size}", self.options.command()),
-            None => self.options.command(),
-        };
+        let command = self
+            .options
+            .command()
+            .flag("--storage", self.smaller_size());
         self.context.ui.warning(&format!(
             "retained disks are not replaced; after a scale brings back {}: {}",
             servers(retained.into_iter()),
@@ -322,7 +335,9 @@ impl<'a> DiskMove<'a> {
 
     /// Returns the new size if an old disk is larger.
     fn smaller_size(&self) -> Option<&Quantity> {
-        disk_size(self.desired).filter(|size| self.old.iter().any(|(_, it)| is_larger(it, size)))
+        self.desired
+            .disk_size()
+            .filter(|size| self.old.iter().any(|(_, it)| is_larger(it, size)))
     }
 
     /// Refuses to begin a shrink that no flag asks for. A claim may have been expanded by hand.
@@ -337,8 +352,8 @@ impl<'a> DiskMove<'a> {
                     "a disk of {largest} would shrink to {size}, the size in the ensemble's settings"
                 );
                 Err(refusal(&self.options.name, &why)
-                    .hint(format!("to keep its size, add --storage {largest}"))
-                    .hint(format!("to shrink it, add --storage {size}")))
+                    .hint(format!("to keep its size, add {}", STORAGE.set(largest)))
+                    .hint(format!("to shrink it, add {}", STORAGE.set(size))))
             }
             _ => Ok(()),
         }
@@ -350,7 +365,7 @@ impl<'a> DiskMove<'a> {
         let Self {
             context, desired, ..
         } = *self;
-        let Some(size) = disk_size(desired) else {
+        let Some(size) = desired.disk_size() else {
             return Ok(());
         };
         let name = &desired.name;
@@ -371,14 +386,15 @@ impl<'a> DiskMove<'a> {
                     ""
                 };
                 Err(refusal(name, &why).hint(format!(
-                    "to leave room for growth{instead}: --storage {roomy}"
+                    "to leave room for growth{instead}: {}",
+                    STORAGE.set(roomy)
                 )))
             }
             // A move that is continued during an election was checked when it began.
             None if self.smaller_size().is_some()
                 && !(seen.is_moving_disks() && seen.ensemble() == Some(desired)) =>
             {
-                let status = context.in_namespace(&format!("kubectl zk status {name}"));
+                let status = context.in_namespace(&command!("kubectl zk status {}", name));
                 Err(refusal(name, "no server reports the size of the data").hint(status))
             }
             _ => Ok(()),
@@ -414,16 +430,19 @@ impl<'a> DiskMove<'a> {
 
 fn too_few_voters(context: &Context<'_>, desired: &Ensemble) -> Error {
     let Ensemble { name, replicas, .. } = desired;
-    let scale =
-        |to: &str| context.in_namespace(&format!("kubectl zk scale {name} --replicas {to}"));
+    let scale_down = if Notation::is_declarative() {
+        context.advice(name, &REPLICAS.set(replicas))
+    } else {
+        context.in_namespace(&scale_command(name, replicas, 0).args(["--delete-data"]))
+    };
     refusal(
         name,
         "with fewer than three voters, no majority has the data while one disk is replaced",
     )
-    .hint(format!("add servers for the duration: {}", scale("3")))
-    .hint("then run the same command again")
     .hint(format!(
-        "afterwards, remove them: {}",
-        scale(&format!("{replicas} --delete-data"))
+        "add servers for the duration: {}",
+        context.advice(name, &REPLICAS.set(3).urgent())
     ))
+    .hint("then run the same command again")
+    .hint(format!("afterwards, remove them: {scale_down}"))
 }

@@ -22,10 +22,9 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::apply_to_intent::disk_size;
 use crate::manifest::disk_trial;
 use crate::plan::quota_room::Usage;
 use crate::plan::quota_room::claim_usage;
@@ -69,7 +68,7 @@ pub(super) async fn prepare(
     let (Some(claim), Some(pod), Some(size)) = (
         disk_trial::claim(desired),
         disk_trial::pod(&runner),
-        disk_size(desired),
+        desired.disk_size(),
     ) else {
         return Ok(None);
     };
@@ -92,9 +91,8 @@ pub(super) async fn prepare(
         .flatten()
         .find_map(|it| it.shortfall(old, &usage))
     {
-        return Err(
-            refusal(name, &why).hint(context.in_namespace("kubectl describe resourcequota"))
-        );
+        return Err(refusal(name, &why)
+            .hint(context.in_namespace(&command!("kubectl describe resourcequota"))));
     }
     let class = class_of(&admitted).unwrap_or_default();
     let provisioning = cluster.provisioning(class).await;
@@ -142,9 +140,8 @@ async fn has_manual_volumes(
         None => String::new(),
     };
     let why = format!("StorageClass {class:?} {lack}{volumes}");
-    Err(refusal(name, &why).hint(scope::in_cluster(
-        "kubectl get storageclass,persistentvolume",
-    )))
+    Err(refusal(name, &why)
+        .hint(command!("kubectl get storageclass,persistentvolume").in_cluster()))
 }
 
 impl Trial {
@@ -169,7 +166,10 @@ impl Trial {
             if self.is_class_unknown && !cluster.is_trial_provisioned(name).await? {
                 let why =
                     "the trial took an existing volume, so there may not be one for each server";
-                return Err(refusal(name, why).hint("to have the volumes counted, run the same command with the right to list storageclasses and persistentvolumes"));
+                return Err(refusal(name, why).hint(
+                    "to have the volumes counted, run the same command with the right to list \
+                     storageclasses and persistentvolumes",
+                ));
             }
             Ok(())
         };
@@ -209,7 +209,9 @@ async fn wait_for_write(
             Some(HelperPodState::Done) => return Ok(Some(())),
             Some(HelperPodState::Failed(why)) => {
                 let why = format!("the trial of a new disk failed: {}", why.trim());
-                return Err(refusal(name, &why).hint(scope::in_cluster("kubectl get storageclass")));
+                return Err(
+                    refusal(name, &why).hint(command!("kubectl get storageclass").in_cluster())
+                );
             }
             Some(HelperPodState::Waits(why)) => {
                 progress.borrow_mut().wait(Vec::new(), &why);
@@ -225,7 +227,7 @@ async fn wait_for_write(
                 "no disk was replaced, because the trial of a new one did not finish in time: {}",
                 last.borrow()
             );
-            let events = format!(
+            let events = command!(
                 "kubectl get events --field-selector involvedObject.name={}",
                 name.disk_trial()
             );
@@ -241,9 +243,14 @@ async fn wait_for_write(
 /// Starts the deletion of a trial, if there is one.
 pub(super) async fn remove(context: &Context<'_>, name: &EnsembleName) -> Result<(), Error> {
     if let Some(volume) = context.cluster.remove_trial(name).await? {
-        context.ui.warning(&scope::as_administrator(&format!(
-            "the trial's volume remains if its reclaim policy is Retain; an administrator can check: kubectl get persistentvolume {volume}"
-        )));
+        context.ui.warning(
+            &command!("kubectl get persistentvolume {}", volume)
+                .purpose(
+                    "the trial's volume remains if its reclaim policy is Retain; an administrator \
+                     can check",
+                )
+                .as_administrator(),
+        );
     }
     Ok(())
 }
@@ -269,7 +276,7 @@ fn rejection(context: &Context<'_>, name: &EnsembleName, fault: Fault) -> Error 
         return fault.into();
     }
     let why = format!("the trial of a new disk needs room for one more claim and pod: {fault}");
-    refusal(name, &why).hint(context.in_namespace("kubectl describe resourcequota"))
+    refusal(name, &why).hint(context.in_namespace(&command!("kubectl describe resourcequota")))
 }
 
 /// Turns a missing right into a warning. `question` completes "whether QUESTION is unknown".

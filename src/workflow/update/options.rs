@@ -8,6 +8,8 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 use crate::workflow::guard::verdict::Route;
 use crate::workflow::pod_admission::MissingRights;
 
@@ -63,13 +65,8 @@ impl UpdateOptions {
     }
 
     /// Returns the command line without any settings.
-    pub(super) fn command(&self) -> String {
-        let disks = if self.replace_disks {
-            " --replace-disks"
-        } else {
-            ""
-        };
-        format!("kubectl zk update {}{disks}", self.name)
+    pub(super) fn command(&self) -> Suggestion {
+        command!("kubectl zk update {}", self.name).arg_if(self.replace_disks, "--replace-disks")
     }
 }
 

@@ -42,7 +42,7 @@ pub(super) async fn check(
     if let Some(exposure) = &exposure {
         ui.warning(&format!(
             "going back removes the protection of {}",
-            exposure.flags.join(" ")
+            exposure.flags
         ));
     }
     let is_confirmed = if options.force || options.how.is_dry_run() {

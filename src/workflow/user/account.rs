@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Secret;
+use serde_json::json;
 
 use crate::cluster::observe::user_logins::Logins;
 use crate::cluster::observe::user_logins::summarize;
@@ -20,6 +21,7 @@ use crate::ensemble::certificate::client_record::ClientRecord;
 use crate::ensemble::observed::loaded_users::differing;
 use crate::ensemble::observed::user_logins::PasswordProblem;
 use crate::ensemble::observed::user_logins::refusing;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -86,7 +88,7 @@ impl<'a> Account<'a> {
                 Kind::NotFound,
                 format!("Secret {} is missing", name.identity()),
             )
-            .hint(context.in_namespace(&format!("kubectl zk status {name}")))
+            .hint(context.in_namespace(&command!("kubectl zk status {}", name)))
         })?;
         let registry = user_records::registry(&identity.metadata);
         let (mut certificates, mut exported) = (Vec::new(), Vec::new());
@@ -212,7 +214,7 @@ impl<'a> Account<'a> {
             )
             .hint(
                 self.context
-                    .in_namespace(&format!("kubectl zk user list {name}")),
+                    .in_namespace(&command!("kubectl zk user list {}", name)),
             )
         };
         let problem = match refusal {
@@ -263,8 +265,10 @@ pub(crate) fn require_username(
         Some(_) => format!("its key `{USERNAME}` names another user"),
         None => format!("it lacks the key `{USERNAME}`"),
     };
-    let patch = format!(
-        r#"kubectl patch secret {secret_name} -p '{{"stringData":{{"{USERNAME}":"{user}"}}}}'"#
+    let patch = command!(
+        "kubectl patch secret {} -p {}",
+        secret_name,
+        json!({"stringData": {USERNAME: user}})
     );
     Err(
         required_secrets::name_taken_error(context, name, &secret_name)
@@ -294,7 +298,7 @@ fn require_no_migration(
     } else if ensemble.security.tls_goal.is_some() {
         (
             format!("the TLS mode of ensemble {name} is being changed"),
-            format!("kubectl zk update {name}"),
+            command!("kubectl zk update {}", name),
         )
     } else {
         return Ok(());

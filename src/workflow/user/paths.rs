@@ -9,7 +9,7 @@ use crate::ensemble::Chroot;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::user_goal::UserGoal;
-use crate::ensemble::shell::quote;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::workflow::security::acl_rewrite;
@@ -46,9 +46,10 @@ pub(crate) fn warn_of_foreign(context: &Context<'_>, ensemble: &Ensemble, user: 
             .is_on()
             .then(|| format!("x509:{}:cdrwa", x509_id(user))),
     );
-    let command = context.in_namespace(&format!(
-        "kubectl zk znode acl set {name} {} {} --superuser",
-        quote(path),
+    let command = context.in_namespace(&command!(
+        "kubectl zk znode acl set {} {} {} --superuser",
+        name,
+        path,
         entries.join(",")
     ));
     context.ui.warning(&format!(
@@ -108,7 +109,10 @@ pub(crate) async fn require_no_lockout(
 ) -> Result<(), Error> {
     let (user, path) = (grant.user.as_str(), grant.path().unwrap_or("/"));
     if !has_entry(acl, user) {
-        return Err(foreign_path_error(path, user).hint("choose another path, or remove it from the user's paths and let the application set its ACLs"));
+        return Err(foreign_path_error(path, user).hint(
+            "choose another path, or remove it from the user's paths and let the application set \
+             its ACLs",
+        ));
     }
     let mut has_other = false;
     let mut note = |_: &str, acl: &[Acl]| {

@@ -9,6 +9,7 @@ use crate::ensemble::formatting::count;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::user_logins::AppliedPassword;
 use crate::ensemble::observed::user_logins::PasswordProblem;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -102,7 +103,10 @@ impl Survey {
             user, secret_name, ..
         } = account;
         if let Some(path) = self.subtrees.first() {
-            account.context.ui.warning(&format!("ACLs such as that of {path:?} admit user {user} with a password that is not in Secret {secret_name}; clients with that password would be locked out"));
+            account.context.ui.warning(&format!(
+                "ACLs such as that of {path:?} admit user {user} with a password that is not in \
+                 Secret {secret_name}; clients with that password would be locked out"
+            ));
         }
         !self.subtrees.is_empty()
     }
@@ -187,7 +191,10 @@ fn check_lost_password(account: &Account<'_>) -> Result<(), Error> {
     if state.sasl.as_ref().is_none_or(|it| it.revision.is_none()) {
         return Ok(());
     }
-    account.context.ui.warning(&format!("a new password restarts the servers and locks out the SASL clients of user {user}; to keep theirs, restore Secret {secret_name} instead"));
+    account.context.ui.warning(&format!(
+        "a new password restarts the servers and locks out the SASL clients of user {user}; to \
+         keep theirs, restore Secret {secret_name} instead"
+    ));
     confirm(account, &format!("Give user {user} a new password?"))
 }
 
@@ -224,10 +231,16 @@ fn warn_of_password(account: &Account<'_>) {
     let (ui, secret) = (account.context.ui, &account.secret_name);
     let password = account.value(PASSWORD).unwrap_or_default();
     if password.ends_with(['\n', '\r']) {
-        ui.warning(&format!("the password in Secret {secret} ends with a line break, which is part of it; clients that strip it, as --password-file does, cannot log in"));
+        ui.warning(&format!(
+            "the password in Secret {secret} ends with a line break, which is part of it; clients \
+             that strip it, as --password-file does, cannot log in"
+        ));
     }
     if password.contains("${") && account.state.sasl.is_some() {
-        ui.warning(&format!("the password in Secret {secret} contains `${{`, which a Java client's JAAS file reads as the start of a system property"));
+        ui.warning(&format!(
+            "the password in Secret {secret} contains `${{`, which a Java client's JAAS file \
+             reads as the start of a system property"
+        ));
     }
 }
 
@@ -254,9 +267,15 @@ async fn check_path(account: &Account<'_>, path: &str) -> Result<Survey, Error> 
     let was_deleted =
         survey.has_revoked || !account.state.is_listed() && is_recorded_as_deleted(account);
     if was_deleted && account.ensemble.security.tls.is_on() {
-        let rotate =
-            context.in_namespace(&format!("kubectl zk tls rotate {} --ca", account.seen.name));
-        context.ui.warning(&format!("a user {user} was deleted earlier, and any client certificate that it had will match the ACLs of {path} too; to prevent that, use another name, or run `{rotate}` and drop the old CA"));
+        let rotate = context.in_namespace(&command!(
+            "kubectl zk tls rotate {} --ca",
+            account.seen.name
+        ));
+        context.ui.warning(&format!(
+            "a user {user} was deleted earlier, and any client certificate that it had will match \
+             the ACLs of {path} too; to prevent that, use another name, or run `{rotate}` and \
+             drop the old CA"
+        ));
         ask_on_terminal(
             account,
             &format!("Give {path} to every certificate of user {user}?"),
@@ -264,9 +283,18 @@ async fn check_path(account: &Account<'_>, path: &str) -> Result<Survey, Error> 
     }
     if survey.warn_of_lockout(account) {
         let store = context.in_namespace(&if account.secret.is_some() {
-            format!(r#"kubectl patch secret {secret_name} -p '{{"stringData":{{"password":"PASSWORD"}}}}'"#)
+            command!(
+                "kubectl patch secret {} -p {}",
+                secret_name,
+                r#"{"stringData":{"password":"PASSWORD"}}"#
+            )
         } else {
-            format!("kubectl create secret generic {secret_name} --from-literal username={user} --from-literal password=PASSWORD")
+            command!(
+                "kubectl create secret generic {} --from-literal username={} --from-literal \
+                 password=PASSWORD",
+                secret_name,
+                user
+            )
         });
         context
             .ui

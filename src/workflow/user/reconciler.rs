@@ -13,6 +13,7 @@ use crate::engine::lease::ChangeLease;
 use crate::engine::lease::preempted_error;
 use crate::ensemble::announcement::user_goal::UserAction;
 use crate::ensemble::observed::user_logins::AppliedPassword;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::credential_secrets;
@@ -235,8 +236,9 @@ impl<'a> Reconciler for UserReconciler<'a> {
         }
         if SETBACKS < self.setbacks {
             let secret = &account.secret_name;
-            let look = format!(
-                "kubectl get secret {secret} -o jsonpath={{.metadata.managedFields..manager}}"
+            let look = command!(
+                "kubectl get secret {} -o jsonpath={{.metadata.managedFields..manager}}",
+                secret
             );
             return Err(Error::new(
                 Kind::Refused,

@@ -14,6 +14,8 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::user_goal::UserAction;
+use crate::ensemble::settings::servers::REPLICAS;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -66,7 +68,7 @@ pub(super) async fn require_restartable(
         let text = format!(
             "servers read SASL users only when they start, and ensemble {name} would lose its data in a restart: it has no disks and fewer than three voters"
         );
-        let scale = context.in_namespace(&format!("kubectl zk scale {name} --replicas 3"));
+        let scale = seen.advice(&REPLICAS.set(3));
         return Err(Error::new(Kind::Refused, text).hint(scale));
     }
     if steps.contains(&UserStep::UpdateServers) {
@@ -177,7 +179,7 @@ pub(super) async fn log_in(account: &Account<'_>, path: Option<&str>) -> Result<
             format!("user {user} cannot log in with the password in Secret {secret_name}"),
         )
         .caused_by(why)
-        .hint(context.in_namespace(&format!("kubectl zk status {}", seen.name)))
+        .hint(context.in_namespace(&command!("kubectl zk status {}", seen.name)))
     };
     let unknown = |why: String| {
         context

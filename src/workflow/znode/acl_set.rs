@@ -223,7 +223,10 @@ fn finish_unverified(client: &ZnodeClient<'_>, has_new_children: bool) -> Result
         let text = "clients created znodes meanwhile, and this session may no longer list them to replace their ACLs";
         return Err(Error::new(Kind::Refused, text).hint(format!("use {flags}")));
     }
-    client.context.ui.warning(&format!("the subtree was not listed again for new znodes, because this session may no longer read it; to check, repeat the command with {flags}"));
+    client.context.ui.warning(&format!(
+        "the subtree was not listed again for new znodes, because this session may no longer read \
+         it; to check, repeat the command with {flags}"
+    ));
     Ok(())
 }
 

@@ -5,7 +5,9 @@ use clap::ValueEnum as _;
 use crate::engine::Context;
 use crate::engine::client_session::describe_session_error;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::shell::quote;
+use crate::ensemble::suggestion::command;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
@@ -76,25 +78,21 @@ pub(crate) fn command(
     verb: &str,
     path: &ZnodePath,
 ) -> String {
-    let mut words: Vec<String> = vec![format!(
-        "kubectl zk znode {verb} {name} {}",
-        quote(path.as_str())
-    )];
-    words.extend(flags.superuser.then(|| "--superuser".to_owned()));
-    words.extend(flags.login.as_ref().map(|it| format!("--login {it}")));
-    words.extend(
-        flags
-            .password_file
-            .as_ref()
-            .map(|it| format!("--password-file {}", quote(&it.to_string_lossy()))),
-    );
-    words.extend(flags.auth_scheme.and_then(|it| {
-        Some(format!(
-            "--auth-scheme {}",
-            it.to_possible_value()?.get_name()
-        ))
-    }));
-    context.in_namespace(&words.join(" "))
+    let scheme = flags.auth_scheme.and_then(|it| it.to_possible_value());
+    let command = command!("kubectl zk znode")
+        .args(verb.split(' '))
+        .args([name.as_str(), path.as_str()])
+        .arg_if(flags.superuser, "--superuser")
+        .flag("--login", &flags.login)
+        .flag(
+            "--password-file",
+            flags.password_file.iter().map(|it| it.display()),
+        )
+        .flag(
+            "--auth-scheme",
+            scheme.iter().map(clap::builder::PossibleValue::get_name),
+        );
+    context.in_namespace(&command)
 }
 
 pub(crate) fn request_error(
@@ -111,9 +109,12 @@ pub(crate) fn request_error(
     let SessionError::Server(code) = why else {
         let error = Error::new(Kind::Cluster, failure).caused_by(describe_session_error(why));
         return match action {
-            Action::Read | Action::Watch => error.hint(context.in_namespace(&format!(
-                "the request was not repeated; check the servers first: kubectl zk status {name}"
-            ))),
+            Action::Read | Action::Watch => error.hint(
+                context.in_namespace(
+                    &command!("kubectl zk status {}", name)
+                        .purpose("the request was not repeated; check the servers first"),
+                ),
+            ),
             _ => error.hint(format!(
                 "the change may have been applied; to check: {}",
                 command("ls -o wide", &parent)
@@ -146,9 +147,9 @@ pub(crate) fn request_error(
         }
         (Code::Unimplemented, Action::Create) => {
             let text = format!("{failure}: the servers do not support this kind of znode");
-            let update = format!("kubectl zk update {name} --config extendedTypesEnabled=true");
+            let update = context.advice(name, &CONFIG.set_entry("extendedTypesEnabled", true));
             let hint = format!("to enable TTLs, with a rolling restart: {update}");
-            return Error::new(Kind::Cluster, text).hint(context.in_namespace(&hint));
+            return Error::new(Kind::Cluster, text).hint(hint);
         }
         _ => None,
     };

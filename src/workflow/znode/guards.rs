@@ -78,7 +78,10 @@ pub(crate) async fn resolve_acl(
         if entry.scheme == "auth" {
             if !entry.id.is_empty() {
                 // The id may hold a password.
-                client.context.ui.warning("the id of an auth entry is ignored, and the entry stands for this session's login; for another user, write digest:USER:x:PERMISSIONS");
+                client.context.ui.warning(
+                    "the id of an auth entry is ignored, and the entry stands for this session's \
+                     login; for another user, write digest:USER:x:PERMISSIONS",
+                );
             }
             acl.extend(client.own_acl(entry.perms).await?);
             continue;

@@ -83,7 +83,14 @@ pub(crate) async fn sessions_of(
         .hint("--owner also takes NAMESPACE/NAME, and a session as 0x…"));
     };
     if addresses.is_empty() {
-        return Err(Error::new(Kind::Refused, format!("pod {name} has no address of its own, because it is not running or uses hostNetwork")).hint("use --ephemeral -o wide"));
+        return Err(Error::new(
+            Kind::Refused,
+            format!(
+                "pod {name} has no address of its own, because it is not running or uses \
+                 hostNetwork"
+            ),
+        )
+        .hint("use --ephemeral -o wide"));
     }
     let (connections, is_complete) = connections(client).await;
     if !is_complete {

@@ -292,7 +292,15 @@ impl Deletion<'_> {
                 && (0 < inventory.ephemerals
                     || confirmed + confirmed / 10 < self.deleted + inventory.znodes)
             {
-                return Err(Error::new(Kind::Refused, format!("the subtree at {:?} has grown since you confirmed, so its new znodes were not deleted", path.as_str())).hint(client.command("tree", path)));
+                return Err(Error::new(
+                    Kind::Refused,
+                    format!(
+                        "the subtree at {:?} has grown since you confirmed, so its new znodes \
+                         were not deleted",
+                        path.as_str()
+                    ),
+                )
+                .hint(client.command("tree", path)));
             }
         }
         Err(Error::new(

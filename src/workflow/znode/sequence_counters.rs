@@ -59,8 +59,10 @@ pub(crate) async fn skip_forbidden(
     if let Some(first) = forbidden.next() {
         let ui = client.context.ui;
         ui.warning(&format!(
-            "{} cannot be kept, so sequence numbers may repeat: this session may not create and delete children of {:?}",
-            count(1 + forbidden.count(), "sequence counter"), first.as_str()
+            "{} cannot be kept, so sequence numbers may repeat: this session may not create and \
+             delete children of {:?}",
+            count(1 + forbidden.count(), "sequence counter"),
+            first.as_str()
         ));
         ui.hint(&format!(
             "to keep every counter, run the same command with {}",
@@ -80,7 +82,8 @@ pub(crate) fn limit_total(ui: &Ui, ops: &mut Vec<Op<'_>>) {
     for &(times, child) in gaps.iter().take(guards::SHOWN_PATHS) {
         let above = parent(child).filter(|it| !it.is_empty()).unwrap_or("/");
         ui.warning(&format!(
-            "the numbers of sequential znodes below {above} begin again: {times} are missing, which would take too long"
+            "the numbers of sequential znodes below {above} begin again: {times} are missing, \
+             which would take too long"
         ));
     }
     ui.warning(&format!(

@@ -3,7 +3,7 @@
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::security::SUPERUSER;
-use crate::ensemble::shell::quote;
+use crate::ensemble::suggestion::command;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::flags::znode::SessionFlags;
 use crate::zookeeper::message::stat_and_acl::Acl;
@@ -57,10 +57,15 @@ pub(crate) fn repair_hint(
             path.as_str()
         );
     }
-    context.in_namespace(&format!(
-        "to admit the current password instead: kubectl zk user create {name} {user} --path {}",
-        quote(path.as_str())
-    ))
+    context.in_namespace(
+        &command!(
+            "kubectl zk user create {} {} --path {}",
+            name,
+            user,
+            path.as_str()
+        )
+        .purpose("to admit the current password instead"),
+    )
 }
 
 /// Returns the hints for a `NoAuth` error whose ACL lacks the current password of the session's user, or of any user for an anonymous session.

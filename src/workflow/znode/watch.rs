@@ -59,7 +59,10 @@ pub(crate) async fn follow(
             client.pod.name
         ));
         if let Some(time) = blocked_since {
-            ui.hint("the output was blocked, which ends the session; write it to a file instead of a pager");
+            ui.hint(
+                "the output was blocked, which ends the session; write it to a file instead of a \
+                 pager",
+            );
             last_event = time;
         }
         resubscribe(client, path, recursive).await?;

@@ -1,7 +1,6 @@
 //! `apply` and `diff -f`: the order of the workflows, refusals, interruptions and concurrent runs.
 
 use kubectl_zk::error::Exit;
-use kubectl_zk::verbs::named;
 use serde_json::Value;
 
 use crate::apply::applied;
@@ -130,6 +129,11 @@ async fn one_server_grows_to_three_before_a_single_update() {
     ]) {
         assert!(step.contains(part), "{planned}");
     }
+    let planned = apply(&world, spec, "--dry-run -o json").await;
+    let planned: Value = serde_json::from_str(&planned.stdout).unwrap();
+    let steps = planned["steps"].as_array().unwrap().iter();
+    let steps: Vec<&str> = steps.map(|it| it["what"].as_str().unwrap()).collect();
+    assert_eq!(steps.len(), 5);
     let outcome = apply(&world, spec, "-o json").await;
     assert_says(outcome.succeeded(), "ensemble/zk configured");
     let view: Value = serde_json::from_str(&outcome.stdout).unwrap();
@@ -197,7 +201,7 @@ async fn the_refusal_of_a_later_step_precedes_the_first() {
         &world,
         "tls: only",
         "--yes",
-        "apply a file with the equivalent of --tls=both",
+        "set spec.tls to both in the ensemble's file",
     )
     .await;
     assert_refused(&world, "tls: both, tlsSecret: absent", "--yes", "absent").await;
@@ -440,28 +444,6 @@ async fn each_document_has_its_own_namespace_and_result() {
     assert_eq!(outcome.stdout, "ensemble/zk configured\n");
 }
 
-#[test]
-fn the_role_covers_those_of_its_workflows() {
-    let granted = named("apply").unwrap().needs;
-    for verb in [
-        "create",
-        "scale",
-        "update",
-        "replace",
-        "user",
-        "tls",
-        "backup",
-        "monitoring",
-    ] {
-        for need in named(verb).unwrap().needs {
-            assert!(
-                granted.iter().any(|it| it.rule() == need.rule()),
-                "{verb}: {need:?}"
-            );
-        }
-    }
-}
-
 #[tokio::test(start_paused = true)]
 async fn a_growth_whose_servers_cannot_start_is_corrected_by_the_file() {
     let world = empty(1);
@@ -493,12 +475,22 @@ async fn a_rejected_creation_starts_with_the_corrected_settings() {
 
 #[tokio::test(start_paused = true)]
 async fn a_scheduled_run_seals_a_creation_that_timed_out() {
-    let world = empty(3);
-    world.servers.set_behaviour(3, Behaviour::Refuses);
-    assert_eq!(apply(&world, "", "--timeout 3s").await.exit, Exit::Deadline);
-    world.servers.set_behaviour(3, Behaviour::Serves);
-    apply(&world, "", "--scheduled").await.succeeded();
-    assert_unchanged(&world, "").await;
+    // With two of three servers, the first run already seals the ensemble.
+    for late in [&[3][..], &[1, 2, 3]] {
+        let world = empty(3);
+        let is_sealed = || world.api.object("configmaps", "zk-founded").is_some();
+        for id in late {
+            world.servers.set_behaviour(*id, Behaviour::Refuses);
+        }
+        assert_eq!(apply(&world, "", "--timeout 3s").await.exit, Exit::Deadline);
+        assert_eq!(is_sealed(), late.len() == 1);
+        for id in late {
+            world.servers.set_behaviour(*id, Behaviour::Serves);
+        }
+        apply(&world, "", "--scheduled").await.succeeded();
+        assert!(is_sealed());
+        assert_unchanged(&world, "").await;
+    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -73,7 +73,7 @@ fn clusters() {
     for (cluster, error) in [
         (
             "",
-            "error: no API server is configured: the context's cluster has no server\nhint: choose with --kubeconfig or --context; to see what is configured: kubectl config view",
+            "error: no API server is configured: the context's cluster has no server\nhint: choose with --kubeconfig or --context; to see what is configured: kubectl config view --kubeconfig FILE",
         ),
         (
             "server: 'https://'",
@@ -146,7 +146,7 @@ fn users() {
 #[test]
 fn contexts() {
     let of = |context, current| kubeconfig("server: 'http://SERVER'", "token: t", context, current);
-    let nowhere = "error: no API server is configured: there is no kubeconfig, or its current-context is not set\nhint: choose with --kubeconfig or --context; to see what is configured: kubectl config view";
+    let nowhere = "error: no API server is configured: there is no kubeconfig, or its current-context is not set\nhint: choose with --kubeconfig or --context; to see what is configured: kubectl config view --kubeconfig FILE";
     for (context, current, error) in [
         (
             "cluster: gone, user: u",

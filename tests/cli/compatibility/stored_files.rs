@@ -44,6 +44,14 @@ async fn the_file_keeps_the_recorded_intent_and_defaults() {
         .store(|it| it.put("persistentvolumeclaims", "default", claim));
     with_file(&world, "apply --yes", &file).await.succeeded();
     let intent = recorded("ConfigMap", "zk");
+    let file_hash = |intent: &Value| {
+        let record = intent["metadata"]["annotations"]["kubectl-zk/applied"].as_str();
+        serde_json::from_str::<Value>(record.unwrap()).unwrap()["file"].take()
+    };
+    assert_eq!(
+        file_hash(&world.api.object("configmaps", "zk").unwrap()),
+        file_hash(&intent)
+    );
     let restore = |map: &mut Value| {
         map["data"] = intent["data"].clone();
         map["metadata"]["annotations"] = intent["metadata"]["annotations"].clone();
@@ -113,4 +121,90 @@ fn the_encrypted_backup_keeps_its_data_and_acls() {
         let schemes: Vec<&str> = acl.iter().map(|it| it.scheme.as_str()).collect();
         assert_eq!(schemes, ["digest", "sasl", "x509"]);
     }
+}
+
+/// Returns the names of the configuration ConfigMaps.
+fn configs(world: &World) -> Vec<String> {
+    let names = world.api.names().into_iter();
+    names
+        .filter_map(|it| {
+            Some(format!(
+                "zk-config-{}",
+                it.strip_prefix("configmaps/zk-config-")?
+            ))
+        })
+        .collect()
+}
+
+#[tokio::test(start_paused = true)]
+async fn apply_keeps_the_released_scripts_until_the_pods_change() {
+    let (world, mut file) = (cluster(), read("ensemble.yaml"));
+    let claim = recorded("PersistentVolumeClaim", "backups");
+    world
+        .api
+        .store(|it| it.put("persistentvolumeclaims", "default", claim));
+    with_file(&world, "apply --yes", &file).await.succeeded();
+    let new = configs(&world).remove(0);
+    let mut config = world.api.object("configmaps", &new).unwrap();
+    for script in ["start", "secure", "pem", "handshake"] {
+        let text = config["data"][script].as_str().unwrap();
+        assert!(!text.contains("\n#") && !text.contains(" # "), "{text}");
+    }
+
+    let objects = read("ensemble/objects.jsonl");
+    let old = &objects[objects.find("zk-config-").unwrap()..][..new.len()];
+    let rename = |object: &mut Value| {
+        *object = serde_json::from_str(&object.to_string().replace(&new, old)).unwrap();
+    };
+    rename(&mut config);
+    config["data"] = recorded("ConfigMap", old)["data"].take();
+    world.api.store(|store| {
+        store.remove("configmaps", &new);
+        store.put("configmaps", "default", config);
+        for id in 1..=3 {
+            store.change("statefulsets", &format!("zk-server-{id}"), rename);
+        }
+    });
+    world.zk("restart zk").await.succeeded();
+
+    let pod = || world.api.object("pods", "zk-server-1-0").unwrap()["metadata"]["uid"].take();
+    let first = pod();
+    for (from, to) in [
+        ("  tls:", "  serviceAnnotations: {a: b}\n  tls:"),
+        ("replicas: 3", "replicas: 5"),
+        ("team: shop", "team: bank"),
+    ] {
+        file = file.replace(from, to);
+        assert!(
+            !with_file(&world, "diff", &file)
+                .await
+                .stdout
+                .contains("volumes")
+        );
+        with_file(&world, "apply --yes", &file).await.succeeded();
+        assert_eq!(pod(), first, "{to}");
+        assert!(configs(&world).iter().any(|it| it == old), "{to}");
+    }
+    assert_eq!(configs(&world).len(), 2);
+
+    // `create` writes the new scripts into the templates, and an interrupted update leaves no templates.
+    for (step, team) in [("create", "a"), ("interrupt", "b")] {
+        if step == "create" {
+            world.zk("create zk").await.succeeded();
+        }
+        let next = file.replace("bank", team);
+        if step == "interrupt" {
+            world.api.deny("create statefulsets.apps");
+            with_file(&world, "apply --yes", &next).await;
+            assert_eq!(world.api.object("statefulsets", "zk-server-1"), None);
+            world.api.deny("");
+        }
+        with_file(&world, "apply --yes", &next).await.succeeded();
+        assert_eq!(pod(), first, "{step}");
+    }
+    with_file(&world, "apply --yes", file.replace("384Mi", "512Mi"))
+        .await
+        .succeeded();
+    assert_ne!(pod(), first);
+    assert_eq!(configs(&world), [new]);
 }

@@ -17,6 +17,8 @@ use crate::conventions::assert_none;
 use crate::fake::Outcome;
 use crate::fake::World;
 use crate::fake::command_lines::command_of;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 use crate::fake::tree::Znode;
 use crate::preflight;
@@ -129,9 +131,21 @@ impl Fixture {
 
     /// Fills in the placeholders and runs a command, whose requests are then the only ones logged.
     pub(super) fn run(&self, line: &str) -> Outcome {
+        self.world.api.reset();
+        self.execute(line)
+    }
+
+    pub(super) fn run_without_rights(&self, line: &str) -> Outcome {
+        self.world.api.reset();
+        self.world
+            .api
+            .fault(Trigger::Always(""), ApiFault::Forbidden);
+        self.execute(line)
+    }
+
+    fn execute(&self, line: &str) -> Outcome {
         let line = line.replace("NAME", "zk").replace("PATH", "/app");
         let line = line.replace("DIR", self.directory.path().to_str().unwrap());
-        self.world.api.reset();
         self.runtime.block_on(self.world.zk(&line))
     }
 

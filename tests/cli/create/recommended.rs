@@ -78,7 +78,10 @@ async fn flags_replace_the_default_request() {
 async fn only_update_removes_the_default_request() {
     let world = created("").await;
     let refused = world.zk("create zk --cpu 0").await;
-    assert!(refused.stderr.contains("cpu: 250m -> <none>"), "{refused}");
+    assert!(
+        refused.stderr.contains("cpu: 250m (default) -> 0"),
+        "{refused}"
+    );
     world.zk("update zk --yes --unset cpu").await.succeeded();
     assert_eq!(cpu(&world, "zk"), json!([null, null]));
     world.zk("update zk --yes --undo").await.succeeded();

@@ -27,7 +27,7 @@ async fn different_settings() {
     hint: config.tickTime: <none> -> 3000 (use `kubectl zk update`)
     hint: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.8.4 (use `kubectl zk update`)
     hint: replicas: 3 -> 5 (use `kubectl zk scale`)
-    hint: storage.claim.size: 8Gi -> 9Gi (use `kubectl zk update`)
+    hint: storage: 8Gi -> 9Gi (use `kubectl zk update`)
     ");
 }
 

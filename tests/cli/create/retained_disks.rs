@@ -181,7 +181,7 @@ async fn hints_offer_to_keep_data_before_discarding_it() {
     hint: to reuse them with their data, omit --ephemeral
     hint: or start over with create --discard-data: all data is lost permanently
     error: cannot create ensemble zk: the kept disks belong to different ensembles: a, b
-    hint: see which ensemble each belongs to, and keep them apart: kubectl get pvc -o custom-columns='NAME:.metadata.name,ENSEMBLE:.metadata.annotations.kubectl-zk/founded' -n default
+    hint: see which ensemble each belongs to, and keep them apart: kubectl get pvc -o custom-columns=NAME:.metadata.name,ENSEMBLE:.metadata.annotations.kubectl-zk/founded -n default
     hint: or start over with create --discard-data: all data is lost permanently
     error: cannot create ensemble zk: of the disks of servers 1, 2 and 3, only that of server 3 is left: fewer than a majority, so the last writes are unknown
     hint: bring the other disks back, if possible

@@ -175,9 +175,7 @@ pub(crate) fn invalid_advice(ran: &Command, stdout: &str, stderr: &str) -> Vec<S
     let stderr = stderr.replace("\n  ", " ");
     let hints = stderr.lines().filter(|it| it.starts_with("hint: "));
     for hint in hints.filter(|it| !it.contains("kubectl ") && !it.contains("helm ")) {
-        // The fields of an ensemble file are the equivalents of the flags of `update`.
-        let text = hint.replace("equivalent", "update");
-        let words: Vec<&str> = text.split([' ', '`', ',']).collect();
+        let words: Vec<&str> = hint.split([' ', '`', ',']).collect();
         let named = (0..words.len()).map(|at| command_of(words[at..].iter().copied()));
         let commands: Vec<&Command> = named.collect();
         for flag in FLAG.captures_iter(hint) {

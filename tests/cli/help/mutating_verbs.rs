@@ -132,7 +132,7 @@ fn of_create() {
           --sasl[=<BOOL>]          Let the ensemble's users log in with SASL DIGEST-MD5 [possible
                                    values: true, false]
           --require-auth <SCHEME>  Close the sessions of clients that do not authenticate this way; sasl
-                                   implies --sasl [default: none] [possible values: sasl, x509, none]
+                                   turns SASL on [default: none] [possible values: sasl, x509, none]
 
     Examples:
       # Create three servers with a disk each

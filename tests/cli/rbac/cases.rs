@@ -7,6 +7,7 @@ use serde_json::json;
 
 use crate::adopt::committed;
 use crate::adopt::copying;
+use crate::apply::apply;
 use crate::clone::ready;
 use crate::fake::Outcome;
 use crate::fake::World;
@@ -136,7 +137,15 @@ const RESTORE: [Case; 4] = [
         "restore zk --from tests/cli/restore/nodes.tgz --path /app",
     ),
 ];
-const CLONE: [Case; 1] = [after(ALL_OF_IT, ready, "clone zk new")];
+const CLONE: [Case; 3] = [
+    after(
+        "",
+        |it| clone_fails(it, denied),
+        "clone zk new --timeout 20s",
+    ),
+    after("", |it| clone_fails(it, crashing), "clone zk new"),
+    after(ALL_OF_IT, ready, "clone zk new"),
+];
 const DELETE: [Case; 3] = [
     on(ALL_OF_IT, "delete zk --yes"),
     on(ALL_OF_IT, "delete zk --yes --delete-data"),
@@ -163,6 +172,27 @@ const USER: [Case; 6] = [
     after("", denied, "user passwd zk --superuser --timeout 40s"),
 ];
 
+const EVERYTHING: &str = "{networkPolicy: open, users: [{name: app}], monitoring: true, \
+    backup: {schedule: '@daily', to: pvc/backups, image: plugin}}";
+/// A case in which a permission is required precedes those in which it is optional.
+const APPLY: [Case; 8] = [
+    first(with_claim_and_crds, EVERYTHING),
+    after(
+        "",
+        |it| it.api.store(Store::add_storage_classes),
+        "{storageClass: fast}",
+    ),
+    on(
+        EVERYTHING,
+        "{networkPolicy: false, config: {maxClientCnxns: 61}}",
+    ),
+    on("--replicas 5", "{}"),
+    after("", without_set, "{memory: 2Gi}"),
+    after("", silent, "{memory: 2Gi}"),
+    first(denied, "{}"),
+    first(crashing, "{}"),
+];
+
 const ADOPT: [Case; 2] = [
     after("", committed, "adopt old"),
     after("", copying, "adopt old --undo --yes"),
@@ -170,6 +200,7 @@ const ADOPT: [Case; 2] = [
 
 pub(super) fn cases(verb: &str) -> &'static [Case] {
     match verb {
+        "apply" => &APPLY,
         "create" => &CREATE,
         "status" => &STATUS,
         "check" => &CHECK,
@@ -215,8 +246,11 @@ fn crashing(world: &World) {
 
 fn decide(world: &World, fate: &PodOutcome) {
     world.api.store(|store| {
-        for id in 1..=5 {
-            let set = format!("zk-server-{id}");
+        for (name, id) in ["zk", "new"]
+            .into_iter()
+            .flat_map(|name| (1..=5).map(move |id| (name, id)))
+        {
+            let set = format!("{name}-server-{id}");
             store.controllers.set_outcome(&set, fate.clone());
         }
     });
@@ -340,7 +374,10 @@ impl Case {
         let flags = self.made.unwrap_or_default();
         let voters = if flags.contains("--replicas 5") { 5 } else { 3 };
         world.servers.set_members(Members::new(voters, 0, 1));
-        if self.made.is_some() {
+        if flags.starts_with('{') {
+            with_claim_and_crds(&world);
+            run(&world, flags).await.succeeded();
+        } else if self.made.is_some() {
             world.zk(&format!("create zk -q {flags}")).await.succeeded();
         }
         (self.then)(&world);
@@ -353,7 +390,7 @@ impl Case {
     pub(super) async fn needed(&self) -> (Outcome, BTreeSet<String>) {
         let world = self.world().await;
         let asked = world.servers.queries().len();
-        let outcome = world.zk(self.line).await;
+        let outcome = run(&world, self.line).await;
         let mut needed = world.api.take_needed_permissions();
         if asked < world.servers.queries().len() {
             needed.extend(["get", "create"].map(|right| format!("{right} {FORWARD}")));
@@ -369,6 +406,30 @@ impl Case {
             world.servers.change("new-restore", forbidden);
         }
         world.api.deny(right);
-        world.zk(self.line).await
+        run(&world, self.line).await
+    }
+}
+
+fn clone_fails(world: &World, how: fn(&World)) {
+    ready(world);
+    how(world);
+}
+
+fn with_claim_and_crds(world: &World) {
+    let claim = json!({"metadata": {"name": "backups"}});
+    world
+        .api
+        .store(|store| store.put("persistentvolumeclaims", "default", claim));
+    world
+        .api
+        .store(|it| it.groups.push("monitoring.coreos.com"));
+}
+
+/// Runs a command line, or `apply` if the line is a `spec` in braces.
+async fn run(world: &World, line: &str) -> Outcome {
+    let flags = "--yes --delete-users --replace-disks --weaken-security --timeout 60s";
+    match line.strip_prefix('{').and_then(|it| it.strip_suffix('}')) {
+        Some(spec) => apply(world, spec, flags).await,
+        None => world.zk(line).await,
     }
 }

@@ -30,6 +30,7 @@ fn is_for_more(verb: &str, right: &str) -> bool {
     FOR_MORE.contains(&right)
         || verb == "check" && of_check.contains(&right)
         || verb == "status" && right == "list networkpolicies.networking.k8s.io"
+        || verb == "apply" && right == "list storageclasses.storage.k8s.io"
         || verb == "monitoring" && right == "list prometheuses.monitoring.coreos.com"
 }
 
@@ -71,6 +72,10 @@ async fn hold(name: &str) {
             let (rule, line) = (need.rule(), case.line);
             assert!(tells || same, "{rule}: {line}:\n{with}\n{without}");
             told |= tells;
+            // The workflows of `apply` get every case through their own verbs.
+            if told && name == "apply" {
+                break;
+            }
         }
         assert!(told, "{}: nothing is said without it", need.rule());
     }
@@ -86,8 +91,7 @@ macro_rules! hold {
 
         #[test]
         fn every_verb_that_needs_a_right_is_here() {
-            // `apply::ordering` compares the Role of `apply` with those of its workflows.
-            let held = ["adopt", "apply", $($verb),*];
+            let held = ["adopt", $($verb),*];
             let mut needing = ALL.iter().filter(|verb| !verb.needs.is_empty());
             assert!(needing.all(|verb| held.contains(&verb.name)));
         }
@@ -95,6 +99,7 @@ macro_rules! hold {
 }
 
 hold! {
+    of_apply: "apply",
     of_create: "create",
     of_status: "status",
     of_check: "check",
@@ -173,6 +178,14 @@ fn is_told(verb: &VerbSpec, need: &Need, with: &Outcome, outcome: &Outcome) -> b
             let name = verb.name;
             let role =
                 format!("kubectl zk rbac {name} --for user dev -n default | kubectl apply -f -");
+            // A disk move asks for its permissions before it begins.
+            let checked = format!(
+                "nothing was changed; this right is missing: {}\n",
+                need.rule()
+            );
+            if name == "apply" && said.contains(&checked) {
+                return outcome.exit == Exit::Failure && said.contains("kubectl zk rbac apply -n");
+            }
             let again = said.contains("then run the same command again");
             outcome.exit as u8 == 1
                 && said.contains(&named(need))

@@ -58,7 +58,7 @@ async fn changed() -> World {
 #[tokio::test(start_paused = true)]
 async fn shows_external_changes() {
     let world = changed().await;
-    insta::assert_snapshot!(world.zk("diff zk").await.failed(), @"
+    insta::assert_snapshot!(world.zk("diff zk").await.failed(), @r"
     exit 1
     --- stdout
     networkpolicy.networking.k8s.io/zk
@@ -69,7 +69,7 @@ async fn shows_external_changes() {
       metadata.labels[app.kubernetes.io/version]: 3.8.0 -> 3.9.7
       spec.type: NodePort -> ClusterIP
     statefulset.apps/zk-server-2
-      spec.template.spec.containers[0].image: zookeeper:3.8.0 -> docker.io/library/zookeeper:3.9.7
+      spec.template.spec.containers[zookeeper-server-2].image: zookeeper:3.8.0 -> docker.io/library/zookeeper:3.9.7
     --- stderr
     ");
     insta::assert_snapshot!(world.zk("diff zk -o name").await.failed().stdout, @"
@@ -176,33 +176,33 @@ async fn previews_an_update() {
     world.api.reset();
     let flags = "--memory 2Gi --config tickTime=3000 --storage 9Gi --network-policy";
     let outcome = world.zk(&format!("diff zk {flags}")).await;
-    insta::assert_snapshot!(without_hash(&outcome.failed().stdout), @"
+    insta::assert_snapshot!(without_hash(&outcome.failed().stdout), @r"
     intent
       config.tickTime: <none> -> 3000
       memory: 1Gi -> 2Gi
-      networkPolicy: <none> -> true
-      storage.claim.size: 8Gi -> 9Gi
+      networkPolicy: false -> true
+      storage: 8Gi -> 9Gi
     networkpolicy.networking.k8s.io/zk
       missing
     configmap/zk-config-HASH
       missing
     statefulset.apps/zk-server-1
-      spec.template.spec.containers[0].env[7].value: 614 -> 1228
-      spec.template.spec.containers[0].resources.limits.memory: 1Gi -> 2Gi
-      spec.template.spec.containers[0].resources.requests.memory: 1Gi -> 2Gi
-      spec.template.spec.volumes[0].configMap.name: zk-config-HASH -> zk-config-HASH
+      spec.template.spec.containers[zookeeper-server-1].env[ZK_SERVER_HEAP].value: 614 -> 1228
+      spec.template.spec.containers[zookeeper-server-1].resources.limits.memory: 1Gi -> 2Gi
+      spec.template.spec.containers[zookeeper-server-1].resources.requests.memory: 1Gi -> 2Gi
+      spec.template.spec.volumes[config].configMap.name: zk-config-HASH -> zk-config-HASH
       spec.volumeClaimTemplates[0].spec.resources.requests.storage: 8Gi -> 9Gi
     statefulset.apps/zk-server-2
-      spec.template.spec.containers[0].env[7].value: 614 -> 1228
-      spec.template.spec.containers[0].resources.limits.memory: 1Gi -> 2Gi
-      spec.template.spec.containers[0].resources.requests.memory: 1Gi -> 2Gi
-      spec.template.spec.volumes[0].configMap.name: zk-config-HASH -> zk-config-HASH
+      spec.template.spec.containers[zookeeper-server-2].env[ZK_SERVER_HEAP].value: 614 -> 1228
+      spec.template.spec.containers[zookeeper-server-2].resources.limits.memory: 1Gi -> 2Gi
+      spec.template.spec.containers[zookeeper-server-2].resources.requests.memory: 1Gi -> 2Gi
+      spec.template.spec.volumes[config].configMap.name: zk-config-HASH -> zk-config-HASH
       spec.volumeClaimTemplates[0].spec.resources.requests.storage: 8Gi -> 9Gi
     statefulset.apps/zk-server-3
-      spec.template.spec.containers[0].env[7].value: 614 -> 1228
-      spec.template.spec.containers[0].resources.limits.memory: 1Gi -> 2Gi
-      spec.template.spec.containers[0].resources.requests.memory: 1Gi -> 2Gi
-      spec.template.spec.volumes[0].configMap.name: zk-config-HASH -> zk-config-HASH
+      spec.template.spec.containers[zookeeper-server-3].env[ZK_SERVER_HEAP].value: 614 -> 1228
+      spec.template.spec.containers[zookeeper-server-3].resources.limits.memory: 1Gi -> 2Gi
+      spec.template.spec.containers[zookeeper-server-3].resources.requests.memory: 1Gi -> 2Gi
+      spec.template.spec.volumes[config].configMap.name: zk-config-HASH -> zk-config-HASH
       spec.volumeClaimTemplates[0].spec.resources.requests.storage: 8Gi -> 9Gi
     ");
     let unset = world
@@ -220,9 +220,9 @@ async fn a_field_conflict_does_not_prevent_a_diff() {
         .api
         .fault(Trigger::Always("patch services/zk-client"), owned);
     let outcome = world.zk("diff zk --service-type NodePort").await;
-    insta::assert_snapshot!(outcome.failed().stdout, @"
+    insta::assert_snapshot!(outcome.failed().stdout, @r"
     intent
-      service.type: ClusterIP -> NodePort
+      serviceType: ClusterIP -> NodePort
     service/zk-client
       spec.type: ClusterIP -> NodePort
     ");

@@ -129,7 +129,7 @@ async fn an_earlier_ensemble_is_not_changed_unasked() {
     assert_eq!(pods(&world), before);
     let other = world.zk("create zk --memory 2Gi --shutdown-delay 9s").await;
     let said = &other.failed().stderr;
-    assert!(said.contains("shutdownDelaySeconds: <none> -> 9"), "{said}");
+    assert!(said.contains("shutdownDelay: <none> -> 9s"), "{said}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -138,7 +138,7 @@ async fn a_field_conflict_needs_force() {
     )
     .await;
     insta::assert_snapshot!(taken.succeeded().stderr, @r"
-    (1 of 5) save the settings: memory: 1Gi -> 2Gi, service.annotations.a/b: <none> -> c
+    (1 of 5) save the settings: memory: 1Gi -> 2Gi, serviceAnnotations.a/b: <none> -> c
     (2 of 5) apply 1 service, 3 statefulsets
     (3 of 5) restart server 2
     (4 of 5) restart server 3

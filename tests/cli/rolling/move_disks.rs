@@ -81,7 +81,7 @@ async fn every_server_moves_once_and_the_leader_last() {
     insta::assert_snapshot!(world.zk(&format!("{MOVE} --dry-run=server")).await, @r"
     exit 0
     --- stdout
-    save the settings: storage.claim.class: <none> -> fast
+    save the settings: storageClass: <none> -> fast
     apply 4 statefulsets
     delete the disk and the pod of server 2 (deletes persistentvolumeclaim/data-zk-server-2-0, pod/zk-server-2-0)
     delete the disk and the pod of server 3 (deletes persistentvolumeclaim/data-zk-server-3-0, pod/zk-server-3-0)

@@ -164,7 +164,7 @@ async fn risky_settings_warn_only_when_they_change() {
     insta::assert_snapshot!(said(&outcome), @r"
     Warning: a NodePort Service opens the ensemble to everyone who can reach it, and ZooKeeper does not authenticate clients: restrict it with --load-balancer-source-range or a firewall
     Warning: ZooKeeper 3.9 documents no setting my.own: it will be set as the system property zookeeper.my.own
-    (1 of 5) save the settings: config[my.own]: <none> -> 1, service.type: ClusterIP -> NodePort
+    (1 of 5) save the settings: config[my.own]: <none> -> 1, serviceType: ClusterIP -> NodePort
     (2 of 5) apply 1 service, 1 configmap, 3 statefulsets
     (3 of 5) restart server 2
     (4 of 5) restart server 3

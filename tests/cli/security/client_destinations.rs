@@ -203,20 +203,25 @@ async fn an_ensemble_of_the_same_name_leaves_the_secret_alone() {
             .api
             .store(|it| it.put("secrets", namespace, secret.clone()));
     }
-    for line in [
-        EXPORTED,
-        "tls client zk app --secret",
-        "znode ls zk / --login app",
-    ] {
-        refusal(&world, line).await;
+    for line in [EXPORTED, "tls client zk app --secret"] {
+        let error = refusal(&world, line).await;
+        assert!(
+            error.contains("zk-tls-app exists, and does not belong to"),
+            "{error}"
+        );
     }
+    // The login ignores the other ensemble's certificate, and so looks for a password.
+    let error = refusal(&world, "znode ls zk / --login app").await;
+    assert!(error.contains("zk-user-app does not exist"), "{error}");
     for line in ["tls rotate zk", "delete zk --delete-data --yes"] {
         world.zk(line).await.succeeded();
     }
-    assert_eq!(
-        world.api.object("secrets", "zk-tls-app").unwrap()["data"],
-        secret["data"]
-    );
+    for kept in [
+        world.api.object("secrets", "zk-tls-app").unwrap(),
+        exported(&world),
+    ] {
+        assert_eq!(kept["data"], secret["data"]);
+    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -78,7 +78,7 @@ fn dependency(helm: &str) {
     let weaken = "release upgrade spec.replicas=5 spec.networkPolicy=false";
     user.run(weaken).exits_with(1);
     let messages = user.run("termination_messages").ok();
-    assert!(messages.contains("--weaken-security"), "{messages}");
+    assert!(messages.contains("weakenSecurity: true"), "{messages}");
     assert_eq!(zk.uids(), pods);
 
     user.run("helm rollback shop 1 --wait --timeout 10m").ok();

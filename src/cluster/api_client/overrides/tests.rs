@@ -113,7 +113,12 @@ fn a_token_by_flag_beats_the_plugin() {
 #[test]
 fn a_key_by_flag_drops_the_data() {
     let files = Files::new();
-    files.write("data", "clusters: [{name: c, cluster: {server: 'https://c'}}]\ncontexts: [{name: x, context: {cluster: c, user: u}}]\ncurrent-context: x\nusers: [{name: u, user: {client-key-data: aa, client-certificate-data: bb}}]");
+    files.write(
+        "data",
+        "clusters: [{name: c, cluster: {server: 'https://c'}}]\ncontexts: [{name: x, context: \
+         {cluster: c, user: u}}]\ncurrent-context: x\nusers: [{name: u, user: {client-key-data: \
+         aa, client-certificate-data: bb}}]",
+    );
     let connection = flags(|flags| {
         (flags.client_key, flags.client_certificate) = (Some("k".into()), Some("c".into()));
     });
@@ -128,7 +133,12 @@ fn a_key_by_flag_drops_the_data() {
 #[test]
 fn a_token_file_may_end_in_a_newline() {
     let files = Files::new();
-    files.write("file", "clusters: [{name: c, cluster: {server: 'https://c'}}]\ncontexts: [{name: x, context: {cluster: c, user: u}}]\ncurrent-context: x\nusers: [{name: u, user: {tokenFile: token}}]");
+    files.write(
+        "file",
+        "clusters: [{name: c, cluster: {server: 'https://c'}}]\ncontexts: [{name: x, context: \
+         {cluster: c, user: u}}]\ncurrent-context: x\nusers: [{name: u, user: {tokenFile: \
+         token}}]",
+    );
     let missing = line(files.settings(&["file"], &Connection::default()));
     assert!(
         missing.starts_with(&format!("open {}: no such file", files.path("token"))),

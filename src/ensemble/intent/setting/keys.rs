@@ -1,5 +1,6 @@
 //! Tables of `zoo.cfg` keys, which `setting` uses for validation.
 
+use crate::ensemble::notation::Notation;
 use crate::ensemble::security::ADMIN_PORT_TEXT;
 use crate::ensemble::security::FIXED_CLIENT_PORT_REASON;
 use crate::ensemble::security::METRICS_PORT_TEXT;
@@ -158,57 +159,81 @@ pub(crate) const PREREQUISITES: &[(&str, &[&str])] = &[
 pub(crate) const KNOWN: &str = "
     DigestAuthenticationProvider.digestAlg DigestAuthenticationProvider.enabled
     IPAuthenticationProvider.usexforwardedfor SASLAuthenticationProvider.superPassword
-    X509AuthenticationProvider.superUser admin.commandURL admin.forceHttps admin.httpVersion admin.idleTimeout
-    admin.needClientAuth admin.portUnification admin.rateLimiterIntervalInMS admin.restore.enabled
-    admin.snapshot.enabled allowSaslFailedClients audit.enable audit.impl.class authProvider bitHashCacheSize
-    client.certReload client.portUnification clientPortListenBacklog clientTcpKeepAlive closeSessionTxn.enabled
-    cnxTimeout commitLogCount
-    commitProcessor.maxCommitBatchSize commitProcessor.maxReadBatchSize commitProcessor.numWorkerThreads
-    commitProcessor.shutdownTimeout connectToLearnerMasterLimit connection_throttle_decrease_ratio
-    connection_throttle_drop_decrease connection_throttle_drop_increase connection_throttle_fill_count
-    connection_throttle_fill_time connection_throttle_freeze_time connection_throttle_global_session_weight
-    connection_throttle_local_session_weight connection_throttle_renew_session_weight connection_throttle_tokens
-    connection_throttle_weight_enabled controllerPort datadir.autocreate digest.enabled electionAlg
-    emulate353TTLNodes enableEagerACLCheck enforce.auth.enabled enforce.auth.schemes enforceQuota
-    ensembleAuthName extendedTypesEnabled fastleader.maxNotificationInterval fastleader.minNotificationInterval
-    fips-mode flushDelay follower.skipLearnerRequestToNextProcessor forceSnapshotSync
-    forward_learner_requests_to_commit_processor_disabled fsync.warningthresholdms globalOutstandingLimit
-    globalOutstandingLimit. intBufferStartingSizeBytes jmx.log4j.disable jmx.log4j.mbean
-    jute.maxbuffer.extrasize jvm.pause.info-threshold.ms jvm.pause.monitor jvm.pause.sleep.time.ms
-    jvm.pause.warn-threshold.ms kerberos.canonicalizeHostNames kerberos.minReLoginTimeMs
-    kerberos.removeHostFromPrincipal kerberos.removeRealmFromPrincipal kinit largeRequestMaxBytes
-    largeRequestThreshold leader.ackLoggingFrequency leader.closeSocketAsync leader.maxConcurrentDiffSyncs
-    leader.maxConcurrentSnapSyncs leader.maxTimeToWaitForEpoch leaderConnectDelayDuringRetryMs leaderServes
+    X509AuthenticationProvider.superUser admin.commandURL admin.forceHttps admin.httpVersion
+    admin.idleTimeout admin.needClientAuth admin.portUnification admin.rateLimiterIntervalInMS
+    admin.restore.enabled admin.snapshot.enabled allowSaslFailedClients audit.enable
+    audit.impl.class authProvider bitHashCacheSize client.certReload client.portUnification
+    clientPortListenBacklog clientTcpKeepAlive closeSessionTxn.enabled cnxTimeout commitLogCount
+    commitProcessor.maxCommitBatchSize commitProcessor.maxReadBatchSize
+    commitProcessor.numWorkerThreads commitProcessor.shutdownTimeout connectToLearnerMasterLimit
+    connection_throttle_decrease_ratio connection_throttle_drop_decrease
+    connection_throttle_drop_increase connection_throttle_fill_count
+    connection_throttle_fill_time connection_throttle_freeze_time
+    connection_throttle_global_session_weight connection_throttle_local_session_weight
+    connection_throttle_renew_session_weight connection_throttle_tokens
+    connection_throttle_weight_enabled controllerPort datadir.autocreate digest.enabled
+    electionAlg emulate353TTLNodes enableEagerACLCheck enforce.auth.enabled enforce.auth.schemes
+    enforceQuota ensembleAuthName extendedTypesEnabled fastleader.maxNotificationInterval
+    fastleader.minNotificationInterval fips-mode flushDelay
+    follower.skipLearnerRequestToNextProcessor forceSnapshotSync
+    forward_learner_requests_to_commit_processor_disabled fsync.warningthresholdms
+    globalOutstandingLimit globalOutstandingLimit. intBufferStartingSizeBytes jmx.log4j.disable
+    jmx.log4j.mbean jute.maxbuffer.extrasize jvm.pause.info-threshold.ms jvm.pause.monitor
+    jvm.pause.sleep.time.ms jvm.pause.warn-threshold.ms kerberos.canonicalizeHostNames
+    kerberos.minReLoginTimeMs kerberos.removeHostFromPrincipal kerberos.removeRealmFromPrincipal
+    kinit largeRequestMaxBytes largeRequestThreshold leader.ackLoggingFrequency
+    leader.closeSocketAsync leader.maxConcurrentDiffSyncs leader.maxConcurrentSnapSyncs
+    leader.maxTimeToWaitForEpoch leaderConnectDelayDuringRetryMs leaderServes
     learner.asyncSending learner.closeSocketAsync letAnySaslUserDoX localSessionsEnabled
     localSessionsUpgradingEnabled maxBatchSize maxCnxns maxGetChildrenResponseCacheSize
     maxInProcessingDeadWatchers maxResponseCacheSize maxSessionTimeout maxWriteQueuePollTime
-    messageTracker.BufferSize messageTracker.Enabled metricsProvider.exportJvmInfo metricsProvider.httpHost
-    metricsProvider.maxQueueSize metricsProvider.numWorkerThreads metricsProvider.workerShutdownTimeoutMs
-    minSessionTimeout multiAddress.enabled multiAddress.reachabilityCheckEnabled
-    multiAddress.reachabilityCheckTimeoutMs netty.advancedFlowControl.enabled
-    netty.server.earlyDropSecureConnectionHandshakes netty.server.outstandingHandshake.limit
-    nio.directBufferBytes nio.numSelectorThreads nio.numWorkerThreads nio.sessionlessCnxnTimeout
-    nio.shutdownTimeout observer.election.DelayMs observer.reconnectDelayMs observer.syncEnabled
+    messageTracker.BufferSize messageTracker.Enabled metricsProvider.exportJvmInfo
+    metricsProvider.httpHost metricsProvider.maxQueueSize metricsProvider.numWorkerThreads
+    metricsProvider.workerShutdownTimeoutMs minSessionTimeout multiAddress.enabled
+    multiAddress.reachabilityCheckEnabled multiAddress.reachabilityCheckTimeoutMs
+    netty.advancedFlowControl.enabled netty.server.earlyDropSecureConnectionHandshakes
+    netty.server.outstandingHandshake.limit nio.directBufferBytes nio.numSelectorThreads
+    nio.numWorkerThreads nio.sessionlessCnxnTimeout nio.shutdownTimeout
+    observer.election.DelayMs observer.reconnectDelayMs observer.syncEnabled
     observerMaster.sizeLimit observerMasterPort oraclePath pathStats.delay pathStats.enabled
-    pathStats.initialDelay pathStats.maxDepth pathStats.sampleRate pathStats.slotCapacity pathStats.slotDuration
-    pathStats.topPathMax portUnification preAllocSize quorum.auth.enableSasl
-    quorum.auth.kerberos.servicePrincipal quorum.auth.learner.saslLoginContext quorum.auth.learnerRequireSasl
+    pathStats.initialDelay pathStats.maxDepth pathStats.sampleRate pathStats.slotCapacity
+    pathStats.slotDuration pathStats.topPathMax portUnification preAllocSize
+    quorum.auth.enableSasl quorum.auth.kerberos.servicePrincipal
+    quorum.auth.learner.saslLoginContext quorum.auth.learnerRequireSasl
     quorum.auth.server.saslLoginContext quorum.auth.serverRequireSasl quorum.cnxn.threads.size
-    quorumCnxnTimeoutMs request_stale_connection_check request_stale_latency_check request_throttle_drop_stale
-    request_throttle_max_requests request_throttle_stall_time request_throttler.shutdownTimeout
-    requireKerberosConfig sasl.serverconfig secureClientPort secureClientPortAddress security.auth_to_local
-    serializeLastProcessedZxid.enabled server.realm serverCnxnFactory sessionRequireClientSASLAuth snapCount
-    snapSizeLimitInKb snapshot.compression.method snapshotSizeFactor ssl.allowReverseDnsLookup ssl.authProvider
-    ssl.ciphersuites ssl.clientAuth ssl.clientHostnameVerification ssl.context.supplier.class ssl.crl
-    ssl.enabledProtocols ssl.handshakeDetectionTimeoutMillis ssl.hostnameVerification ssl.keyStore.location
-    ssl.keyStore.password ssl.keyStore.passwordPath ssl.keyStore.type ssl.ocsp ssl.protocol
-    ssl.quorum.allowReverseDnsLookup ssl.quorum.ciphersuites ssl.quorum.clientAuth
-    ssl.quorum.clientHostnameVerification ssl.quorum.context.supplier.class ssl.quorum.crl
-    ssl.quorum.enabledProtocols ssl.quorum.handshakeDetectionTimeoutMillis ssl.quorum.hostnameVerification
+    quorumCnxnTimeoutMs request_stale_connection_check request_stale_latency_check
+    request_throttle_drop_stale request_throttle_max_requests request_throttle_stall_time
+    request_throttler.shutdownTimeout requireKerberosConfig sasl.serverconfig secureClientPort
+    secureClientPortAddress security.auth_to_local serializeLastProcessedZxid.enabled
+    server.realm serverCnxnFactory sessionRequireClientSASLAuth snapCount snapSizeLimitInKb
+    snapshot.compression.method snapshotSizeFactor ssl.allowReverseDnsLookup ssl.authProvider
+    ssl.ciphersuites ssl.clientAuth ssl.clientHostnameVerification ssl.context.supplier.class
+    ssl.crl ssl.enabledProtocols ssl.handshakeDetectionTimeoutMillis ssl.hostnameVerification
+    ssl.keyStore.location ssl.keyStore.password ssl.keyStore.passwordPath ssl.keyStore.type
+    ssl.ocsp ssl.protocol ssl.quorum.allowReverseDnsLookup ssl.quorum.ciphersuites
+    ssl.quorum.clientAuth ssl.quorum.clientHostnameVerification
+    ssl.quorum.context.supplier.class ssl.quorum.crl ssl.quorum.enabledProtocols
+    ssl.quorum.handshakeDetectionTimeoutMillis ssl.quorum.hostnameVerification
     ssl.quorum.keyStore.location ssl.quorum.keyStore.password ssl.quorum.keyStore.passwordPath
     ssl.quorum.keyStore.type ssl.quorum.ocsp ssl.quorum.protocol ssl.quorum.trustStore.location
-    ssl.quorum.trustStore.password ssl.quorum.trustStore.passwordPath ssl.quorum.trustStore.type ssl.sslProvider
-    ssl.trustStore.location ssl.trustStore.password ssl.trustStore.passwordPath ssl.trustStore.type sslQuorum
-    sslQuorumReloadCertFiles superUser syncEnabled tcpKeepAlive throttled_op_wait_time txnLogSizeLimitInKb
-    watchManagerName watcherCleanIntervalInSeconds watcherCleanThreadsNum watcherCleanThreshold
+    ssl.quorum.trustStore.password ssl.quorum.trustStore.passwordPath ssl.quorum.trustStore.type
+    ssl.sslProvider ssl.trustStore.location ssl.trustStore.password ssl.trustStore.passwordPath
+    ssl.trustStore.type sslQuorum sslQuorumReloadCertFiles superUser syncEnabled tcpKeepAlive
+    throttled_op_wait_time txnLogSizeLimitInKb watchManagerName watcherCleanIntervalInSeconds
+    watcherCleanThreadsNum watcherCleanThreshold
 ";
+
+/// Returns a reason that names a field instead of a flag, if the key came from an ensemble file.
+/// The released error type has room only for a constant.
+pub(super) fn reason_in_file(key: &str) -> Option<&'static str> {
+    match key {
+        _ if !Notation::is_declarative() => None,
+        "clientPort" => Some("the client port is fixed; expose another with serviceType"),
+        "dataDir" => Some("the data is always on the server's own disk; storage sets its size"),
+        "jute.maxbuffer" => Some(
+            "ZooKeeper reads it only as a system property: use jvmFlags: -Djute.maxbuffer=BYTES, \
+             and the same for clients",
+        ),
+        _ => None,
+    }
+}

@@ -6,7 +6,9 @@ use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::observed::trouble::error_patterns;
-use crate::ensemble::scope;
+use crate::ensemble::settings::servers::CPU;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 /// OpenShift's message for a rejected pod. The objections of each constraint follow in brackets.
 const NO_CONSTRAINT: &str = "unable to validate against any security context constraint";
@@ -23,17 +25,15 @@ impl Workload {
         {
             return Trouble::transient(format!("its pod cannot be created yet: {reason}"));
         }
-        let describe = format!("kubectl describe statefulset {}", self.name);
+        let describe = command!("kubectl describe statefulset {}", self.name);
         if let Some((_, objections)) = why.split_once(NO_CONSTRAINT) {
             return diagnose_scc_rejection(objections, seen, describe);
         }
         let fix = match error_cause_extraction::quota_name(why) {
-            Some(_) if needs_cpu_request(why, seen) => {
-                format!("kubectl zk update {} --cpu 100m", seen.name)
-            }
-            Some(quota) => format!("kubectl describe resourcequota {quota}"),
+            Some(_) if needs_cpu_request(why, seen) => seen.cure(&CPU.set("100m")),
+            Some(quota) => command!("kubectl describe resourcequota {}", quota),
             None if error_cause_extraction::is_limit_range_violation(why) => {
-                "kubectl describe limitranges".to_owned()
+                command!("kubectl describe limitranges")
             }
             None => describe,
         };
@@ -52,7 +52,7 @@ fn names_user(objections: &str) -> bool {
 
 /// The user cannot be changed after creation, so the fix is to recreate the ensemble. That is not
 /// offered if the ensemble may hold data.
-fn diagnose_scc_rejection(objections: &str, seen: &Observed, describe: String) -> Trouble {
+fn diagnose_scc_rejection(objections: &str, seen: &Observed, describe: Suggestion) -> Trouble {
     let list = objections.trim_start_matches([':', ' ', '[']);
     let list = list.strip_suffix(']').unwrap_or(list);
     let list = list.strip_prefix("provider ").unwrap_or(list);
@@ -73,23 +73,22 @@ fn diagnose_scc_rejection(objections: &str, seen: &Observed, describe: String) -
     // An unsealed ensemble also has data once a server has run.
     let has_run = |member: &Member| member.pod.as_ref().is_some_and(|pod| !pod.never_ran());
     if seen.may_be_bootstrapped() || seen.members.values().any(has_run) {
-        let grant = scope::as_administrator(&format!(
-            "oc adm policy add-scc-to-user nonroot-v2 -z SERVICEACCOUNT -n {namespace}"
-        ));
+        let grant = command!(
+            "oc adm policy add-scc-to-user nonroot-v2 -z SERVICEACCOUNT -n {}",
+            namespace
+        )
+        .as_administrator();
         let what = format!(
             "{what}; the ensemble was not created with --run-as-user none; an administrator can allow its user: {grant}"
         );
         return Trouble::lasting(what, describe);
     }
-    let create = format!(
-        "kubectl zk create {name} --run-as-user none {}",
-        scope::flags(namespace)
-    );
+    let create = command!("kubectl zk create {} --run-as-user none", name).in_namespace(namespace);
     Trouble::lasting(
         format!(
             "{what}; to let OpenShift choose the user, delete the ensemble and create it again, adding your other flags: {create}"
         ),
-        format!("kubectl zk delete {name} --delete-data"),
+        command!("kubectl zk delete {} --delete-data", name),
     )
 }
 

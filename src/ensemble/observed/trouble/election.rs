@@ -8,6 +8,7 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::trouble::GRACE_PERIOD_SECS;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::exception;
+use crate::ensemble::suggestion::command;
 
 /// Seconds for which a majority may look for a quorum before the election counts as stuck.
 const MAX_ELECTION_SECS: i64 = 60;
@@ -41,10 +42,11 @@ impl Member {
                 replace.unwrap_or_else(|| pod.logs_command()),
             ));
         }
-        Some(Trouble {
-            fix: Some(pod.logs_command()),
-            ..Trouble::transient(format!("{what}: {thrown}"))
-        })
+        Some(Trouble::new(
+            format!("{what}: {thrown}"),
+            false,
+            pod.logs_command(),
+        ))
     }
 
     /// Whether this server is in an election that will not finish: no server is serving, and either
@@ -76,14 +78,10 @@ impl Member {
                 format!(
                     "{what}; the leader's Service {service} was created again, and this server may not know its address until it is restarted"
                 ),
-                format!("kubectl zk restart {} --id {}", seen.name, self.id),
+                command!("kubectl zk restart {} --id {}", seen.name, self.id),
             ),
             None => (what.to_owned(), pod.logs_command()),
         };
-        Trouble {
-            what,
-            lasting: false,
-            fix: Some(fix),
-        }
+        Trouble::new(what, false, fix)
     }
 }

@@ -6,7 +6,7 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::observed::trouble::error_patterns;
-use crate::ensemble::shell;
+use crate::ensemble::settings::servers::IMAGE;
 
 /// The reasons for which a container waits while the kubelet retries a pull.
 const PULL_RETRY_REASONS: [&str; 3] = ["ErrImagePull", "ImagePullBackOff", "RegistryUnavailable"];
@@ -41,7 +41,7 @@ impl Pod {
             return Some(self.diagnose_short_name(&what, seen));
         }
         let fix = Some(self.describe_command());
-        Some(Trouble { what, lasting, fix })
+        Some(Trouble::new(what, lasting, fix))
     }
 
     /// Whether retrying cannot resolve the pull error in `message`.
@@ -67,9 +67,9 @@ impl Pod {
         } else {
             "library/"
         };
-        let full = shell::quote(&format!("docker.io/{library}{}", self.image));
+        let full = format!("docker.io/{library}{}", self.image);
         let fix = match seen.ensemble() {
-            Some(_) => format!("kubectl zk update {} --image {full}", seen.name),
+            Some(_) => seen.cure(&IMAGE.set(&full)),
             None => self.describe_command(),
         };
         let what =

@@ -6,6 +6,7 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::observed::trouble::error_patterns;
+use crate::ensemble::suggestion::command;
 
 /// How long a provisioner or an autoscaler that reports no problem may take before someone should look at it, in seconds.
 const MAX_PROVISIONING_SECS: i64 = 300;
@@ -68,8 +69,8 @@ impl Member {
             ),
             _ => return None,
         };
-        let fix = Some(format!("kubectl describe pvc {}", claim.name));
-        Some(Trouble { what, lasting, fix })
+        let fix = Some(command!("kubectl describe pvc {}", claim.name));
+        Some(Trouble::new(what, lasting, fix))
     }
 }
 
@@ -100,10 +101,10 @@ impl Pod {
         } else {
             ""
         };
-        Some(Trouble {
-            what: format!("its pod cannot be scheduled: {why}{makes_room}"),
-            lasting: error_patterns::is_claim_missing(message) && self.is_overdue(now),
-            fix: Some(self.describe_command()),
-        })
+        Some(Trouble::new(
+            format!("its pod cannot be scheduled: {why}{makes_room}"),
+            error_patterns::is_claim_missing(message) && self.is_overdue(now),
+            self.describe_command(),
+        ))
     }
 }

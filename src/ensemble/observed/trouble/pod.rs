@@ -7,7 +7,8 @@ use crate::ensemble::observed::trouble::GRACE_PERIOD_SECS;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::observed::trouble::error_patterns;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 /// The start script's exit code for permanent errors (`EX_CONFIG` in sysexits.h).
 pub(super) const EX_CONFIG: i32 = 78;
@@ -67,15 +68,11 @@ impl Pod {
         let (what, fix) = match (&self.node, &self.node_trouble) {
             (Some(node), Some(why)) => (
                 format!("{what}; node {node} is not ready: {why}"),
-                format!("kubectl describe node {node}"),
+                command!("kubectl describe node {}", node),
             ),
             _ => (what, self.describe_command()),
         };
-        Trouble {
-            what,
-            lasting: false,
-            fix: Some(fix),
-        }
+        Trouble::new(what, false, fix)
     }
 
     /// Whether the running container has ever been ready, and so has loaded its data.
@@ -94,16 +91,16 @@ impl Pod {
     }
 
     /// Returns the command for investigating a failing sidecar or init container.
-    pub(crate) fn inspect_container_command(&self, other: &FailingContainer) -> String {
+    pub(crate) fn inspect_container_command(&self, other: &FailingContainer) -> Suggestion {
         if other.has_ended {
-            format!("kubectl logs {} -c {}", self.name, other.name)
+            command!("kubectl logs {} -c {}", self.name, other.name)
         } else {
             self.describe_command()
         }
     }
 
-    pub(super) fn describe_command(&self) -> String {
-        format!("kubectl describe pod {}", self.name)
+    pub(super) fn describe_command(&self) -> Suggestion {
+        command!("kubectl describe pod {}", self.name)
     }
 
     /// Diagnoses a terminated pod that a finalizer holds. No replacement with the same name can be
@@ -117,14 +114,11 @@ impl Pod {
         let lasting = self.due.is_some_and(|due| due + GRACE_PERIOD_SECS < now);
         let what = format!("its pod has ended, and the finalizer {finalizers} holds it");
         if !lasting {
-            return Some(Trouble {
-                fix: Some(self.describe_command()),
-                ..Trouble::transient(what)
-            });
+            return Some(Trouble::new(what, false, self.describe_command()));
         }
         Some(Trouble::lasting(
             format!("{what}: if what set that does not run any more, take it off"),
-            format!(
+            command!(
                 "kubectl patch pod {} --type merge -p '{{\"metadata\":{{\"finalizers\":null}}}}'",
                 self.name
             ),
@@ -151,41 +145,33 @@ impl Pod {
             EX_CONFIG => format!("it refuses to start: {why}"),
             code => format!("it exited with code {code}: {why}"),
         };
-        Some(Trouble {
+        Some(Trouble::new(
             what,
-            lasting: !self.running && in_vain,
-            fix: Some(self.crash_logs_command()),
-        })
+            !self.running && in_vain,
+            self.crash_logs_command(),
+        ))
     }
 
     /// Returns the command that prints the log of the terminated container.
-    pub(crate) fn crash_logs_command(&self) -> String {
-        let previous = if self.running { " --previous" } else { "" };
-        format!("{}{previous}", self.logs_command())
+    pub(crate) fn crash_logs_command(&self) -> Suggestion {
+        self.logs_command().arg_if(self.running, "--previous")
     }
 
     /// Returns the command that prints the server's log.
-    pub(super) fn logs_command(&self) -> String {
-        format!("kubectl logs {}", self.kubectl_target())
+    pub(super) fn logs_command(&self) -> Suggestion {
+        self.container_command("logs")
     }
 
     /// Returns the command that kills the server container, which then restarts in the same pod
     /// with the same settings and data.
     pub(crate) fn kill_container_command(&self, namespace: &str) -> String {
-        let pod = self.kubectl_target();
-        format!(
-            "kubectl exec {pod} {} -- bash -c 'kill 1'",
-            scope::flags(namespace)
-        )
+        self.container_command("exec").in_namespace(namespace) + " -- bash -c 'kill 1'"
     }
 
     /// kubectl defaults to the first container.
-    fn kubectl_target(&self) -> String {
-        if self.after_others {
-            format!("{} -c {}", self.name, self.container)
-        } else {
-            self.name.clone()
-        }
+    fn container_command(&self, verb: &str) -> Suggestion {
+        command!("kubectl {} {}", verb, self.name)
+            .flag("-c", self.after_others.then_some(&self.container))
     }
 
     /// Diagnoses a container that cannot be created, for example because a Secret is missing, or
@@ -205,11 +191,11 @@ impl Pod {
                 } else {
                     !error_patterns::is_transient(&other.what)
                 };
-                return Some(Trouble {
-                    what: format!("its container waits for another: {}", other.what),
-                    lasting: !patient && is_final,
-                    fix: Some(self.inspect_container_command(other)),
-                });
+                return Some(Trouble::new(
+                    format!("its container waits for another: {}", other.what),
+                    !patient && is_final,
+                    self.inspect_container_command(other),
+                ));
             }
             let late = !patient && self.is_container_pending();
             let place = self.node.as_ref().filter(|_| late)?;
@@ -221,14 +207,14 @@ impl Pod {
         }
         // `create` recreates the identity from the disks' annotations.
         let fix = match error_cause_extraction::ensemble_missing_identity(message) {
-            Some(ensemble) => format!("kubectl zk create {ensemble}"),
+            Some(ensemble) => command!("kubectl zk create {}", ensemble),
             None => self.describe_command(),
         };
-        Some(Trouble {
-            what: format!("its container cannot be created: {reason}: {message}"),
-            lasting: !patient && !error_patterns::is_transient(message),
-            fix: Some(fix),
-        })
+        Some(Trouble::new(
+            format!("its container cannot be created: {reason}: {message}"),
+            !patient && !error_patterns::is_transient(message),
+            fix,
+        ))
     }
 
     /// Whether the kubelet last reported the identity Secret as missing.

@@ -9,7 +9,9 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::exception;
-use crate::ensemble::scope;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 
 impl Pod {
     /// Without its stores, a server closes even plaintext connections. It recovers as soon as the
@@ -20,12 +22,11 @@ impl Pod {
             .as_deref()
             .filter(|_| self.security.tls.is_on())?;
         let (store, why) = exception::store_failure(thrown)?;
-        Some(Trouble {
-            fix: Some(format!("kubectl zk tls status {}", seen.name)),
-            ..Trouble::transient(format!(
-                "it cannot load the {store} from its TLS Secret: {why}"
-            ))
-        })
+        Some(Trouble::new(
+            format!("it cannot load the {store} from its TLS Secret: {why}"),
+            false,
+            command!("kubectl zk tls status {}", seen.name),
+        ))
     }
 }
 
@@ -35,45 +36,37 @@ impl Member {
     pub(super) fn diagnose_unresponsive(&self, pod: &Pod, seen: &Observed, why: &str) -> Trouble {
         let what = why.to_owned();
         if matches!(self.probe, Probe::UsedUp(_)) && !seen.is_uncounted_by_leader(self.id) {
-            let (name, namespace) = (&seen.name, &seen.namespace);
-            let lift = format!(
-                "; to lift the limit: kubectl zk update {name} --config maxClientCnxns=0 {}",
-                scope::flags(namespace)
-            );
+            let lift = seen.advice(&CONFIG.set_entry("maxClientCnxns", 0).urgent());
+            let lift = format!("; to lift the limit: {lift}");
             // An update needs a responding leader.
             let may_lift = seen.is_managed() && seen.leader().is_some();
-            return Trouble {
-                what: what + if may_lift { &lift } else { "" },
-                lasting: false,
-                fix: Some(format!(
-                    "kubectl zk exec {} cons --id {}",
-                    seen.name, self.id
-                )),
-            };
+            return Trouble::new(
+                what + if may_lift { &lift } else { "" },
+                false,
+                command!("kubectl zk exec {} cons --id {}", seen.name, self.id),
+            );
         }
         let silent = matches!(self.probe, Probe::Unreachable(_) | Probe::UsedUp(_));
         let well = (pod.ready || pod.fails_probe) && pod.node_trouble.is_none() && !pod.deleting;
         if silent && well && pod.may_be_loading(seen.now) {
-            return Trouble {
-                fix: Some(pod.logs_command()),
-                ..Trouble::transient(format!("{what}; it may still be loading its data"))
-            };
+            return Trouble::new(
+                format!("{what}; it may still be loading its data"),
+                false,
+                pod.logs_command(),
+            );
         }
         // A restart would roll out external edits.
         let may_restart = silent && well && seen.is_managed() && !seen.has_template_drift(self.id);
         match self.hang_evidence(pod, seen).filter(|_| may_restart) {
-            Some((sign, fix)) => Trouble {
-                fix: Some(fix),
-                ..Trouble::transient(format!("{what}, and {sign}"))
-            },
+            Some((sign, fix)) => Trouble::new(format!("{what}, and {sign}"), false, fix),
             None => pod.transient_trouble(what),
         }
     }
 
     /// Returns further evidence that the server is hung, and the command that restarts it. For a
     /// single server that is not `restart`, which first waits for a leader.
-    fn hang_evidence(&self, pod: &Pod, seen: &Observed) -> Option<(&'static str, String)> {
-        let restart = format!("kubectl zk restart {} --id {}", seen.name, self.id);
+    fn hang_evidence(&self, pod: &Pod, seen: &Observed) -> Option<(&'static str, Suggestion)> {
+        let restart = command!("kubectl zk restart {} --id {}", seen.name, self.id);
         if seen.is_uncounted_by_leader(self.id) {
             return Some((
                 "the leader does not count it as a follower in sync",
@@ -84,7 +77,7 @@ impl Member {
         let fix = if observers.any(|(id, _)| id == self.id) && seen.leader().is_some() {
             restart
         } else if seen.members.len() == 1 && self.claim.as_ref().is_some_and(Claim::lasts) {
-            format!("kubectl delete pod {}", pod.name)
+            command!("kubectl delete pod {}", pod.name)
         } else {
             return None;
         };

@@ -23,7 +23,10 @@ fn adopter(phase: Phase, stopped: &[u8]) -> Observed {
 }
 
 fn command(seen: &Observed, flags: &str) -> String {
-    in_namespace(seen, &format!("kubectl zk adopt old --name zk{flags}"))
+    format!(
+        "kubectl zk adopt old --name zk{flags} -n {}",
+        seen.namespace
+    )
 }
 
 /// Returns an adopted ensemble, one of whose Services has this route.

@@ -3,6 +3,7 @@
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::ExternalEdit;
+use crate::ensemble::suggestion::command;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::checks::required_objects::reconcile_command;
 use crate::health::finding::Severity;
@@ -39,12 +40,12 @@ fn other_config(seen: &Observed) -> Vec<Case> {
 
 /// Adds a restart if a pod was created after the edit, because a pod keeps its original files.
 fn fix_command(seen: &Observed, edit: &ExternalEdit) -> String {
-    let delete = in_namespace(seen, &format!("kubectl delete {}", edit.object));
+    let delete = in_namespace(seen, &command!("kubectl delete {}", edit.object));
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     if pods.all(|pod| pod.created < edit.since) {
         return format!("{delete} && {}", reconcile_command(seen));
     }
-    let restart = in_namespace(seen, &format!("kubectl zk restart {}", seen.name));
+    let restart = in_namespace(seen, &command!("kubectl zk restart {}", seen.name));
     format!(
         "{delete} && {} --no-wait && {restart}",
         recreate_command(seen)

@@ -7,10 +7,10 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::image;
-use crate::ensemble::shell;
+use crate::ensemble::notation::Consent::ForceConflicts;
+use crate::ensemble::settings::servers::IMAGE;
 use crate::health::checks::required_objects::reconcile_command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -53,11 +53,7 @@ fn set_by_clause(seen: &Observed, ids: &[ServerId]) -> String {
 
 /// Returns the hint for adopting `image`, or an empty string if it is not a valid reference.
 fn adopt_hint(seen: &Observed, image: &str) -> String {
-    let update = format!(
-        "kubectl zk update {} --image {} --force-conflicts",
-        seen.name,
-        shell::quote(image)
-    );
-    let update = image::is_valid(image).then(|| in_namespace(seen, &update));
+    let update =
+        image::is_valid(image).then(|| seen.advice(&IMAGE.set(image).with(ForceConflicts)));
     update.map_or_else(String::new, |it| format!("; to adopt it instead: {it}"))
 }

@@ -87,10 +87,11 @@ fn the_start_script_differs_only_in_accepting_id_zero() {
         scripts.keys().collect::<Vec<_>>(),
         ["adopt", "secure", "start"]
     );
-    assert_ne!(scripts["start"], START_SCRIPT);
+    let usual = &crate::manifest::config_maps::embed(&[("start", START_SCRIPT)])["start"];
+    assert_ne!(scripts["start"], *usual);
     assert_eq!(
         scripts["start"].replacen("an_id='^(0|", "an_id='^(", 1),
-        START_SCRIPT
+        *usual
     );
     let variant = json!([
         "bash",

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::ensemble::Ensemble;
-use crate::ensemble::scope;
+use crate::ensemble::suggestion::command;
 use crate::plan::adopt::advice::dependencies::Dependencies;
 use crate::plan::adopt::advice::dependencies::dependencies;
 use crate::plan::adopt::advice::dependencies::endangered;
@@ -30,7 +30,12 @@ pub(crate) fn preview(around: &Surroundings, ensemble: &Ensemble, server: &Value
     lines.extend(solr_steps(around));
     if around.source.owner.is_none() {
         lines.extend(endangered(around, ensemble, &used).iter().map(keep));
-        lines.extend(around.application().map(|it| format!("keep the Helm release, which also has {it}; its upgrades must then disable ZooKeeper, so render such an upgrade before you adopt")));
+        lines.extend(around.application().map(|it| {
+            format!(
+                "keep the Helm release, which also has {it}; its upgrades must then disable \
+                 ZooKeeper, so render such an upgrade before you adopt"
+            )
+        }));
         lines.extend(parent_charts::values(around));
     }
     lines.extend(around.source.claims.is_empty().then(|| NO_DISKS.to_owned()));
@@ -51,7 +56,10 @@ pub(crate) fn next_steps(
     let endangered = endangered(around, ensemble, &used);
     let mut steps = Vec::new();
     if let Some(owner) = &around.source.owner {
-        steps.push(format!("make sure that {owner} is deleted, and that nothing creates it again: remove it from its chart or manifests, but keep a release that has anything else"));
+        steps.push(format!(
+            "make sure that {owner} is deleted, and that nothing creates it again: remove it from \
+             its chart or manifests, but keep a release that has anything else"
+        ));
         steps.extend(solr_steps(around));
         steps.extend(gitops_step(around));
     } else if !around.is_uninstalled() {
@@ -60,7 +68,9 @@ pub(crate) fn next_steps(
             || around.helm_release().is_some() && around.release.is_none();
         steps.extend(endangered.iter().map(|it| {
             if is_pruned {
-                let annotate = format!("kubectl annotate {} {KEEP_ANNOTATIONS} --overwrite", it.0);
+                let annotate = command!("kubectl annotate {}", it.0)
+                    .args(KEEP_ANNOTATIONS.split(' '))
+                    .args(["--overwrite"]);
                 format!("{}: {}", keep(it), around.command(&annotate))
             } else {
                 keep(it)
@@ -69,7 +79,12 @@ pub(crate) fn next_steps(
         steps.extend(gitops_step(around));
         steps.extend(match around.helm_release() {
             Some(release) => helm_steps(around, ensemble, release, &endangered),
-            None => vec!["remove the old Services and workloads from your manifests without deleting them: applying or deleting those Services cuts off their clients, and so does uninstalling a Helm release whose manifest has them".to_owned()],
+            None => vec![
+                "remove the old Services and workloads from your manifests without deleting them: \
+                 applying or deleting those Services cuts off their clients, and so does \
+                 uninstalling a Helm release whose manifest has them"
+                    .to_owned(),
+            ],
         });
         steps.extend(parent_charts::values(around));
     }
@@ -84,10 +99,11 @@ pub(crate) fn next_steps(
         "when you no longer need the old disks"
     };
     if !objects.is_empty() {
-        let delete = around.command(&format!(
-            "kubectl delete {} --ignore-not-found",
-            objects.join(" ")
-        ));
+        let delete = around.command(
+            &command!("kubectl delete")
+                .args(&objects)
+                .args(["--ignore-not-found"]),
+        );
         steps.push(format!("after that, {when}: {delete}"));
     }
     steps
@@ -120,12 +136,9 @@ fn helm_steps(
         let when = around
             .gitops()
             .map_or("", |_| "once it is removed from Git, ");
-        let flag = if release.has_delete_hooks {
-            " --no-hooks"
-        } else {
-            ""
-        };
-        let uninstall = scope::for_helm(&format!("helm uninstall {name}{flag}"), &around.namespace);
+        let uninstall = command!("helm uninstall {}", name)
+            .arg_if(release.has_delete_hooks, "--no-hooks")
+            .for_helm(&around.namespace);
         return vec![format!(
             "{when}uninstall the release, which keeps the adopted objects: {uninstall}"
         )];
@@ -136,9 +149,23 @@ fn helm_steps(
     if endangered.iter().any(|(it, user)| {
         it.kind == "NetworkPolicy" && *user == format!("ensemble {}", ensemble.name)
     }) {
-        steps.push(around.command(&format!("let the ensemble's own policy admit the clients, and add --allow-from to admit only some: kubectl zk update {} --network-policy=open", ensemble.name)));
+        steps.push(around.command(
+            &command!("kubectl zk update {} --network-policy=open", ensemble.name).purpose(
+                "let the ensemble's own policy admit the clients, and add --allow-from to admit \
+                 only some",
+            ),
+        ));
     }
-    steps.push(around.command(&format!("when you have replaced those objects, see the remaining steps: kubectl zk adopt {} --name {}", around.source.name, ensemble.name)));
+    steps.push(
+        around.command(
+            &command!(
+                "kubectl zk adopt {} --name {}",
+                around.source.name,
+                ensemble.name
+            )
+            .purpose("when you have replaced those objects, see the remaining steps"),
+        ),
+    );
     steps
 }
 

@@ -9,12 +9,12 @@ use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::object_fields::label;
-use crate::ensemble::scope;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
 use crate::ensemble::selectors::isolated_directions;
 use crate::ensemble::selectors::selects;
 use crate::ensemble::selectors::service_selects;
+use crate::ensemble::suggestion::command;
 use crate::plan::adopt::advice::next_steps::solr_steps;
 use crate::plan::adopt::advice::surroundings::GitOps;
 use crate::plan::adopt::advice::surroundings::Surroundings;
@@ -88,10 +88,13 @@ pub(crate) fn unmet(
 ) -> Vec<Obstacle> {
     let mut all = of_policies(name, policies);
     let lost = policies.loss().filter(|_| !waivers.policy_mode);
-    all.extend(lost.map(|reason| Obstacle::new(
-        reason,
-        "name those clients with --allow-from, or go ahead without them with --network-policy=isolated",
-    )));
+    all.extend(lost.map(|reason| {
+        Obstacle::new(
+            reason,
+            "name those clients with --allow-from, or go ahead without them with \
+             --network-policy=isolated",
+        )
+    }));
     if let Some(controllers) = controllers {
         let is_operated = controllers.owner_exists && !waivers.controller_stopped;
         all.extend(of_gitops(around, controllers, waivers));
@@ -103,27 +106,44 @@ pub(crate) fn unmet(
 
 fn of_policies(name: &EnsembleName, policies: &PolicyEffects) -> Vec<Obstacle> {
     let selector = labels::query(&labels::selector(name));
-    let egress = policies.only_to_old_pods.iter().map(|policy| Obstacle::new(
-        format!("NetworkPolicy {policy} lets clients connect to the old pods, but not to the new ones"),
-        format!("allow the same clients egress to the pods with the labels {selector} in a separate NetworkPolicy, because a chart would revert an edit of {policy}"),
-    ));
+    let egress = policies.only_to_old_pods.iter().map(|policy| {
+        Obstacle::new(
+            format!(
+                "NetworkPolicy {policy} lets clients connect to the old pods, but not to the new \
+                 ones"
+            ),
+            format!(
+                "allow the same clients egress to the pods with the labels {selector} in a \
+                 separate NetworkPolicy, because a chart would revert an edit of {policy}"
+            ),
+        )
+    });
     let clients = policies.blocks_clients.then(|| {
         Obstacle::new(
             "no NetworkPolicy would admit its clients to the new servers",
             "name the clients with --allow-from",
         )
     });
-    let peers = policies.blocking_peers.first().map(|policy| Obstacle::new(
-        format!("NetworkPolicy {policy} would keep the new servers from reaching each other"),
-        format!("allow the ports {PEER_PORT} and {ELECTION_PORT} between the pods with the labels {selector}"),
-    ));
+    let peers = policies.blocking_peers.first().map(|policy| {
+        Obstacle::new(
+            format!("NetworkPolicy {policy} would keep the new servers from reaching each other"),
+            format!(
+                "allow the ports {PEER_PORT} and {ELECTION_PORT} between the pods with the labels \
+                 {selector}"
+            ),
+        )
+    });
     egress.chain(clients).chain(peers).collect()
 }
 
 fn of_owner(around: &Surroundings) -> Option<Obstacle> {
     let owner = around.source.owner.as_ref()?;
     let mut hints = Vec::from_iter(around.solr_cloud().map(|cloud| {
-        format!("before anything else, scale the Solr Operator's Deployment to zero, because it would create that resource again for SolrCloud {cloud}; suspend any GitOps controller that would scale it up")
+        format!(
+            "before anything else, scale the Solr Operator's Deployment to zero, because it would \
+             create that resource again for SolrCloud {cloud}; suspend any GitOps controller that \
+             would scale it up"
+        )
     }));
     hints.extend(owner_deletion(&around.source, owner, &around.namespace));
     hints.push("or stop the operator, and then add --controller-stopped".to_owned());
@@ -137,19 +157,21 @@ fn of_owner(around: &Surroundings) -> Option<Obstacle> {
 /// Says how to delete the owner and nothing else, because it may also own the clients.
 pub(crate) fn owner_deletion(source: &Source, owner: &Owner, namespace: &str) -> [String; 2] {
     let first = if source.claims.is_empty() {
-        format!(
-            r#"first remove its finalizers: kubectl patch {owner} {} --type merge -p '{{"metadata":{{"finalizers":null}}}}'"#,
-            scope::flags(namespace)
+        command!(
+            "kubectl patch {} --type merge -p {}",
+            owner,
+            r#"{"metadata":{"finalizers":null}}"#
         )
+        .purpose("first remove its finalizers")
+        .in_namespace(namespace)
     } else {
         owner.deletion_advice(namespace)
     };
     [
         first,
-        format!(
-            "then delete it without its objects: kubectl delete {owner} --cascade=orphan {}",
-            scope::flags(namespace)
-        ),
+        command!("kubectl delete {} --cascade=orphan", owner)
+            .purpose("then delete it without its objects")
+            .in_namespace(namespace),
     ]
 }
 
@@ -197,17 +219,23 @@ fn of_release(around: &Surroundings, waivers: Waivers) -> Option<Obstacle> {
         return is_changing.then(|| {
             Obstacle::new(
                 format!("Helm is changing release {name}"),
-                scope::for_helm(&format!("helm status {name}"), &around.namespace),
+                command!("helm status {}", name).for_helm(&around.namespace),
             )
         });
     }
     let name = around.helm_release()?;
     // Without a controller, this is all that `--controller-stopped` has ever confirmed.
     let is_waived = waivers.keep_release || waivers.controller_stopped && around.gitops().is_none();
-    (!is_waived).then(|| Obstacle::new(
-        format!("the revisions of Helm release {name} are not Secrets of this namespace, so `helm uninstall` would delete its Services"),
-        "make sure that nobody uninstalls the release or rolls it back before an upgrade has removed ZooKeeper from it, and then add --keep-release",
-    ))
+    (!is_waived).then(|| {
+        Obstacle::new(
+            format!(
+                "the revisions of Helm release {name} are not Secrets of this namespace, so `helm \
+                 uninstall` would delete its Services"
+            ),
+            "make sure that nobody uninstalls the release or rolls it back before an upgrade has \
+             removed ZooKeeper from it, and then add --keep-release",
+        )
+    })
 }
 
 /// Says why the source's selectors would match the pods and claims of an ensemble with this name.
@@ -226,10 +254,13 @@ pub(crate) fn label_conflict(around: &Surroundings, name: &EnsembleName) -> Opti
     let mut instances = claims
         .filter_map(|it| label(it, labels::INSTANCE))
         .chain(old.get(labels::INSTANCE).map(String::as_str));
-    instances.any(|it| it == name.as_str()).then(|| format!(
-        "it has the label {}={name}, so its selectors and a cleanup of its claims would also match the pods and disks of an ensemble named {name}",
-        labels::INSTANCE
-    ))
+    instances.any(|it| it == name.as_str()).then(|| {
+        format!(
+            "it has the label {}={name}, so its selectors and a cleanup of its claims would also \
+             match the pods and disks of an ensemble named {name}",
+            labels::INSTANCE
+        )
+    })
 }
 
 /// Returns the mode that suits the policies that outlast the source.
@@ -270,7 +301,12 @@ pub(crate) fn risks(
     let mut risks = Vec::new();
     if let (Some(GitOps::Flux(object)), Some(controllers)) = (around.gitops(), controllers) {
         match controllers.is_suspended {
-            None => risks.push(format!("it is unknown whether {object} is suspended, because it is not in this cluster, or you lack the right to get {}s.{}", object.kind.to_lowercase(), object.group)),
+            None => risks.push(format!(
+                "it is unknown whether {object} is suspended, because it is not in this cluster, \
+                 or you lack the right to get {}s.{}",
+                object.kind.to_lowercase(),
+                object.group
+            )),
             Some(false) => risks.push(format!("{object} is not suspended")),
             Some(true) => {}
         }
@@ -279,16 +315,28 @@ pub(crate) fn risks(
         && around.gitops().is_some()
         && controllers.is_some_and(|it| it.owner_exists)
     {
-        risks.push(format!("suspending the GitOps controller is not enough: --controller-stopped also confirms that the operator of {owner} is stopped"));
+        risks.push(format!(
+            "suspending the GitOps controller is not enough: --controller-stopped also confirms \
+             that the operator of {owner} is stopped"
+        ));
     }
-    let mut terms = around.workloads.iter().filter_map(|it| {
-        it["spec"]["template"]["spec"]["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"].as_array()
-    }).flatten();
+    let mut terms = around
+        .workloads
+        .iter()
+        .filter_map(|it| {
+            let affinity = &it["spec"]["template"]["spec"]["affinity"]["podAntiAffinity"];
+            affinity["requiredDuringSchedulingIgnoredDuringExecution"].as_array()
+        })
+        .flatten();
     if terms.any(|it| {
         serde_json::from_value(it["labelSelector"].clone())
             .is_ok_and(|it| selects(Some(&it), new_pod))
     }) {
-        risks.push("the old pods' required anti-affinity also matches the new pods, which need other nodes while the old ones run".to_owned());
+        risks.push(
+            "the old pods' required anti-affinity also matches the new pods, which need other \
+             nodes while the old ones run"
+                .to_owned(),
+        );
     }
     let mut claim = ensemble.labels.clone();
     claim.extend(
@@ -297,7 +345,11 @@ pub(crate) fn risks(
             .chain(labels::selector(&ensemble.name)),
     );
     if service_selects(&around.source.labels, &claim) {
-        risks.push(format!("the source's selector {} also matches the new disks, so delete the old claims only by name", labels::query(&around.source.labels)));
+        risks.push(format!(
+            "the source's selector {} also matches the new disks, so delete the old claims only \
+             by name",
+            labels::query(&around.source.labels)
+        ));
     }
     risks
 }

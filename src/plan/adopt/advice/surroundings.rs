@@ -15,9 +15,10 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::object_fields::is_ours;
 use crate::ensemble::object_fields::label;
-use crate::ensemble::scope;
 use crate::ensemble::selectors::isolated_directions;
 use crate::ensemble::selectors::service_selects;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
 use crate::plan::adopt::namespace_objects::NamespaceObjects;
 
 /// The labels in which charts name their release.
@@ -67,8 +68,8 @@ pub(crate) struct FluxObject {
 }
 
 impl Surroundings {
-    pub(super) fn command(&self, command: &str) -> String {
-        format!("{command} {}", scope::flags(&self.namespace))
+    pub(super) fn command(&self, command: &Suggestion) -> String {
+        command.in_namespace(&self.namespace)
     }
 
     /// Returns the labels of the old pods, which may be gone.
@@ -303,12 +304,8 @@ impl GitOps {
 
 impl FluxObject {
     pub(crate) fn suspend_command(&self) -> String {
-        format!(
-            "flux suspend {} {} {}",
-            self.kind.to_lowercase(),
-            self.name,
-            scope::flags(&self.namespace)
-        )
+        command!("flux suspend {} {}", self.kind.to_lowercase(), self.name)
+            .in_namespace(&self.namespace)
     }
 }
 

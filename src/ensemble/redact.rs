@@ -7,7 +7,7 @@ use regex::Regex;
 use serde_json::Value;
 
 /// The placeholder for a redacted value.
-const REDACTED: &str = "(left out)";
+pub(super) const REDACTED: &str = "(left out)";
 
 /// The pattern for names that suggest a secret.
 const NAMES: &str = "passw|secret|token|credential|superdigest|apikey|api_key|private_?key";
@@ -49,6 +49,20 @@ pub(crate) fn text(text: &str) -> String {
         end = end.max(value.end());
     }
     clean + &text[end..]
+}
+
+/// Like `text`, for flags that are split at white space, so that a secret ends there.
+pub(crate) fn flags(flags: &str) -> String {
+    let redact = |flag: &str| match flag.split_once('=') {
+        // A property such as `passwordPath` only says where the secret is.
+        Some((key, path))
+            if path.starts_with('/') && (key.ends_with("Path") || key.ends_with("File")) =>
+        {
+            flag.to_owned()
+        }
+        _ => text(flag),
+    };
+    flags.split(' ').map(redact).collect::<Vec<_>>().join(" ")
 }
 
 /// Redacts an object's secret values, and drops `managedFields` and the last applied configuration.

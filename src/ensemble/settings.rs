@@ -1,0 +1,104 @@
+//! The table of an ensemble's settings, and their defaults. The fields of an ensemble file,
+//! `--unset`, `export`, plans and `--weaken-security` are all derived from it.
+
+pub(crate) mod access;
+pub(crate) mod definition;
+pub(crate) mod pods;
+pub(crate) mod servers;
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use serde_json::Map;
+use serde_json::Value;
+
+use crate::ensemble::intent::Ensemble;
+use crate::ensemble::intent::Storage;
+use crate::ensemble::intent::extension::IntentExtension;
+use crate::ensemble::intent::name::EnsembleName;
+use crate::ensemble::intent::placement::Placement;
+use crate::ensemble::intent::service::Exposure;
+use crate::ensemble::intent::voter_count::Size;
+use crate::ensemble::settings::definition::Effect;
+use crate::ensemble::settings::definition::Kind;
+use crate::ensemble::settings::definition::Setting;
+
+/// Returns the settings in the order of an exported file.
+pub(crate) fn all() -> impl Iterator<Item = &'static Setting> {
+    [servers::SETTINGS, access::SETTINGS, pods::SETTINGS]
+        .into_iter()
+        .flatten()
+}
+
+/// Returns the fields in their canonical form, which is hashed: in order, and without empty ones.
+pub(crate) fn fields(mut value_of: impl FnMut(&Setting) -> Value) -> Map<String, Value> {
+    let field = |setting: &Setting| {
+        let mut value = value_of(setting);
+        let is_empty = match &mut value {
+            Value::Array(items) => items.is_empty(),
+            Value::Object(entries) if setting.kind == Kind::Map => {
+                entries.sort_keys();
+                entries.is_empty()
+            }
+            other => other.is_null(),
+        };
+        (!is_empty).then(|| (setting.name.field(), value))
+    };
+    all().filter_map(field).collect()
+}
+
+/// Describes each protection that `current` has and `desired` lacks.
+pub(crate) fn weakenings(current: &Ensemble, desired: &Ensemble) -> BTreeSet<&'static str> {
+    let weakening = |setting: &Setting| match (setting.effect)(current, desired) {
+        Effect::WeakensSecurity(text) => Some(text),
+        Effect::Harmless | Effect::TakesAway | Effect::WidensAccess => None,
+    };
+    all().filter_map(weakening).collect()
+}
+
+impl Ensemble {
+    /// An ensemble of three servers with the defaults that all releases share. `create` also records
+    /// a default CPU request and tuned settings.
+    pub fn new(name: EnsembleName) -> Self {
+        Self {
+            name,
+            replicas: Size::default(),
+            observers: 0,
+            founders: None,
+            image: servers::DEFAULT_IMAGE.to_owned(),
+            image_pull_policy: None,
+            image_pull_secrets: Vec::new(),
+            storage: Storage::Claim {
+                size: servers::default_storage(),
+                class: None,
+            },
+            cpu: None,
+            cpu_limit: None,
+            memory: servers::default_memory(),
+            heap: None,
+            jvm_flags: String::new(),
+            config: BTreeMap::new(),
+            service: Exposure::default(),
+            placement: Placement::default(),
+            labels: BTreeMap::new(),
+            annotations: BTreeMap::new(),
+            pod_labels: BTreeMap::new(),
+            pod_annotations: BTreeMap::new(),
+            pod_template: None,
+            network_policy: false,
+            network_policy_mode: None,
+            allow_from: Vec::new(),
+            shutdown_delay_seconds: Some(pods::DEFAULT_SHUTDOWN_DELAY),
+            security: IntentExtension::default(),
+            adoption: None,
+        }
+    }
+
+    /// Returns all settings as the fields of an ensemble file.
+    pub(crate) fn fields(&self) -> Map<String, Value> {
+        fields(|setting| (setting.value)(self))
+    }
+}
+
+#[cfg(test)]
+mod tests;

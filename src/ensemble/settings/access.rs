@@ -1,0 +1,254 @@
+//! The settings that decide who reaches the servers: TLS, logins, the Service and the NetworkPolicy.
+
+use serde_json::json;
+
+use crate::ensemble::intent::Ensemble;
+use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
+use crate::ensemble::intent::network_policy::ClientSource;
+use crate::ensemble::intent::network_policy::PolicyMode;
+use crate::ensemble::intent::network_policy::parse_cidr;
+use crate::ensemble::intent::security_settings::AuthScheme;
+use crate::ensemble::intent::service::ServiceType;
+use crate::ensemble::notation::Name;
+use crate::ensemble::settings::definition::Effect;
+use crate::ensemble::settings::definition::Effect::Harmless;
+use crate::ensemble::settings::definition::Effect::TakesAway;
+use crate::ensemble::settings::definition::Effect::WeakensSecurity;
+use crate::ensemble::settings::definition::Effect::WidensAccess;
+use crate::ensemble::settings::definition::Flag;
+use crate::ensemble::settings::definition::Kind;
+use crate::ensemble::settings::definition::Reset;
+use crate::ensemble::settings::definition::Secrecy;
+use crate::ensemble::settings::definition::Setting;
+use crate::ensemble::settings::definition::loses;
+
+pub(crate) const TLS: Name = Name::with_equals("tls");
+pub(crate) const TLS_SECRET: Name = Name::of("tls-secret");
+pub(crate) const TLS_NAMES: Name = Name::plural("tls-name");
+pub(crate) const SASL: Name = Name::with_equals("sasl");
+pub(crate) const REQUIRE_AUTH: Name = Name::of("require-auth");
+pub(crate) const SERVICE_TYPE: Name = Name::of("service-type");
+pub(crate) const LOAD_BALANCER_SOURCE_RANGES: Name = Name::plural("load-balancer-source-range");
+pub(crate) const NETWORK_POLICY: Name = Name::with_equals("network-policy");
+pub(crate) const ALLOW_FROM: Name = Name::of("allow-from");
+pub(crate) const METRICS: Name = Name::with_equals("metrics");
+
+pub(super) const SETTINGS: &[Setting] = &[
+    Setting {
+        name: TLS,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.security.tls),
+        reset: Reset::Unsupported,
+        secrecy: Secrecy::Public,
+        effect: |old, new| match (old.security.at_goal().tls, new.security.tls) {
+            (old, new) if old <= new => {
+                TakesAway.when(loses(old.client_ports(), new.client_ports()))
+            }
+            (_, new) if new.is_on() => WeakensSecurity("opens the plaintext port"),
+            _ => WeakensSecurity("turns TLS off"),
+        },
+    },
+    Setting {
+        name: TLS_SECRET,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.security.tls_secret),
+        reset: Reset::To("The plugin's certificate", |it| {
+            it.security.tls_secret = None;
+        }),
+        secrecy: Secrecy::Public,
+        effect: |old, new| TakesAway.when(old.security.tls_secret != new.security.tls_secret),
+    },
+    Setting {
+        name: TLS_NAMES,
+        kind: Kind::List,
+        flag: Flag::InStruct,
+        value: |it| json!(it.security.tls_names),
+        reset: Reset::To("None", |it| it.security.tls_names.clear()),
+        secrecy: Secrecy::Public,
+        effect: |old, new| TakesAway.when(loses(&old.security.tls_names, &new.security.tls_names)),
+    },
+    Setting {
+        name: SASL,
+        kind: Kind::Boolean,
+        flag: Flag::InStruct,
+        value: |it| json!(it.security.has_sasl()),
+        reset: Reset::Unsupported,
+        secrecy: Secrecy::Public,
+        effect: |old, new| {
+            WeakensSecurity("turns SASL off")
+                .when(old.security.has_sasl() && !new.security.has_sasl())
+        },
+    },
+    Setting {
+        name: REQUIRE_AUTH,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.security.require_auth.map_or("none", AuthScheme::as_str)),
+        reset: Reset::Unsupported,
+        secrecy: Secrecy::Public,
+        effect: |old, new| match (old.security.require_auth, new.security.require_auth) {
+            (Some(_), None) => WeakensSecurity("admits clients without a login"),
+            (old, new) => TakesAway.when(old != new),
+        },
+    },
+    Setting {
+        name: SERVICE_TYPE,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.service.kind),
+        reset: Reset::To("Only inside the cluster", |it| {
+            it.service.kind = ServiceType::default();
+        }),
+        secrecy: Secrecy::Public,
+        effect: |old, new| match (old.service.kind, new.service.kind) {
+            (old, new) if old == new => Harmless,
+            (_, ServiceType::ClusterIp) => TakesAway,
+            _ => WidensAccess,
+        },
+    },
+    Setting {
+        name: Name::plural("service-annotation"),
+        kind: Kind::Map,
+        flag: Flag::InStruct,
+        value: |it| json!(it.service.annotations),
+        reset: Reset::To("None", |it| it.service.annotations.clear()),
+        secrecy: Secrecy::Confidential("/service/annotations"),
+        // Annotations decide whether a load balancer is internal.
+        effect: |old, new| {
+            WidensAccess.when(
+                new.service.kind == ServiceType::LoadBalancer
+                    && old.service.annotations != new.service.annotations,
+            )
+        },
+    },
+    Setting {
+        name: LOAD_BALANCER_SOURCE_RANGES,
+        kind: Kind::List,
+        flag: Flag::InStruct,
+        value: |it| json!(it.service.source_ranges),
+        reset: Reset::To("None", |it| it.service.source_ranges.clear()),
+        secrecy: Secrecy::Public,
+        effect: |old, new| {
+            let ranges = |it: &Ensemble| {
+                it.service
+                    .source_ranges
+                    .iter()
+                    .cloned()
+                    .map(ClientSource::Cidr)
+                    .collect::<Vec<_>>()
+            };
+            compare_sources(&ranges(old), &ranges(new), WidensAccess)
+                .when(new.service.kind == ServiceType::LoadBalancer)
+        },
+    },
+    Setting {
+        name: NETWORK_POLICY,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| match it.network_policy_mode {
+            Some(mode) if it.network_policy => json!(mode),
+            _ => json!(it.network_policy.to_string()),
+        },
+        reset: Reset::Unsupported,
+        secrecy: Secrecy::Public,
+        effect: |old, new| {
+            let is_isolated = |it: &Ensemble| {
+                it.network_policy && it.network_policy_mode == Some(PolicyMode::Isolated)
+            };
+            match (is_isolated(old), is_isolated(new)) {
+                _ if !new.network_policy => {
+                    WeakensSecurity("removes the NetworkPolicy").when(old.network_policy)
+                }
+                (true, false) => WeakensSecurity("opens the isolated NetworkPolicy"),
+                (before, after) => TakesAway.when(before != after),
+            }
+        },
+    },
+    Setting {
+        name: ALLOW_FROM,
+        kind: Kind::List,
+        flag: Flag::InStruct,
+        value: |it| it.allow_from.iter().cloned().map(client_source).collect(),
+        reset: Reset::To("None", |it| it.allow_from.clear()),
+        secrecy: Secrecy::Public,
+        effect: |old, new| {
+            let wider = WeakensSecurity("widens allowFrom").when(old.network_policy);
+            compare_sources(&old.allow_from, &new.allow_from, wider).when(new.network_policy)
+        },
+    },
+    Setting {
+        name: METRICS,
+        kind: Kind::Boolean,
+        flag: Flag::Generated {
+            help: "Serve Prometheus metrics; without them, the servers are faster [default: true]",
+            heading: "Network options",
+            value_name: "BOOL",
+            set: |it, values| {
+                it.set_metrics(values == ["true"]);
+                Ok(())
+            },
+        },
+        value: |it| json!(it.extension().wants_metrics()),
+        reset: Reset::Unsupported,
+        secrecy: Secrecy::Public,
+        // Alerts need the metrics, and the metrics need heap.
+        effect: |old, new| {
+            TakesAway.when(old.extension().wants_metrics() != new.extension().wants_metrics())
+        },
+    },
+];
+
+/// Returns `wider` if `new` admits a client that `old` does not. An empty list admits every client.
+fn compare_sources(old: &[ClientSource], new: &[ClientSource], wider: Effect) -> Effect {
+    let includes = |wide: &[ClientSource], narrow: &[ClientSource]| {
+        let is_covered = |source| wide.iter().any(|it| covers(it, source));
+        wide.is_empty() || !narrow.is_empty() && narrow.iter().all(is_covered)
+    };
+    if includes(old, new) {
+        TakesAway.when(!includes(new, old))
+    } else {
+        wider
+    }
+}
+
+/// Whether `wide` admits every client that `narrow` does.
+fn covers(wide: &ClientSource, narrow: &ClientSource) -> bool {
+    match (wide, narrow) {
+        (
+            ClientSource::Pods { namespace, labels },
+            ClientSource::Pods {
+                namespace: other,
+                labels: more,
+            },
+        ) => {
+            (namespace == other || namespace.as_deref() == Some(ALL_NAMESPACES))
+                && labels
+                    .iter()
+                    .all(|(key, value)| more.get(key) == Some(value))
+        }
+        (ClientSource::Cidr(wide), ClientSource::Cidr(narrow)) => {
+            wide == narrow
+                || parse_cidr(wide)
+                    .zip(parse_cidr(narrow))
+                    .is_some_and(|(wide, narrow)| wide.contains(&narrow))
+        }
+        _ => false,
+    }
+}
+
+fn client_source(source: ClientSource) -> String {
+    match source {
+        ClientSource::Cidr(range) => range,
+        ClientSource::Pods { namespace, labels } => {
+            let pairs: Vec<String> = labels
+                .iter()
+                .map(|(key, value)| format!("{key}={value}"))
+                .collect();
+            let selector = (!pairs.is_empty()).then(|| pairs.join(","));
+            let parts: Vec<String> = namespace.into_iter().chain(selector).collect();
+            parts.join(":")
+        }
+    }
+}

@@ -1,0 +1,191 @@
+//! The settings of the pods: scheduling, user, labels, annotations and the pod template.
+
+use serde_json::json;
+
+use crate::ensemble::intent::placement::AntiAffinity;
+use crate::ensemble::intent::placement::Placement;
+use crate::ensemble::intent::placement::Toleration;
+use crate::ensemble::notation::Name;
+use crate::ensemble::settings::definition::Effect::Harmless;
+use crate::ensemble::settings::definition::Effect::TakesAway;
+use crate::ensemble::settings::definition::Flag;
+use crate::ensemble::settings::definition::Kind;
+use crate::ensemble::settings::definition::Reset;
+use crate::ensemble::settings::definition::Secrecy;
+use crate::ensemble::settings::definition::Setting;
+use crate::ensemble::settings::definition::loses;
+
+pub(crate) const ANTI_AFFINITY: Name = Name::of("anti-affinity");
+pub(crate) const TOPOLOGY_KEYS: Name = Name::plural("topology-key");
+pub(crate) const RUN_AS_USER: Name = Name::of("run-as-user");
+pub(crate) const SHUTDOWN_DELAY: Name = Name::of("shutdown-delay");
+pub(crate) const POD_TEMPLATE: Name = Name::of("pod-template");
+
+/// The shutdown delay of new ensembles, in seconds.
+pub(crate) const DEFAULT_SHUTDOWN_DELAY: u32 = 5;
+
+/// Any change of a scheduling constraint may take away the node on which a server runs.
+pub(super) const SETTINGS: &[Setting] = &[
+    Setting {
+        name: ANTI_AFFINITY,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.placement.anti_affinity),
+        reset: Reset::To("Preferred", |it| {
+            it.placement.anti_affinity = AntiAffinity::default();
+        }),
+        secrecy: Secrecy::Public,
+        effect: |old, new| {
+            TakesAway.when(old.placement.anti_affinity != new.placement.anti_affinity)
+        },
+    },
+    Setting {
+        name: TOPOLOGY_KEYS,
+        kind: Kind::List,
+        flag: Flag::InStruct,
+        value: |it| json!(it.placement.topology_keys),
+        reset: Reset::To("Host and zone", |it| {
+            it.placement.topology_keys = Placement::default().topology_keys;
+        }),
+        secrecy: Secrecy::Public,
+        effect: |old, new| {
+            TakesAway.when(old.placement.topology_keys != new.placement.topology_keys)
+        },
+    },
+    Setting {
+        name: Name::of("topology-spread"),
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.placement.topology_spread),
+        reset: Reset::To("None", |it| it.placement.topology_spread = None),
+        secrecy: Secrecy::Public,
+        effect: |old, new| {
+            TakesAway.when(old.placement.topology_spread != new.placement.topology_spread)
+        },
+    },
+    Setting {
+        name: Name::of("node-selector"),
+        kind: Kind::Map,
+        flag: Flag::InStruct,
+        value: |it| json!(it.placement.node_selector),
+        reset: Reset::To("None", |it| it.placement.node_selector.clear()),
+        secrecy: Secrecy::Public,
+        effect: |old, new| {
+            TakesAway.when(old.placement.node_selector != new.placement.node_selector)
+        },
+    },
+    Setting {
+        name: Name::plural("toleration"),
+        kind: Kind::List,
+        flag: Flag::InStruct,
+        value: |it| it.placement.tolerations.iter().map(toleration).collect(),
+        reset: Reset::To("None", |it| it.placement.tolerations.clear()),
+        secrecy: Secrecy::Public,
+        effect: |old, new| {
+            TakesAway.when(loses(
+                &old.placement.tolerations,
+                &new.placement.tolerations,
+            ))
+        },
+    },
+    Setting {
+        name: Name::of("priority-class"),
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.placement.priority_class),
+        reset: Reset::To("None", |it| it.placement.priority_class = None),
+        secrecy: Secrecy::Public,
+        effect: |old, new| {
+            TakesAway.when(loses(
+                &old.placement.priority_class,
+                &new.placement.priority_class,
+            ))
+        },
+    },
+    Setting {
+        name: RUN_AS_USER,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| match it.placement.run_as_user {
+            Some(user) => json!(user.to_string()),
+            None => json!("none"),
+        },
+        reset: Reset::Unsupported,
+        secrecy: Secrecy::Public,
+        effect: |old, new| TakesAway.when(old.placement.run_as_user != new.placement.run_as_user),
+    },
+    Setting {
+        name: SHUTDOWN_DELAY,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.shutdown_delay_seconds.map(|it| format!("{it}s"))),
+        reset: Reset::To("5s", |it| {
+            it.shutdown_delay_seconds = Some(DEFAULT_SHUTDOWN_DELAY);
+        }),
+        secrecy: Secrecy::Public,
+        effect: |_, _| Harmless,
+    },
+    Setting {
+        name: Name::plural("label"),
+        kind: Kind::Map,
+        flag: Flag::InStruct,
+        value: |it| json!(it.labels),
+        reset: Reset::To("None", |it| it.labels.clear()),
+        secrecy: Secrecy::Public,
+        effect: |_, _| Harmless,
+    },
+    Setting {
+        name: Name::plural("annotation"),
+        kind: Kind::Map,
+        flag: Flag::InStruct,
+        value: |it| json!(it.annotations),
+        reset: Reset::To("None", |it| it.annotations.clear()),
+        secrecy: Secrecy::Confidential("/annotations"),
+        effect: |_, _| Harmless,
+    },
+    Setting {
+        name: Name::plural("pod-label"),
+        kind: Kind::Map,
+        flag: Flag::InStruct,
+        value: |it| json!(it.pod_labels),
+        reset: Reset::To("None", |it| it.pod_labels.clear()),
+        secrecy: Secrecy::Public,
+        // Policies and webhooks act on the labels and annotations of pods.
+        effect: |old, new| TakesAway.when(loses(&old.pod_labels, &new.pod_labels)),
+    },
+    Setting {
+        name: Name::plural("pod-annotation"),
+        kind: Kind::Map,
+        flag: Flag::InStruct,
+        value: |it| json!(it.pod_annotations),
+        reset: Reset::To("None", |it| it.pod_annotations.clear()),
+        secrecy: Secrecy::Confidential("/podAnnotations"),
+        effect: |old, new| TakesAway.when(loses(&old.pod_annotations, &new.pod_annotations)),
+    },
+    // The account is stored, shown and judged as a part of the pod template.
+    Setting {
+        name: Name::of("service-account"),
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |_| json!(null),
+        reset: Reset::Unsupported,
+        secrecy: Secrecy::Public,
+        effect: |_, _| Harmless,
+    },
+    Setting {
+        name: POD_TEMPLATE,
+        kind: Kind::Object,
+        flag: Flag::InStruct,
+        value: |it| json!(it.pod_template),
+        reset: Reset::To("None", |it| it.pod_template = None),
+        secrecy: Secrecy::Confidential("/podTemplate"),
+        effect: |old, new| TakesAway.when(loses(&old.pod_template, &new.pod_template)),
+    },
+];
+
+fn toleration(Toleration { key, value, effect }: &Toleration) -> String {
+    let mut text = key.as_deref().unwrap_or("*").to_owned();
+    text.extend(value.iter().flat_map(|it| ["=", it]));
+    text.extend(effect.iter().flat_map(|it| [":", it]));
+    text
+}

@@ -1,0 +1,204 @@
+//! The settings of the servers: their number, image, disks, resources and configuration.
+
+use serde_json::json;
+
+use crate::ensemble::intent::Ensemble;
+use crate::ensemble::intent::quantity::Quantity;
+use crate::ensemble::notation::Name;
+use crate::ensemble::redact;
+use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::settings::definition::Effect::Harmless;
+use crate::ensemble::settings::definition::Effect::TakesAway;
+use crate::ensemble::settings::definition::Flag;
+use crate::ensemble::settings::definition::Kind;
+use crate::ensemble::settings::definition::Reset;
+use crate::ensemble::settings::definition::Secrecy;
+use crate::ensemble::settings::definition::Setting;
+use crate::ensemble::settings::definition::loses;
+
+pub(crate) const REPLICAS: Name = Name::of("replicas");
+pub(crate) const IMAGE: Name = Name::of("image");
+pub(crate) const STORAGE: Name = Name::of("storage");
+pub(crate) const STORAGE_CLASS: Name = Name::of("storage-class");
+pub(crate) const EPHEMERAL: Name = Name::of("ephemeral");
+pub(crate) const CPU: Name = Name::of("cpu");
+pub(crate) const CPU_LIMIT: Name = Name::of("cpu-limit");
+pub(crate) const MEMORY: Name = Name::of("memory");
+pub(crate) const HEAP: Name = Name::of("heap");
+pub(crate) const JVM_FLAGS: Name = Name::with_equals("jvm-flags");
+pub(crate) const CONFIG: Name = Name::of("config");
+
+/// The default image. The name includes the registry because CRI-O rejects short names.
+pub(crate) const DEFAULT_IMAGE: &str = "docker.io/library/zookeeper:3.9.7";
+
+/// The default heap size as a percentage of memory. The rest is for the JVM and its buffers.
+const HEAP_PERCENT: i128 = 60;
+
+pub(super) const SETTINGS: &[Setting] = &[
+    Setting {
+        name: REPLICAS,
+        kind: Kind::Integer,
+        flag: Flag::InStruct,
+        value: |it| json!(it.replicas),
+        reset: Reset::Unsupported,
+        secrecy: Secrecy::Public,
+        effect: |old, new| TakesAway.when(new.replicas < old.replicas),
+    },
+    Setting {
+        name: Name::of("observers"),
+        kind: Kind::Integer,
+        flag: Flag::InStruct,
+        value: |it| json!(it.observers),
+        reset: Reset::Unsupported,
+        secrecy: Secrecy::Public,
+        effect: |old, new| TakesAway.when(new.observers < old.observers),
+    },
+    Setting {
+        name: IMAGE,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.image),
+        reset: Reset::To("The plugin's default", |it| it.image = DEFAULT_IMAGE.into()),
+        secrecy: Secrecy::Public,
+        // The old image may have a fix that the new one lacks.
+        effect: |old, new| TakesAway.when(old.image != new.image),
+    },
+    Setting {
+        name: Name::of("image-pull-policy"),
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.image_pull_policy),
+        reset: Reset::To("Kubernetes' default", |it| it.image_pull_policy = None),
+        secrecy: Secrecy::Public,
+        effect: |old, new| TakesAway.when(loses(&old.image_pull_policy, &new.image_pull_policy)),
+    },
+    Setting {
+        name: Name::plural("image-pull-secret"),
+        kind: Kind::List,
+        flag: Flag::InStruct,
+        value: |it| json!(it.image_pull_secrets),
+        reset: Reset::To("None", |it| it.image_pull_secrets.clear()),
+        secrecy: Secrecy::Public,
+        effect: |old, new| TakesAway.when(loses(&old.image_pull_secrets, &new.image_pull_secrets)),
+    },
+    Setting {
+        name: STORAGE,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.disk_size()),
+        reset: Reset::Unsupported,
+        secrecy: Secrecy::Public,
+        effect: |old, new| TakesAway.when(new.disk_size() < old.disk_size()),
+    },
+    Setting {
+        name: STORAGE_CLASS,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.named_storage_class()),
+        reset: Reset::Unsupported,
+        secrecy: Secrecy::Public,
+        effect: |old, new| TakesAway.when(old.named_storage_class() != new.named_storage_class()),
+    },
+    Setting {
+        name: EPHEMERAL,
+        kind: Kind::Boolean,
+        flag: Flag::InStruct,
+        value: |it| json!(it.is_ephemeral()),
+        reset: Reset::Unsupported,
+        secrecy: Secrecy::Public,
+        effect: |old, new| TakesAway.when(old.is_ephemeral() != new.is_ephemeral()),
+    },
+    Setting {
+        name: CPU,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| match (&it.cpu, &it.defaults().cpu) {
+            (None, None) => json!("0"),
+            (stated, _) => json!(stated),
+        },
+        reset: Reset::To("None", |it| it.set_cpu_request(None)),
+        secrecy: Secrecy::Public,
+        effect: |old, new| TakesAway.when(new.cpu_request() < old.cpu_request()),
+    },
+    Setting {
+        name: CPU_LIMIT,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.cpu_limit),
+        reset: Reset::To("None", |it| it.cpu_limit = None),
+        secrecy: Secrecy::Public,
+        effect: |old, new| match (&old.cpu_limit, &new.cpu_limit) {
+            (_, None) => Harmless,
+            (None, Some(_)) => TakesAway,
+            (Some(old), Some(new)) => TakesAway.when(new < old),
+        },
+    },
+    Setting {
+        name: MEMORY,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.memory),
+        reset: Reset::To("1Gi", |it| it.memory = default_memory()),
+        secrecy: Secrecy::Public,
+        effect: |old, new| TakesAway.when(new.memory < old.memory),
+    },
+    Setting {
+        name: HEAP,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.heap),
+        reset: Reset::To("60 % of the memory", |it| it.heap = None),
+        secrecy: Secrecy::Public,
+        effect: |old, new| TakesAway.when(new.heap_mebibytes() < old.heap_mebibytes()),
+    },
+    Setting {
+        name: JVM_FLAGS,
+        kind: Kind::Text,
+        flag: Flag::InStruct,
+        value: |it| json!(it.jvm_flags),
+        reset: Reset::To("None", |it| it.jvm_flags.clear()),
+        secrecy: Secrecy::Confidential("/jvmFlags"),
+        effect: |old, new| {
+            let [old, new] = [old, new].map(|it| it.jvm_flags.split_whitespace());
+            TakesAway.when(loses(old, new))
+        },
+    },
+    Setting {
+        name: CONFIG,
+        kind: Kind::Map,
+        flag: Flag::InStruct,
+        value: |it| json!(it.config),
+        reset: Reset::To("The plugin's defaults", |it| it.config.clear()),
+        secrecy: Secrecy::Confidential("/config"),
+        effect: |old, new| TakesAway.when(loses(&old.config, &new.config)),
+    },
+];
+
+pub(crate) fn default_storage() -> Quantity {
+    Quantity::from_mebibytes(8 << 10)
+}
+
+pub(super) fn default_memory() -> Quantity {
+    Quantity::from_mebibytes(1 << 10)
+}
+
+/// Returns the CPU request that a new ensemble records as its default.
+pub(crate) fn default_cpu() -> Quantity {
+    Quantity::from_millis(250)
+}
+
+/// Suggests JVM flags without their passwords. The placeholder is not a valid flag, so a pasted
+/// command is refused until the user has filled them in.
+pub(crate) fn set_jvm_flags(flags: &str) -> SettingChange {
+    JVM_FLAGS.set(redact::flags(flags))
+}
+
+impl Ensemble {
+    /// Java's heap in MiB.
+    pub(crate) fn heap_mebibytes(&self) -> i128 {
+        match &self.heap {
+            Some(heap) => heap.mebibytes(),
+            None => self.memory.mebibytes() * HEAP_PERCENT / 100,
+        }
+    }
+}
