@@ -34,6 +34,7 @@ krew: ## build this machine's release archive in dist/, and its krew manifest
 
 lint: ## check formatting, clippy, documentation, shell scripts, workflows, licences and duplicate crates
 	cargo fmt --all --check
+	hack/unformatted
 	rustfmt --check --edition 2024 tests/fuzz/reader.rs hack/freeze/command_lines.rs
 	cargo clippy --locked --workspace --all-targets --keep-going -- -D warnings
 	RUSTDOCFLAGS='-D warnings' cargo doc --locked --no-deps
