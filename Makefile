@@ -49,7 +49,7 @@ test: test-suites ## run the gate: the suites that need no cluster, and one test
 
 test-full: ## run the gate and the full tier with a new seed; AREA=tls runs only that area's live tests [SEED=N]
 	@echo "to repeat this run: make $@ SEED=$(seed)$(if $(AREA), AREA=$(AREA))"
-	$(if $(AREA),,$(seeded) EDITS=all $(MAKE) --no-print-directory test-suites)
+	$(if $(AREA),,$(seeded) EDITS=all APPLY_DAYS=400 $(MAKE) --no-print-directory test-suites)
 	$(seeded) hack/live gate full
 
 soak: ## run the searches, matrices and long live tests, which take hours [AREA=tls] [SEED=N] [MINUTES=30]

@@ -9,6 +9,7 @@ spec: {}
 bootstrap: true
 
 # Each of these allows a change that is otherwise refused. Set it for one release only.
+# A list allows only its objects, as in "deleteUsers: [app]" or "weakenSecurity: [allowFrom/shop]".
 deleteUsers: false
 replaceDisks: false
 weakenSecurity: false

@@ -178,8 +178,11 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l disable
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s f -l filename -d 'Ensemble file, directory of such files, or - for standard input (can be repeated)' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l delete-users -d 'Allow deleting the users that the file does not list, or only the named ones' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l weaken-security -d 'Allow weakening TLS, logins or the NetworkPolicy, or only one object, such as tls, user/NAME or allowFrom/NAMESPACE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l bootstrap -d 'Whether an ensemble that does not exist may be created without data' -r -f -a "true\t''
 false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l release -d 'Name of this deployment, such as a commit: wait for Secrets, revert an update whose first server fails, and let no retry or rollback reuse a consent [default: $KUBECTL_ZK_RELEASE]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"
@@ -207,12 +210,10 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l cache-di
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s R -l recursive -d 'Also read the subdirectories of a directory'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l delete-users -d 'Allow deleting the users that the file does not list'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l replace-disks -d 'Allow replacing the disks whose class or size cannot be changed in place'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l weaken-security -d 'Allow weakening TLS, logins or the NetworkPolicy'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l force -d 'Continue even if connected clients are cut off, or the data is too large or cannot be examined'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l force -d 'Continue even if connected clients are cut off, or the data is too large or cannot be examined, and do not try a new image first'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l force-conflicts -d 'Take ownership of fields that other field managers own'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l scheduled -d 'Run unattended: create no ensemble, leave the unfinished changes of other commands alone, and renew certificates even if the file is refused'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l scheduled -d 'Run unattended: create no ensemble, keep the emergency changes that an unchanged file would undo, and fail on any critical finding'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
@@ -1439,7 +1440,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l color -
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l replace-disks -d 'Delete disks that cannot be changed in place, one at a time; each server copies the data to a new disk'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l undo -d 'Roll back to the settings before the last update; the size is unchanged'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l force-conflicts -d 'Take ownership of fields that other field managers own'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l force -d 'Continue even if connected clients are cut off, or the data is too large or cannot be examined'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l force -d 'Continue even if connected clients are cut off, or the data is too large or cannot be examined, and do not try a new image first'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'

@@ -4,8 +4,9 @@
 //! [`Ensemble`] is the desired state, and [`Observed`] the actual state.
 
 pub(crate) mod adoption;
-mod ambient;
+pub(crate) mod ambient;
 pub mod announcement;
+pub(crate) mod apply_history;
 pub(crate) mod assumptions;
 pub(crate) mod certificate;
 pub mod chroot;

@@ -272,6 +272,17 @@ impl From<RenderError> for Error {
     }
 }
 
+/// A cause to which `apply` reacts. It adds no text to the message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("")]
+pub(crate) enum Setback {
+    /// Another run holds the lease for the same change.
+    OtherRun,
+    /// A Secret or a claim that a controller may yet create does not exist.
+    MissingDependency,
+    /// A server does not start or does not admit clients, and waiting will not help.
+    StuckServer,
+}
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -14,6 +14,7 @@ pub mod finding;
 pub(crate) mod impact;
 mod max_buffer;
 pub(crate) mod mean_latency;
+pub(crate) mod outage;
 mod resource_limits;
 pub mod rule;
 pub mod rule_outcomes;

@@ -214,5 +214,11 @@ where
     result.unwrap_or_else(|_| Err(E::from(Ended::Deadline(timeout))))
 }
 
+/// Sleeps, unless a signal arrives first.
+pub(crate) async fn pause(duration: Duration) -> Result<(), Ended> {
+    tokio::time::timeout(duration, signal())
+        .await
+        .map_or(Ok(()), Err)
+}
 #[cfg(test)]
 mod tests;

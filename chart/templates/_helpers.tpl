@@ -34,11 +34,21 @@ spec:
 {{- end -}}
 
 {{/*
-The spec of a Job that runs "apply". It takes a dictionary with "root" and "scheduled". The daily run
+The id of this release, which a rollback repeats. The revision retries unchanged values, and the hash
+serves "helm template", whose revision is always 1.
+*/}}
+{{- define "kubectl-zk.release" -}}
+{{- $inputs := print (include "kubectl-zk.job" (dict "root" .)) (include "kubectl-zk.file" .) -}}
+{{ .Release.Revision }}-{{ sha256sum $inputs | trunc 8 }}
+{{- end -}}
+
+{{/*
+The spec of a Job that runs "apply". It takes a dictionary with "root", and "release" or "scheduled". The daily run
 outlives the consent to one release, and keeps only --replace-disks, which an unfinished move needs.
 */}}
 {{- define "kubectl-zk.job" -}}
 {{- $scheduled := .scheduled -}}
+{{- $release := .release -}}
 {{- with .root -}}
 {{- $job := .Values.job -}}
 {{- $repository := required "set the value \"image.repository\" to an image of kubectl-zk: only the published chart has a default" .Values.image.repository -}}
@@ -89,30 +99,38 @@ template:
           - -f
           - /etc/kubectl-zk/ensemble.yaml
           - --namespace={{ .Release.Namespace }}
-          - --timeout={{ $job.timeout }}
+          - {{ print "--timeout=" $job.timeout | quote }}
           {{- /* On a busy node, this pod can be too slow for the default. */}}
           - --probe-timeout=10s
           - --yes
           {{- if not .Values.bootstrap }}
           - --bootstrap=false
           {{- end }}
-          {{- if and .Values.deleteUsers (not $scheduled) }}
-          - --delete-users
-          {{- end }}
           {{- if .Values.replaceDisks }}
           - --replace-disks
           {{- end }}
-          {{- if and .Values.weakenSecurity (not $scheduled) }}
-          - --weaken-security
-          {{- end }}
           {{- if $scheduled }}
           - --scheduled
+          {{- else }}
+          {{- range $flag, $consent := dict "--delete-users" .Values.deleteUsers "--weaken-security" .Values.weakenSecurity }}
+          {{- if kindIs "slice" $consent }}
+          {{- range $consent }}
+          - {{ print $flag "=" . | quote }}
+          {{- end }}
+          {{- else if $consent }}
+          - {{ $flag }}
+          {{- end }}
+          {{- end }}
           {{- end }}
         env:
           - name: KUBECTL_ZK_IMAGE
             value: {{ quote $image }}
           - name: KUBECTL_ZK_CHART
-            value: "true"
+            value: {{ include "kubectl-zk.name" . | quote }}
+          {{- with $release }}
+          - name: KUBECTL_ZK_RELEASE
+            value: {{ quote . }}
+          {{- end }}
         {{- with $job.resources }}
         resources:
           {{- toYaml . | nindent 10 }}

@@ -1,16 +1,14 @@
 {{- /*
 This Job is not a hook, because Helm runs hooks only after the parent's pods are ready.
 
-A Job is immutable, so each change needs a new name. The revision retries unchanged values, and the
-hash serves "helm template", whose revision is always 1. A time to live would make a GitOps tool
+A Job is immutable, so each change needs a new name. A time to live would make a GitOps tool
 recreate the Job endlessly.
 */ -}}
-{{- $spec := include "kubectl-zk.job" (dict "root" .) -}}
-{{- $hash := print $spec (include "kubectl-zk.file" .) | sha256sum | trunc 8 -}}
+{{- $release := include "kubectl-zk.release" . -}}
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: {{ include "kubectl-zk.runner" . }}-{{ .Release.Revision }}-{{ $hash }}
+  name: {{ include "kubectl-zk.runner" . }}-{{ $release }}
   {{- include "kubectl-zk.metadata" . | nindent 2 }}
 spec:
-  {{- $spec | nindent 2 }}
+  {{- include "kubectl-zk.job" (dict "root" . "release" $release) | nindent 2 }}

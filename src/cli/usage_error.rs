@@ -331,8 +331,7 @@ fn znode_hint(error: &clap::Error, verb: &str) -> Option<Suggestion> {
         _ => return None,
     };
     Some(
-        command!("kubectl zk znode")
-            .args(command.split(' '))
+        Suggestion::znode(command)
             .args(["NAME", "PATH"])
             .purpose("for znodes"),
     )

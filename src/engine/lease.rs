@@ -24,6 +24,7 @@ use crate::engine::refusal_hints::refusal_error;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
+use crate::ensemble::ambient;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::ChangeDetail;
 use crate::ensemble::announcement::ChangeGoal;
@@ -36,6 +37,7 @@ use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::error::Setback;
 use crate::plan::conflict;
 use crate::plan::conflict::Resolution;
 use crate::plan::refusal::Refusal;
@@ -204,6 +206,7 @@ pub(crate) async fn announcement_for(
 ) -> Result<Announcement, Error> {
     let now = context.cluster.now();
     if let (Resolution::GoesOn, Some(change)) = (resolution, announced) {
+        require_turn(change, now)?;
         return Ok(Announcement {
             seen: now,
             left: false,
@@ -533,4 +536,22 @@ where
     });
     done.await
         .map_err(|error| last_fault.replace_timeout(error))
+}
+
+thread_local! {
+    static IS_EXCLUSIVE: RefCell<bool> = RefCell::default();
+}
+
+/// Runs workflows that do not join a running command with the same goal. A person who repeats a
+/// command does join it, because the first may have been killed within the lease's duration.
+pub(crate) fn exclusively<F: Future>(work: F) -> impl Future<Output = F::Output> {
+    ambient::scoped(|it| IS_EXCLUSIVE.with(|now| now.swap(it)), true, work)
+}
+
+/// Fails within [`exclusively`] if another command holds this lease.
+pub(crate) fn require_turn(change: &Announcement, now: i64) -> Result<(), Error> {
+    if IS_EXCLUSIVE.with_borrow(|it| *it) && change.is_lease_held(now) {
+        return Err(Error::new(Kind::Refused, change.describe(now)).caused_by(Setback::OtherRun));
+    }
+    Ok(())
 }

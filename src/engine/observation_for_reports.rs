@@ -287,6 +287,12 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
                 seen.extension_mut().security = state;
             }
             if depth >= Depth::Status {
+                if seen.applied_record().is_some() {
+                    let runs = cluster
+                        .runs_of(&seen.namespace, &seen.name.apply_job())
+                        .await;
+                    seen.extension_mut().daily_runs = Some(runs);
+                }
                 Box::pin(cluster.add_rejected_secrets(seen, depth >= Depth::Diagnostics)).await;
             }
         });

@@ -16,6 +16,7 @@ use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::error::Setback;
 use crate::plan::durable_majority_checks;
 use crate::plan::members::addresses;
 use crate::plan::refusal::Refusal;
@@ -135,7 +136,10 @@ pub(crate) async fn refusal_error(
                 Some(fix) => error.hint(in_namespace(&fix)),
                 None => error,
             };
-            error.hint(status).hint(attempt.stuck_hint.clone())
+            error
+                .caused_by(Setback::StuckServer)
+                .hint(status)
+                .hint(attempt.stuck_hint.clone())
         }
         Refusal::Scaling => error.hint(status).hint("finish that first, as status says"),
         Refusal::NoMajority { voters: 1 | 2, .. } => {

@@ -10,7 +10,7 @@ use std::future::poll_fn;
 type Swap<T> = fn(&RefCell<T>);
 
 /// Makes this value the current one while `work` runs. Concurrent work keeps its own.
-pub(super) fn scoped<T, F: Future>(
+pub(crate) fn scoped<T, F: Future>(
     swap: Swap<T>,
     value: T,
     work: F,

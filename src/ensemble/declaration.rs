@@ -8,6 +8,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::apply_history::History;
 use crate::ensemble::chroot::Chroot;
 use crate::ensemble::intent::Ensemble;
 use crate::ensemble::intent::labels::Labels;
@@ -43,6 +44,8 @@ pub(crate) struct AppliedRecord {
     pub(crate) monitoring: bool,
     /// The change that `apply` has begun and not finished.
     pub(crate) pending: Option<ChangeGoal>,
+    #[serde(skip)]
+    pub(crate) history: History,
 }
 
 /// A difference between a declaration and the cluster.

@@ -17,6 +17,11 @@ impl EnsembleName {
     pub(crate) fn disk_trial(&self) -> String {
         format!("{self}-disk-trial")
     }
+
+    /// The ConfigMap that owns the pod which tries a new image.
+    pub(crate) fn image_trial(&self) -> String {
+        format!("{self}-image-trial")
+    }
 }
 
 impl Observed {

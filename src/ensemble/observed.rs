@@ -41,6 +41,7 @@ use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::announcement::Announcement;
+use crate::ensemble::apply_history::History;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::intent::security_settings::TlsStage;
@@ -300,6 +301,10 @@ impl Observed {
     /// The record of the last `apply`, if a file manages the ensemble.
     pub(crate) fn applied_record(&self) -> Option<&AppliedRecord> {
         self.extension()?.applied.as_ref()
+    }
+
+    pub(crate) fn apply_history(&self) -> Option<&History> {
+        self.applied_record().map(|it| &it.history)
     }
 
     /// The certificates and logins, if the ensemble has TLS or SASL and they were observed.

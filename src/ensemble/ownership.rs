@@ -48,6 +48,7 @@ impl EnsembleName {
                 self.backup_job(),
                 self.disk_move(),
                 self.disk_trial(),
+                self.image_trial(),
             ],
             _ => Vec::new(),
         };

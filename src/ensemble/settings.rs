@@ -7,7 +7,6 @@ pub(crate) mod pods;
 pub(crate) mod servers;
 
 use std::collections::BTreeMap;
-use std::collections::BTreeSet;
 
 use serde_json::Map;
 use serde_json::Value;
@@ -47,13 +46,31 @@ pub(crate) fn fields(mut value_of: impl FnMut(&Setting) -> Value) -> Map<String,
     all().filter_map(field).collect()
 }
 
-/// Describes each protection that `current` has and `desired` lacks.
-pub(crate) fn weakenings(current: &Ensemble, desired: &Ensemble) -> BTreeSet<&'static str> {
-    let weakening = |setting: &Setting| match (setting.effect)(current, desired) {
-        Effect::WeakensSecurity(text) => Some(text),
-        Effect::Harmless | Effect::TakesAway | Effect::WidensAccess => None,
-    };
-    all().filter_map(weakening).collect()
+/// Returns what needs `--weaken-security`, by the name under which that flag can allow it.
+pub(crate) fn weakenings(current: &Ensemble, desired: &Ensemble) -> BTreeMap<String, &'static str> {
+    let mut all = BTreeMap::new();
+    for setting in self::all() {
+        let Effect::WeakensSecurity(text) = (setting.effect)(current, desired) else {
+            continue;
+        };
+        let field = setting.name.field();
+        if setting.name == access::ALLOW_FROM && !desired.allow_from.is_empty() {
+            all.extend(
+                access::added_sources(current, desired).map(|it| (format!("{field}/{it}"), text)),
+            );
+        } else {
+            all.insert(field, text);
+        }
+    }
+    all
+}
+
+/// Returns the settings whose values differ.
+pub(crate) fn differing(
+    current: &Ensemble,
+    desired: &Ensemble,
+) -> impl Iterator<Item = &'static Setting> {
+    all().filter(|it| (it.value)(current) != (it.value)(desired))
 }
 
 impl Ensemble {

@@ -69,6 +69,12 @@ pub(crate) fn scale_command(
 }
 
 impl Suggestion {
+    /// Returns a subcommand of `znode`, which may have several words, such as `acl get`.
+    pub(crate) fn znode(subcommand: &str) -> Self {
+        let (first, second) = subcommand.split_once(' ').unwrap_or((subcommand, ""));
+        command!("kubectl zk znode {}", first).args(second.split_whitespace())
+    }
+
     /// Takes a line whose arguments are quoted already, as released types hold it.
     pub(crate) fn quoted(line: String) -> Self {
         Self {

@@ -1,5 +1,6 @@
 //! The flags that describe a backup schedule, from the command line, an ensemble file or a CronJob.
 
+use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 use std::time::Duration;
 
@@ -74,6 +75,26 @@ pub(crate) fn parse(arguments: &[String]) -> Result<ScheduleFlags, Error> {
 }
 
 impl ScheduleFlags {
+    /// Whether replacing this schedule with `other` may lose backups, or change who can read them.
+    pub(crate) fn is_threatened_by(&self, other: &Self) -> bool {
+        let count = |it: &Self| {
+            it.keep
+                .or(DEFAULT_KEEP_COUNT.filter(|_| it.keep_days.is_none()))
+        };
+        // Any other value, such as the bucket or the timeout, may be what lets the backups succeed.
+        let rest = Self {
+            keep: self.keep,
+            keep_days: self.keep_days,
+            image: self.image.clone(),
+            ephemeral_storage: self.ephemeral_storage.clone(),
+            ..other.clone()
+        };
+        count(other) < count(self)
+            || other.keep_days < self.keep_days
+            || other.ephemeral_storage < self.ephemeral_storage
+            || BTreeSet::from_iter(rest.arguments()) != BTreeSet::from_iter(self.arguments())
+    }
+
     /// Refuses flags with which no job could succeed.
     pub(crate) fn check(&self) -> Result<(), Error> {
         let [endpoint, secret, to, timeout] =

@@ -7,6 +7,8 @@
 use crate::ensemble::certificate::RENEWAL_SECONDS;
 use crate::ensemble::load_sample::RENAMED_GAUGES;
 use crate::health::checks::admin_server::CROWDED_ADDRESS;
+use crate::health::checks::apply_runs::FAILED_APPLY;
+use crate::health::checks::apply_runs::MAX_RUN_SECONDS;
 use crate::health::checks::backups::LATE_BACKUP;
 use crate::health::checks::backups::MAX_BACKUP_SECONDS;
 use crate::health::checks::heap::BYTES_PER_SUMMARY;
@@ -43,9 +45,6 @@ pub(crate) const VOTERS_IN_SYNC: &str =
 /// Selects the ensemble's claims in the kubelet's metrics.
 const CLAIMS: &str =
     r#"{namespace="@NAMESPACE",persistentvolumeclaim=~"data-@NAME-server-[0-9]+-0"}"#;
-
-/// Selects the backup CronJob in the metrics of kube-state-metrics.
-const BACKUP_JOB: &str = r#"{namespace="@NAMESPACE",cronjob="@NAME-backup"}"#;
 
 /// The counters that queries use. Version 1 of the Prometheus client appends `_total` to their names.
 const COUNTERS: [&str; 5] = [
@@ -411,12 +410,17 @@ const ALERTS: &[Alert] = &[
         finding: &LATE_BACKUP,
         severity: Severity::Warning,
         minutes: MAX_BACKUP_SECONDS / 60,
-        condition: || {
-            format!(
-                "((max(kube_cronjob_status_last_schedule_time{BACKUP_JOB}) > (max(kube_cronjob_status_last_successful_time{BACKUP_JOB}) or vector(0))) or max(kube_cronjob_next_schedule_time{BACKUP_JOB}) < time() - {MAX_BACKUP_SECONDS}) unless max(kube_cronjob_spec_suspend{BACKUP_JOB}) == 1"
-            )
-        },
+        condition: || is_late("backup", MAX_BACKUP_SECONDS),
         summary: "The last scheduled backup was not made",
+        command: "status @NAME",
+    },
+    Alert {
+        name: "ZooKeeperApplyLate",
+        finding: &FAILED_APPLY,
+        severity: Severity::Warning,
+        minutes: 60,
+        condition: || is_late("apply", MAX_RUN_SECONDS),
+        summary: "The daily apply has not succeeded",
         command: "status @NAME",
     },
     Alert {
@@ -429,3 +433,11 @@ const ALERTS: &[Alert] = &[
         command: "tls rotate @NAME",
     },
 ];
+
+/// The last Job of CronJob `NAME-SUFFIX` has not succeeded, or the next is overdue.
+fn is_late(suffix: &str, seconds: i64) -> String {
+    let job = format!(r#"{{namespace="@NAMESPACE",cronjob="@NAME-{suffix}"}}"#);
+    format!(
+        "((max(kube_cronjob_status_last_schedule_time{job}) > (max(kube_cronjob_status_last_successful_time{job}) or vector(0))) or max(kube_cronjob_next_schedule_time{job}) < time() - {seconds}) unless max(kube_cronjob_spec_suspend{job}) == 1"
+    )
+}

@@ -3,6 +3,7 @@
 
 pub(crate) mod admin_server;
 mod adoption;
+pub(crate) mod apply_runs;
 pub(super) mod backups;
 mod defaults;
 pub(crate) mod disk_forecast;
@@ -146,9 +147,12 @@ registry! {
         check(&disruption_budget::LOW_BUDGET, Outside, Harmless, Any),
         check(&disruption_budget::HIGH_BUDGET, Planned, Checked, Any),
         check(&zones_network_and_probes::BLOCKED_CLIENTS, Planned, Harmless, Any),
+        check(&required_objects::NO_POLICY, Outside, Harmless, Any).when(&required_objects::POLICY_PRECONDITIONS),
         check(&backups::LATE_BACKUP, Outside, Harmless, Any),
         check(&backups::BACKUP_ACCESS, Planned, Harmless, Any)
             .when(&backups::PRECONDITIONS),
+        check(&apply_runs::REMOVED_BACKUPS, Planned, Harmless, Any).when(&apply_runs::PRECONDITIONS),
+        check(&apply_runs::FAILED_APPLY, Outside, Harmless, Any).when(&apply_runs::PRECONDITIONS),
         check(&drift::STRANGER, Outside, Harmless, Any),
         check(&rollout_and_placement::RIGHTS, Outside, Harmless, Any),
     ]
@@ -171,6 +175,7 @@ registry! {
             .when(&security::PRECONDITIONS),
         check(&users::NO_LOGIN, Planned, Harmful(users::harm), Any)
             .when(&users::PRECONDITIONS),
+        check(&users::OLD_PASSWORD, Planned, Harmless, Any).when(&users::WHILE_ROTATING),
     ]
     { title: "Made by hand", is_of_status: true, is_of_hand_made: true } [
         check(&manual_ensemble::SHARED_SERVICE, Outside, Harmless, Any),

@@ -45,3 +45,16 @@ pub(crate) fn shrunk(mut pod: Pod) -> Pod {
     }
     pod
 }
+
+/// Returns a small pod without a disk, which only makes a node pull the image.
+pub(crate) fn image_pod(ensemble: &Ensemble, name: String, node: Option<&str>) -> Option<Pod> {
+    let mut pod = shrunk(helper_pod(ensemble, ServerId::any(1), "true", &[])?);
+    pod.metadata.name = Some(name);
+    let spec = pod.spec.as_mut()?;
+    spec.node_name = node.map(str::to_owned);
+    // It must not preempt another pod.
+    spec.priority_class_name = None;
+    spec.volumes = None;
+    spec.containers.first_mut()?.volume_mounts = None;
+    Some(pod)
+}

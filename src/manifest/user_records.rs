@@ -27,12 +27,22 @@ pub(crate) const DELETING_USERS: &str = "kubectl-zk/deleting-users";
 /// The identity's annotation with the client Secrets that have a custom name or namespace.
 const CLIENT_SECRETS: &str = "kubectl-zk/client-secrets";
 
+/// The annotation of the identity that lists `NAMESPACE/NAME=TIME` for each of those in another namespace.
+const CLIENT_EXPIRY: &str = "kubectl-zk/client-expiry";
+
 /// The annotation of a user's Secret with the revision of a password that a restore generated.
 const SUBSTITUTE: &str = "kubectl-zk/substitute";
 
 pub(crate) fn registry(identity: &ObjectMeta) -> SecretRegistry {
     SecretRegistry {
         names: identity_secret::registered_in(identity),
+        expiry: names(identity, CLIENT_EXPIRY)
+            .iter()
+            .filter_map(|entry| {
+                let (secret, time) = entry.split_once('=')?;
+                Some((secret.to_owned(), time.parse().ok()?))
+            })
+            .collect(),
         custom: names(identity, CLIENT_SECRETS)
             .iter()
             .filter_map(|it| ClientRecord::from_entry(it))
@@ -49,6 +59,14 @@ pub(crate) fn registry_changes(
     [
         (labels::SECRETS, desired.names.clone()),
         (CLIENT_SECRETS, entries),
+        (
+            CLIENT_EXPIRY,
+            desired
+                .expiry
+                .iter()
+                .map(|(secret, time)| format!("{secret}={time}"))
+                .collect(),
+        ),
     ]
     .into_iter()
     .filter(|(key, list)| *list != names(identity, key))
@@ -204,4 +222,35 @@ fn names(metadata: &ObjectMeta, annotation: &str) -> BTreeSet<String> {
         .filter_map(|it| it.get(annotation));
     let names = list.flat_map(|it| it.split_terminator(','));
     names.map(str::to_owned).collect()
+}
+
+/// The key of the identity with the time of a user's last deletion, and then the digest id of each
+/// password that a deletion has revoked, one per line.
+pub(crate) fn revoked_key(user: &str) -> String {
+    format!("revoked.{user}")
+}
+
+/// Returns what that key holds. Earlier releases did not write it.
+pub(crate) fn revocation<'a>(identity: &'a Secret, user: &str) -> Option<(i64, Vec<&'a str>)> {
+    let mut lines = credential_secrets::text(identity, &revoked_key(user))?.lines();
+    Some((lines.next()?.parse().ok()?, lines.collect()))
+}
+
+/// Returns the value of that key for a user who is deleted now.
+pub(crate) fn new_revocation(
+    identity: &Secret,
+    user: &str,
+    current: &[String],
+    now: i64,
+) -> String {
+    let (_, earlier) = revocation(identity, user).unwrap_or_default();
+    let current = current.iter().map(String::as_str).collect();
+    let ids = [
+        earlier,
+        current,
+        applied_ids(identity, user),
+        retired_ids(identity, user),
+    ]
+    .concat();
+    format!("{now}\n{}", ids.join("\n"))
 }

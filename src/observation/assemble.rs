@@ -11,6 +11,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Announcement;
+use crate::ensemble::apply_history::HISTORY;
 use crate::ensemble::declaration::APPLIED;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::intent::labels;
@@ -156,8 +157,14 @@ pub(crate) fn is_updating(map: &ConfigMap) -> bool {
 /// Returns the record of the last `apply`. An unreadable one is empty, because it still shows that a
 /// file manages the ensemble.
 pub(crate) fn applied_record(map: &ConfigMap) -> Option<AppliedRecord> {
-    let text = map.metadata.annotations.as_ref()?.get(APPLIED)?;
-    Some(serde_json::from_str(text).unwrap_or_default())
+    let annotations = map.metadata.annotations.as_ref()?;
+    let history = annotations
+        .get(HISTORY)
+        .and_then(|it| serde_json::from_str(it).ok());
+    Some(AppliedRecord {
+        history: history.unwrap_or_default(),
+        ..serde_json::from_str(annotations.get(APPLIED)?).unwrap_or_default()
+    })
 }
 
 /// Returns the inherited Services that the intent ConfigMap's annotations declare retired or not.

@@ -1,7 +1,11 @@
 //! Orders the workflows that take an ensemble to the state of its file.
 
 pub(crate) mod consent;
+pub(crate) mod grown_disks;
+pub(crate) mod hold;
+pub(crate) mod missing;
 pub(crate) mod ownership;
+pub(crate) mod unattended;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -83,7 +87,8 @@ impl Condition {
             failed_voter: current.replicas.ids().find(is_down).map(ServerId::get),
             scaling_from: is_scaling.then(|| listed.unwrap_or(size_of_intent(current))),
             is_updating: seen.updating
-                || announced == Some(Operation::Update) && ownership::is_own(seen),
+                || matches!(announced, Some(Operation::Update | Operation::Undo))
+                    && ownership::is_own(seen),
             lacks_quorum: seen.leader().is_none(),
         }
     }

@@ -5,6 +5,7 @@
 //! restarted only while all others are in sync, starting with any that is losing its disk.
 
 pub(crate) mod client_checks;
+pub(crate) mod image_trial;
 pub(crate) mod move_disks;
 pub mod replace;
 pub mod restart;

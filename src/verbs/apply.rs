@@ -22,12 +22,16 @@ use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::view::steps::StepsView;
 use crate::workflow::apply::options::ApplyFlags;
+use crate::workflow::apply::outcome;
 use crate::workflow::apply::permissions::APPLY_NEEDS;
 use crate::workflow::apply::rounds;
 use crate::workflow::apply::targets;
 
-/// The environment variable that the chart sets in its Jobs, so that hints name its values.
+/// The environment variable that the chart sets to the ensemble's name. Hints then name its values.
 const CHART_VARIABLE: &str = "KUBECTL_ZK_CHART";
+
+/// The chart passes `--release` in this variable, which the image of an earlier plugin ignores.
+const RELEASE_VARIABLE: &str = "KUBECTL_ZK_RELEASE";
 
 /// Examples and required permissions of `apply`.
 pub(crate) const VERB: VerbSpec = VerbSpec {
@@ -54,9 +58,10 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 
 /// Create or change an ensemble so that it matches a file
 ///
-/// Changes size, settings, disks, TLS, users, backups and monitoring in a safe order, and renews the
-/// certificates that are due. A field that is removed returns to its default. An unchanged file
-/// restarts nothing. If interrupted, run the same command again to continue.
+/// Changes size, settings, disks, TLS, users, backups and monitoring in a safe order, recreates missing
+/// objects, and renews the certificates that are due. It fails if clients cannot work. A field that is
+/// removed returns to its default. An unchanged file restarts nothing. If interrupted, run the same
+/// command again to continue.
 #[derive(Args, Debug)]
 pub(crate) struct ApplyArgs {
     /// Ensemble file, directory of such files, or - for standard input (can be repeated)
@@ -79,8 +84,29 @@ pub(crate) struct ApplyArgs {
 }
 
 /// Applies each document. As in kubectl, one that fails does not keep back the others.
-pub(crate) async fn run(invocation: &Invocation<'_>, args: ApplyArgs) -> Result<Exit, Error> {
-    let files = ensemble_file::read(&args.filename, args.recursive)?;
+pub(crate) async fn run(invocation: &Invocation<'_>, mut args: ApplyArgs) -> Result<Exit, Error> {
+    let env = Env::from_process();
+    args.flags.release = args
+        .flags
+        .release
+        .or(env.any(&[RELEASE_VARIABLE]).map(str::to_owned));
+    let files = ensemble_file::read(&args.filename, args.recursive);
+    if let Err(error) = &files
+        && let Some(name) = env.any(&[CHART_VARIABLE]).and_then(|it| it.parse().ok())
+        && !args.flags.is_dry_run()
+        && let Ok(context) = invocation.context().await
+    {
+        Box::pin(outcome::after_failure(
+            &context,
+            &args.flags,
+            &name,
+            error,
+            false,
+            &mut Vec::new(),
+        ))
+        .await;
+    }
+    let files = files?;
     let Context { ui, cluster } = invocation.context().await?;
     let targets = targets::locate(cluster, invocation.connection.namespace.as_deref(), files)?;
     let mut exit = Exit::Success;

@@ -45,9 +45,10 @@ use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::ui::render;
 use crate::view::diff::DiffView;
+use crate::workflow::apply::lookup::observe;
 use crate::workflow::apply::permissions::SURVEY_NEEDS;
+use crate::workflow::apply::survey::Mode;
 use crate::workflow::apply::survey::Survey;
-use crate::workflow::apply::survey::observe;
 use crate::workflow::apply::targets;
 use crate::workflow::security::required_secrets;
 
@@ -187,7 +188,13 @@ async fn diff_file(
     file: &EnsembleFile,
     naming: Naming,
 ) -> Result<DiffView, Error> {
-    let survey = Survey::take(context, file, observe(context, &file.name).await?).await?;
+    let survey = Survey::take(
+        context,
+        file,
+        observe(context, &file.name).await?,
+        Mode::default(),
+    )
+    .await?;
     let mut intent = survey
         .origin()
         .changes(&survey.declaration.ensemble, naming);
@@ -204,6 +211,12 @@ async fn diff_file(
         .filter(|it| **it == Stage::Create || intent.is_empty());
     let changes = unlisted
         .map(|it| survey.describe(*it, naming))
+        .chain(
+            survey
+                .repairs()
+                .into_iter()
+                .filter(|it| objects.iter().all(|shown| shown.object != it.subject)),
+        )
         .chain(survey.upkeep().cloned())
         .collect();
     Ok(DiffView::of_file(

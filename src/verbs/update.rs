@@ -13,6 +13,7 @@ use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::value_parsers::check_release;
+use crate::plan::apply::unattended::WaitLimits;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
@@ -82,6 +83,7 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
     } = args;
     let options = UpdateOptions {
         held: None,
+        limits: WaitLimits::default(),
         name,
         undo,
         force_conflicts,

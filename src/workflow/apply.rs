@@ -2,13 +2,21 @@
 
 pub(crate) mod certificates;
 pub(crate) mod desired;
+mod hold;
+pub(crate) mod lookup;
 pub(crate) mod monitoring;
 pub(crate) mod options;
+pub(crate) mod outcome;
 pub(crate) mod permissions;
 mod preflight;
+mod repairs;
+mod revert;
+mod revival;
 pub(crate) mod rounds;
 pub(crate) mod schedule;
 mod scripts;
+mod shared_paths;
 pub(crate) mod survey;
 pub(crate) mod targets;
+mod unused_claims;
 pub(crate) mod users;

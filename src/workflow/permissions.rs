@@ -170,7 +170,7 @@ pub(crate) const UPDATE_NEEDS: &[Need] = needs![
         optional(
             "pods",
             "create",
-            "a dry run of the new pod, before an old one is stopped",
+            "a dry run of the new pod and a trial of its image, before an old one is stopped",
         ),
         optional("resourcequotas", "list", "whether all of the new pods fit")
     ]

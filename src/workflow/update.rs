@@ -6,8 +6,10 @@ mod differences;
 pub(crate) mod disk_move;
 mod disk_trial;
 pub(crate) mod follow_up;
+mod image_trial;
 pub(crate) mod options;
 mod preflight;
+pub(crate) mod undo;
 
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::FenceScope;
@@ -34,6 +36,7 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::manifest;
 use crate::plan::apply::at_size_of;
+use crate::plan::apply::unattended::limit_wait;
 use crate::plan::guard::restarts;
 use crate::plan::rolling::move_disks;
 use crate::plan::rolling::move_disks::OldDisks;
@@ -97,7 +100,10 @@ pub(crate) async fn run_without_output(
         context,
         name: &options.name,
         attempt: attempt(context, options, first.updating),
-        next: |seen: &Observed, run: &Run| next(&planned.borrow(), &old_disks, seen, run),
+        next: |seen: &Observed, run: &Run| {
+            let next = next(&planned.borrow(), &old_disks, seen, run);
+            limit_wait(next, seen, run, &options.limits)
+        },
         desired: &|stored| stored.with_kept_config(desired.kept_config()),
         apply_options: ApplyOptions {
             force: options.force_conflicts,
@@ -155,6 +161,7 @@ pub(crate) async fn run_without_output(
         None => drive.acquire_lease(&aim, FenceScope::All).await?,
     };
     let work = async {
+        Box::pin(image_trial::run(context, options, &lease, &seen, desired)).await?;
         Box::pin(disks.begin(&lease, &seen, trial.as_ref())).await?;
         let passes = run_passes(
             (&drive, &guard),
@@ -175,11 +182,9 @@ pub(crate) async fn run_without_output(
         // A Service may have a new address.
         required_secrets::ensure_certificates(context, desired).await?;
         let result = DriveResult { seen, steps };
-        finish(context, options, desired, &lease, result)
-            .await
-            .map(Some)
+        finish(context, options, desired, &lease, result).await
     };
-    lease.abandon_on_error(Box::pin(work)).await
+    lease.abandon_on_error(Box::pin(work)).await.map(Some)
 }
 
 /// Makes the checks of an update, and changes nothing. Unless the update `is_next`, a scale to the
@@ -208,7 +213,14 @@ pub(crate) async fn check(
         context,
         name: &options.name,
         attempt: attempt(context, options, seen.updating),
-        next: |seen: &Observed, run: &Run| next(&found, &old_disks, seen, run),
+        next: |seen: &Observed, run: &Run| {
+            limit_wait(
+                next(&found, &old_disks, seen, run),
+                seen,
+                run,
+                &options.limits,
+            )
+        },
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout: options.how.timeout,

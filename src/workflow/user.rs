@@ -2,6 +2,7 @@
 
 pub(crate) mod account;
 mod acls;
+pub(crate) mod connected;
 pub(crate) mod paths;
 mod preflight;
 mod reconciler;
@@ -256,19 +257,7 @@ fn report(account: &Account<'_>, steps: &[UserStep]) {
                 context.in_namespace(&command)
             ));
         }
-        UserAction::NewPassword => {
-            ui.status(&format!(
-                "user {user} has a new password in Secret {secret_name}"
-            ));
-            if has_previous || !is_stored {
-                let command = account.command(UserAction::DropOldPassword);
-                ui.hint(&format!(
-                    "both passwords match the existing ACLs, but a new znode matches only its \
-                     creator's until you repeat this command; restart the user's clients, and \
-                     then run: {command}"
-                ));
-            }
-        }
+        UserAction::NewPassword => report_new_password(account, steps),
         UserAction::DropOldPassword if has_previous => {
             ui.status(&format!("the old password of user {user} was dropped"));
         }
@@ -299,5 +288,31 @@ fn report(account: &Account<'_>, steps: &[UserStep]) {
                 ));
             }
         }
+    }
+}
+
+fn report_new_password(account: &Account<'_>, steps: &[UserStep]) {
+    let (ui, user, secret_name) = (account.context.ui, account.user, &account.secret_name);
+    let is_stored = steps.contains(&UserStep::StorePassword);
+    let is_changed = is_stored || steps.contains(&UserStep::Promote) || account.is_resumed();
+    let result = if is_changed {
+        "has a new password"
+    } else {
+        "keeps the new password"
+    };
+    ui.status(&format!("user {user} {result} in Secret {secret_name}"));
+    if is_changed {
+        ui.hint(
+            "update any copy of that Secret, and take a new backup, because earlier ones \
+                     restore the old password",
+        );
+    }
+    if account.state.rotation().has_previous || !is_stored {
+        let command = account.command(UserAction::DropOldPassword);
+        ui.hint(&format!(
+            "both passwords match the existing ACLs, but a new znode matches only its \
+                     creator's until you repeat this command; restart the user's clients, and \
+                     then run: {command}"
+        ));
     }
 }

@@ -80,5 +80,25 @@ impl AclEdit<'_> {
     }
 }
 
+/// Gives `user` the permissions that `owners` have or had. Returns `None` if they have none, or if
+/// the ACL already says what the user may do.
+pub(crate) fn share(
+    acl: &[Acl],
+    owners: &[String],
+    user: &str,
+    identities: &[(&str, String)],
+) -> Option<Vec<Acl>> {
+    let theirs = acl
+        .iter()
+        .filter(|it| owners.iter().any(|owner| names_user(it, owner)));
+    let perms = theirs.fold(0, |all, it| all | it.perms);
+    let added = identities.iter().map(|(scheme, id)| Acl {
+        perms,
+        scheme: (*scheme).to_owned(),
+        id: id.clone(),
+    });
+    (perms != 0 && !acl.iter().any(|it| names_user(it, user)))
+        .then(|| acl.iter().cloned().chain(added).collect())
+}
 #[cfg(test)]
 mod tests;

@@ -1,8 +1,8 @@
 //! Every route to new settings is compared with what the servers run, their data and their clients.
 
-mod clients;
+pub(crate) mod clients;
 mod findings;
-mod limits;
+pub(crate) mod limits;
 
 use base64::prelude::*;
 use kubectl_zk::zookeeper::snapshot::znode::StatPersisted;

@@ -55,7 +55,7 @@ fn value(world: &World, secret: &str, key: &str) -> String {
 }
 
 /// Stores a Secret that the plugin did not create.
-fn put_secret(world: &World, name: &str, values: &[(&str, &str)]) {
+pub(crate) fn put_secret(world: &World, name: &str, values: &[(&str, &str)]) {
     let data: BTreeMap<&str, String> = values
         .iter()
         .map(|(key, text)| (*key, BASE64_STANDARD.encode(text)))
@@ -100,7 +100,7 @@ async fn says(world: &World, line: &str, text: &str) -> Outcome {
 }
 
 /// The ids of the findings that a command reports.
-async fn findings(world: &World, line: &str) -> Vec<String> {
+pub(crate) async fn findings(world: &World, line: &str) -> Vec<String> {
     let view: Value =
         serde_json::from_str(&world.zk(&format!("{line} -o json")).await.stdout).unwrap();
     let findings = view["findings"].as_array().unwrap().iter();

@@ -17,7 +17,7 @@ const SMALLER: [(&str, &str); 2] = [
     ("memory: 2Gi", "memory: 512Mi"),
 ];
 
-#[live_test(tier = full, area = docs, minutes = 6)]
+#[live_test(tier = full, area = docs, minutes = 9)]
 fn the_page_leads_from_nothing_to_a_restored_backup() {
     let namespace = Namespace::new("production");
     let [application, drill] = ["application", "drill"].map(|it| namespace.beside(it));
@@ -26,7 +26,8 @@ fn the_page_leads_from_nothing_to_a_restored_backup() {
     let variables = format!("{keys}AWS_ENDPOINT_URL={}\n", s3.plain);
     fs::write(directory.path().join("s3.env"), variables).unwrap();
 
-    let mut script = code_blocks("docs/production.md", "sh").concat();
+    // Every step can be repeated.
+    let mut script = code_blocks("docs/production.md", "sh").concat().repeat(2);
     let namespaces = [
         ("zk-prod", namespace.name.as_str()),
         ("shop", &application.name),
@@ -37,7 +38,7 @@ fn the_page_leads_from_nothing_to_a_restored_backup() {
         script = script.replace(written, used);
     }
     // Only the test bed's network reaches the bucket.
-    let mut shell = killed_after("1200", &testbed::inside("env"));
+    let mut shell = killed_after("1800", &testbed::inside("env"));
     shell
         .arg(format!("--chdir={}", directory.path().display()))
         .arg(format!("HOME={}", directory.path().display()))
@@ -49,9 +50,9 @@ fn the_page_leads_from_nothing_to_a_restored_backup() {
 
     assert!(printed.trim_end().ends_with("unchanged"), "{printed}");
     namespace.zk(&["status", "zk", "--exit-code"]).ok();
-    assert_eq!(s3.names("zk").len(), 1);
+    assert_eq!(s3.names("zk").len(), 2);
     assert_eq!(drill.kubectl(&["get", "secrets,pvc", "-o=name"]).ok(), "");
     let _check = DataCheck;
     let greetings = printed.lines().filter(|it| it.starts_with("hello"));
-    assert_eq!(greetings.count(), 2, "{printed}");
+    assert_eq!(greetings.count(), 4, "{printed}");
 }

@@ -14,8 +14,12 @@ fn an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses(
     a_class_whose_disks_do_not_grow_and_objects_of_others(&zk);
     let writers = zk.start_writers(1..=3);
     let whole = zk.uids();
-    let missing = "update --image zookeeper:9.9.9";
+    let missing = "update --image zookeeper:9.9.9 --force";
     let why = "image zookeeper:9.9.9 cannot be pulled";
+    zk.roll("update --image zookeeper:9.9.9")
+        .exits_with(1)
+        .stderr_contains(why);
+    assert_eq!(zk.uids(), whole, "the trial stops no server");
     stops(&zk, &whole, missing, why);
     let after = zk.uids();
     zk.roll(missing).exits_with(1).stderr_contains(why);

@@ -10,9 +10,12 @@ use crate::cluster::Cluster;
 use crate::cluster::Fault;
 use crate::cluster::change::write_desired_state::Written;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::apply_history::HISTORY;
+use crate::ensemble::apply_history::History;
 use crate::ensemble::declaration::APPLIED;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::intent::labels;
+use crate::observation::assemble;
 
 impl Cluster {
     /// Replaces the record `before`. Sends no request if `record` is the same.
@@ -27,16 +30,17 @@ impl Cluster {
         }
         let api = self.api::<ConfigMap>();
         let intent = api.get(&name.intent()).await?;
-        let stored: Option<AppliedRecord> = intent
-            .annotations()
-            .get(APPLIED)
-            .and_then(|it| serde_json::from_str(it).ok());
-        if stored.as_ref() != before {
+        if assemble::applied_record(&intent).as_ref() != before {
             return Ok(Written::Stale);
         }
+        let history =
+            (record.history != History::default()).then(|| json!(record.history).to_string());
         let patch = json!({"metadata": {
             "resourceVersion": intent.resource_version(),
-            "annotations": {APPLIED: json!(record).to_string()},
+            "annotations": {
+                APPLIED: json!(record).to_string(),
+                HISTORY: history,
+            },
         }});
         let params = PatchParams {
             field_manager: Some(labels::MANAGER.to_owned()),

@@ -258,7 +258,7 @@ fn ensemble_selector(name: &EnsembleName) -> ListParams {
     ListParams::default().labels(&format!("{by}={manager},{instance}={name}"))
 }
 
-pub(super) fn owned_object<K: Object>(object: &K, kind: Kind) -> OwnedObject {
+pub(crate) fn owned_object<K: Object>(object: &K, kind: Kind) -> OwnedObject {
     OwnedObject {
         kind,
         name: object.name_any(),

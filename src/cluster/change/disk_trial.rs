@@ -21,6 +21,7 @@ use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
+use crate::ensemble::observed;
 use crate::ensemble::observed::trouble::error_patterns::is_storage_class_missing;
 use crate::observation::object_facts;
 
@@ -148,5 +149,18 @@ impl Cluster {
         let named = ListParams::default().fields(&format!("metadata.name={name}"));
         let found = lists::list(&self.api::<K>(), &named).await?.pop();
         Ok(found.filter(|it| it.owner_references().iter().any(|owner| owner.name == name)))
+    }
+}
+
+impl Cluster {
+    /// Observes the pod that tries an image, with the event that says why a pull has failed.
+    pub(crate) async fn image_trial_pod(&self, name: &str) -> Result<Option<observed::Pod>, Fault> {
+        let named = ListParams::default().fields(&format!("metadata.name={name}"));
+        let Some(found) = lists::list(&self.api::<Pod>(), &named).await?.pop() else {
+            return Ok(None);
+        };
+        let mut pod = object_facts::pod(&found);
+        pod.event = self.start_event(&self.namespace, &pod, self.now()).await;
+        Ok(Some(pod))
     }
 }

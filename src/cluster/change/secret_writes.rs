@@ -134,6 +134,7 @@ impl Cluster {
         name: &EnsembleName,
         identity: &Secret,
         user: &str,
+        digest_ids: &[String],
         is_listed: bool,
     ) -> Result<(), Fault> {
         let joined = |names: BTreeSet<String>| Value::from(Vec::from_iter(names).join(","));
@@ -157,6 +158,10 @@ impl Cluster {
         }
         let mut patch = json!({"metadata": {"annotations": annotations}});
         if !is_listed {
+            let revocation =
+                user_records::new_revocation(identity, user, digest_ids, self.api_time());
+            patch["data"][user_records::revoked_key(user)] =
+                json!(ByteString(revocation.into_bytes()));
             patch["data"][user_records::applied_key(user)] = Value::Null;
             patch["data"][user_records::retired_key(user)] = Value::Null;
         }
@@ -183,10 +188,12 @@ impl Cluster {
         identity: &Secret,
         user: &str,
         ids: &[String],
+        previous: Option<&str>,
     ) -> Result<(), Fault> {
         let encoded = |text: String| json!(ByteString(text.into_bytes()));
         let mut retired = BTreeSet::from_iter(user_records::retired_ids(identity, user));
         retired.extend(user_records::applied_ids(identity, user));
+        retired.extend(previous);
         let mut data = json!({});
         data[user_records::applied_key(user)] = encoded(ids.join("\n"));
         if !retired.is_empty() {

@@ -16,11 +16,13 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Announcement;
+use crate::ensemble::apply_history::HISTORY;
 use crate::ensemble::intent::labels;
 use crate::manifest::config_maps;
 use crate::manifest::identity_secret;
 use crate::observation::assemble;
 use crate::observation::object_facts;
+use crate::plan::apply::hold;
 
 /// The result of a compare-and-set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,7 +78,7 @@ impl Cluster {
         seen: &Observed,
         desired: &Ensemble,
         before: Option<&Ensemble>,
-        annotations: Value,
+        mut annotations: Value,
     ) -> Result<Written, Fault> {
         let api = self.api::<ConfigMap>();
         let now = api.get(&seen.name.intent()).await?;
@@ -86,6 +88,11 @@ impl Cluster {
             && is_same(assemble::change(&now).as_ref(), seen.change.as_ref());
         if !same {
             return Ok(Written::Stale);
+        }
+        let overruled = hold::overruled_fields(seen, desired);
+        if let Some(mut record) = assemble::applied_record(&now).filter(|_| !overruled.is_empty()) {
+            record.history.held.extend(overruled);
+            annotations[HISTORY] = json!(record.history).to_string().into();
         }
         let wanted = config_maps::intent(desired, before);
         let patch = json!({

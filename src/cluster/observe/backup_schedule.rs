@@ -170,8 +170,13 @@ impl Cluster {
         namespace: &str,
         name: &EnsembleName,
     ) -> Fact<Option<Backups>> {
+        self.runs_of(namespace, &name.backup_job()).await
+    }
+
+    /// Like `backups`, for any CronJob.
+    pub(crate) async fn runs_of(&self, namespace: &str, cron_job: &str) -> Fact<Option<Backups>> {
         let jobs: Api<CronJob> = Api::namespaced(self.client.clone(), namespace);
-        let job = jobs.get_opt(&name.backup_job()).await;
+        let job = jobs.get_opt(cron_job).await;
         job.map_or(Fact::Unknown, |job| Fact::Known(job.map(backups)))
     }
 }

@@ -28,6 +28,8 @@ pub(crate) struct ClientConnection {
     pub(crate) established: Option<i64>,
 }
 
+const SASL_LOGIN: &str = ": adding SASL authorization";
+
 impl Cluster {
     /// Returns a server's connections that have a session, from `cons` or else from its AdminServer.
     pub(crate) async fn client_connections(
@@ -51,18 +53,39 @@ impl Cluster {
 
     /// Returns the sessions whose SASL login is in a server's log. No command reports logins.
     pub(crate) async fn sasl_sessions(&self, pod: &observed::Pod) -> Option<BTreeSet<u64>> {
-        self.logged_sessions(pod, ": adding SASL authorization")
-            .await
+        self.logged_sessions(pod, SASL_LOGIN, "").await
+    }
+
+    /// Returns the addresses of the clients that are logged in with SASL as this user.
+    pub(crate) async fn sasl_clients(
+        &self,
+        pod: &observed::Pod,
+        user: &str,
+    ) -> Option<Vec<IpAddr>> {
+        let sessions = self
+            .logged_sessions(pod, SASL_LOGIN, &format!(": {user}"))
+            .await?;
+        let all = self.client_connections(pod).await.ok()?.into_iter();
+        Some(
+            all.filter(|it| sessions.contains(&it.session) && !it.address.is_loopback())
+                .map(|it| it.address)
+                .collect(),
+        )
     }
 
     pub(crate) async fn digest_sessions(&self, pod: &observed::Pod) -> Option<BTreeSet<u64>> {
-        self.logged_sessions(pod, ": auth success for scheme digest")
+        self.logged_sessions(pod, ": auth success for scheme digest", "")
             .await
     }
 
-    async fn logged_sessions(&self, pod: &observed::Pod, event: &str) -> Option<BTreeSet<u64>> {
+    async fn logged_sessions(
+        &self,
+        pod: &observed::Pod,
+        event: &str,
+        ending: &str,
+    ) -> Option<BTreeSet<u64>> {
         let logins = self.search_log(pod, None, |_, line| {
-            let (before, _) = line.split_once(event)?;
+            let (before, _) = line.trim_end().strip_suffix(ending)?.split_once(event)?;
             session_id(before.rsplit(' ').next()?)
         });
         logins.await.map(BTreeSet::from_iter)

@@ -155,7 +155,7 @@ impl Cluster {
 
     /// Returns an event message that explains why a container has not started: the error behind a
     /// back-off, a mount failure, or a pull in progress.
-    async fn start_event(&self, namespace: &str, pod: &Pod, now: i64) -> Option<String> {
+    pub(crate) async fn start_event(&self, namespace: &str, pod: &Pod, now: i64) -> Option<String> {
         let about = ("Pod", &*pod.name, &*pod.uid);
         let own = pod.waiting.iter().map(|(_, message)| message);
         let mut messages = own.chain(pod.other.iter().map(|it| &it.what));

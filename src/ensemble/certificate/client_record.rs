@@ -1,5 +1,6 @@
 //! Where the Secrets of `tls client` are, as the identity records it.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::fmt;
 
@@ -24,6 +25,8 @@ pub(crate) struct SecretRegistry {
     pub(crate) names: BTreeSet<String>,
     /// The client Secrets with another name or namespace than the default.
     pub(crate) custom: BTreeSet<ClientRecord>,
+    /// When the certificates in other namespaces expire, by `NAMESPACE/NAME`. A Role cannot read them.
+    pub(crate) expiry: BTreeMap<String, i64>,
 }
 
 impl ClientRecord {
@@ -105,6 +108,7 @@ impl SecretRegistry {
             .partition(|it| it.user == user);
         for record in &removed {
             self.custom.remove(record);
+            self.expiry.remove(&record.to_string());
             if record.namespace.is_none() {
                 self.names.remove(&record.name);
             }

@@ -8,11 +8,13 @@ use std::collections::BTreeSet;
 use crate::ensemble::ServerId;
 use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::declaration::AppliedRecord;
+use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::data_comparison::Comparison;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
 use crate::ensemble::observed::incident::Incident;
 use crate::ensemble::observed::inheritance::Inheritance;
+use crate::ensemble::observed::known_or_hidden::Fact;
 use crate::ensemble::observed::launch::Launches;
 use crate::ensemble::observed::live_objects::LiveObjects;
 use crate::ensemble::observed::room::Room;
@@ -59,6 +61,8 @@ pub struct ObservedExtension {
     pub(crate) retired_services: BTreeMap<String, bool>,
     /// The record of the last `apply`.
     pub(crate) applied: Option<AppliedRecord>,
+    /// The runs of the chart's CronJob. Only reports have this.
+    pub(crate) daily_runs: Option<Fact<Option<Backups>>>,
     /// Whether the StorageClass allows expansion. Observed only if the disks are too small.
     pub(crate) can_expand_disks: Option<bool>,
 }

@@ -252,3 +252,12 @@ fn client_source(source: ClientSource) -> String {
         }
     }
 }
+
+/// Returns the entries of `allowFrom` that admit more clients than before.
+pub(super) fn added_sources(old: &Ensemble, new: &Ensemble) -> impl Iterator<Item = String> {
+    new.allow_from
+        .iter()
+        .filter(|source| !old.allow_from.iter().any(|it| covers(it, source)))
+        .cloned()
+        .map(client_source)
+}

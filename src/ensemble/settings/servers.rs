@@ -17,6 +17,7 @@ use crate::ensemble::settings::definition::Setting;
 use crate::ensemble::settings::definition::loses;
 
 pub(crate) const REPLICAS: Name = Name::of("replicas");
+pub(crate) const OBSERVERS: Name = Name::of("observers");
 pub(crate) const IMAGE: Name = Name::of("image");
 pub(crate) const STORAGE: Name = Name::of("storage");
 pub(crate) const STORAGE_CLASS: Name = Name::of("storage-class");
@@ -45,7 +46,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         effect: |old, new| TakesAway.when(new.replicas < old.replicas),
     },
     Setting {
-        name: Name::of("observers"),
+        name: OBSERVERS,
         kind: Kind::Integer,
         flag: Flag::InStruct,
         value: |it| json!(it.observers),

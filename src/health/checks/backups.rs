@@ -2,6 +2,7 @@
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::DAY;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::suggestion::command;
@@ -40,12 +41,7 @@ fn late_backup(seen: &Observed) -> Vec<Case> {
         let what = "scheduled backups are suspended: none are made";
         return vec![Case::new(what).with_severity(Severity::Info)];
     }
-    let failed = |due: i64| !backups.active || due + MAX_BACKUP_SECONDS < seen.now;
-    let is_late = |due: i64| backups.made < Some(due) && failed(due);
-    // Allow an hour for the backup and one for daylight saving time.
-    let never_began =
-        |next: i64| next + 2 * MAX_BACKUP_SECONDS < seen.now && backups.made < Some(next);
-    if !backups.due.is_some_and(is_late) && !backups.next.is_some_and(never_began) {
+    if !is_late(backups, MAX_BACKUP_SECONDS, seen.now) {
         return Vec::new();
     }
     let newest = match backups.made.map(|made| (seen.now - made) / DAY) {
@@ -94,6 +90,13 @@ fn backup_access(seen: &Observed) -> Vec<Case> {
     schedule_access(seen).and_then(case).into_iter().collect()
 }
 
+/// Whether the last Job of a CronJob has failed or exceeded `max_seconds`, or the next never began.
+pub(super) fn is_late(runs: Backups, max_seconds: i64, now: i64) -> bool {
+    let has_failed = |due: i64| runs.made < Some(due) && (!runs.active || due + max_seconds < now);
+    // Allow an hour for daylight saving time.
+    let never_began = |next: i64| next + max_seconds + 60 * 60 < now && runs.made < Some(next);
+    runs.due.is_some_and(has_failed) || runs.next.is_some_and(never_began)
+}
 #[cfg(test)]
 mod tests {
     use super::*;

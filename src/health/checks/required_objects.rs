@@ -16,19 +16,21 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Route;
 use crate::ensemble::observed::service_routing::PORTS;
+use crate::ensemble::settings::access::ALLOW_FROM;
 use crate::ensemble::suggestion::command;
 use crate::health::declaration::Change;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
 use crate::health::rule::Case;
+use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
 /// Objects are listed by label, so these two cases are indistinguishable.
 const MISSING: &str = "is missing or does not have the ensemble's labels";
 
-pub(super) const CLIENT_SERVICE: Rule = Rule {
+pub(crate) const CLIENT_SERVICE: Rule = Rule {
     id: "client-service",
     severity: Severity::Critical,
     fine: "the client Service leads to the servers",
@@ -298,5 +300,35 @@ pub(super) fn reconcile_command(seen: &Observed) -> String {
     in_namespace(seen, &update)
 }
 
+pub(super) const NO_POLICY: Rule = Rule {
+    id: "no-policy",
+    severity: Severity::Warning,
+    fine: "the NetworkPolicy that restricts the clients is there",
+    sees: &[Source::Settled, Source::Intent, Source::Policies],
+    check: no_policy,
+};
+
+pub(super) const POLICY_PRECONDITIONS: Preconditions = Preconditions {
+    applies: |_, seen| restricts_clients(seen),
+    unknown_reason: |_, _| None,
+};
+
+fn restricts_clients(seen: &Observed) -> bool {
+    seen.ensemble()
+        .is_some_and(|it| it.network_policy && !it.allow_from.is_empty())
+}
+
+fn no_policy(seen: &Observed) -> Vec<Case> {
+    let is_missing = matches!(&seen.ingress, Fact::Known(it) if !it.has_own_policy);
+    Vec::from_iter(
+        (is_missing && is_settled(seen) && restricts_clients(seen)).then(|| {
+            Case::new(format!(
+                "NetworkPolicy {} {MISSING}: {ALLOW_FROM} has no effect",
+                seen.name
+            ))
+            .with_fix(reconcile_command(seen))
+        }),
+    )
+}
 #[cfg(test)]
 mod tests;

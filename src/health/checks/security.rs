@@ -2,13 +2,16 @@
 //! so an ensemble can look healthy until its next restart or election.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::certificate::Certificate;
+use crate::ensemble::certificate::RENEWAL_SECONDS;
 use crate::ensemble::certificate::TlsSecret;
 use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::certificate::client_record::ClientRecord;
 use crate::ensemble::certificate::client_secret::ClientSecret;
 use crate::ensemble::certificate::date;
 use crate::ensemble::certificate::service_names;
@@ -264,9 +267,16 @@ pub(super) const SERVED_CERTIFICATE: Rule = Rule {
 };
 
 fn served_certificate(seen: &Observed) -> Vec<Case> {
-    let mut cases = served_cases(seen, |domain, handshake| match domain {
-        TrustDomain::Quorum => served_to_members(seen, &handshake.certificate),
-        TrustDomain::Client => served_to_clients(seen, handshake),
+    let mut cases = served_cases(seen, |domain, it| {
+        served_to_members(seen, &it.certificate).filter(|_| domain == TrustDomain::Quorum)
+    });
+    cases.extend(failing_client_ports(seen));
+    cases
+}
+
+pub(crate) fn failing_client_ports(seen: &Observed) -> Vec<Case> {
+    let mut cases = served_cases(seen, |domain, it| {
+        served_to_clients(seen, it).filter(|_| domain == TrustDomain::Client)
     });
     if let Some(ids) = seen.security_state().map(|it| &it.resetting)
         && let Some(first) = ids.first()
@@ -407,10 +417,14 @@ fn expiring_certificate(seen: &Observed) -> Vec<Case> {
         };
         Some(client_case(seen, client, &what).with_severity(severity))
     });
-    own.chain(external).chain(of_clients).collect()
+    let unread = recorded_expiry(seen, "expires", now..now + RENEWAL_SECONDS);
+    own.chain(external)
+        .chain(of_clients)
+        .chain(unread)
+        .collect()
 }
 
-pub(super) const CLIENT_SECRET: Rule = Rule {
+pub(crate) const CLIENT_SECRET: Rule = Rule {
     id: "client-secret",
     severity: Severity::Warning,
     fine: "the Secrets of `tls client` match the servers' certificates",
@@ -425,9 +439,65 @@ fn client_secret(seen: &Observed) -> Vec<Case> {
             "Secret {} {problem}: clients cannot connect with it",
             client.name
         );
-        Some(client_case(seen, client, &what))
+        let case = client_case(seen, client, &what);
+        let trusts_servers = stored(seen)?
+            .presented()
+            .is_some_and(|it| client.trust_problem(it, now(seen)).is_none());
+        Some(if trusts_servers && client.record().namespace.is_some() {
+            unless_unused(seen, case)
+        } else {
+            case
+        })
     };
-    clients(seen).iter().filter_map(case).collect()
+    let unread = recorded_expiry(seen, "expired", 0..now(seen));
+    clients(seen)
+        .iter()
+        .filter_map(case)
+        .chain(unread)
+        .collect()
+}
+
+/// Returns a case for each unreadable Secret whose certificate was issued to expire in this period.
+fn recorded_expiry(seen: &Observed, verb: &str, period: Range<i64>) -> Vec<Case> {
+    let registry = seen
+        .extension()
+        .and_then(|it| it.registered_secrets.as_ref());
+    let case = |record: &ClientRecord| {
+        let secret = record.to_string();
+        let time = registry?
+            .expiry
+            .get(&secret)
+            .filter(|it| period.contains(it))?;
+        let case = Case::new(format!(
+            "the certificate in Secret {secret} {verb} on {}; if that Secret is gone, apply the \
+             file once as a user who may read it",
+            date(*time)
+        ))
+        .with_fix(in_namespace(seen, &record.command(&seen.name)));
+        seen.security_state()?
+            .clients
+            .unread
+            .contains(&secret)
+            .then(|| unless_unused(seen, case))
+    };
+    registry
+        .iter()
+        .flat_map(|it| &it.custom)
+        .filter_map(case)
+        .collect()
+}
+
+/// Clients that must log in with SASL have no use for a certificate of their own.
+fn unless_unused(seen: &Observed, mut case: Case) -> Case {
+    if seen
+        .ensemble()
+        .is_some_and(|it| it.security.require_auth == Some(AuthScheme::Sasl))
+    {
+        case.what
+            .push_str("; a SASL client that uses only its ca.crt is not affected");
+        case.severity = Some(Severity::Info);
+    }
+    case
 }
 
 fn client_case(seen: &Observed, client: &ClientSecret, what: &str) -> Case {

@@ -336,5 +336,44 @@ fn not_loaded(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Optio
     )
 }
 
+pub(super) const OLD_PASSWORD: Rule = Rule {
+    id: "old-password",
+    severity: Severity::Info,
+    fine: "no user has two passwords",
+    sees: &[Source::Intent],
+    check: old_password,
+};
+
+/// `check` lists the rule only with a finding.
+pub(super) const WHILE_ROTATING: Preconditions = Preconditions {
+    applies: |_, _| false,
+    unknown_reason: |_, _| None,
+};
+
+fn old_password(seen: &Observed) -> Vec<Case> {
+    let users = seen.extension().into_iter().flat_map(|it| &it.users);
+    let rotating = users.filter(|(user, it)| {
+        matches!(&it.secret, Fact::Known(Some(secret)) if secret.rotation.has_previous)
+            && seen.change.is_none()
+            && problem(seen, user).is_none()
+    });
+    let case = |(user, _)| {
+        let drop = command!("kubectl zk user passwd {} {} --drop-old", seen.name, user);
+        Case::new(format!(
+            "the old password of user {user} still matches its ACLs; drop it once every client \
+             has the new one"
+        ))
+        .with_fix(in_namespace(seen, &drop))
+    };
+    rotating.map(case).collect()
+}
+
+/// Returns the problem of each application's user whose password a server refuses.
+pub(crate) fn refused_logins(seen: &Observed) -> impl Iterator<Item = Case> {
+    let users = seen.extension().into_iter().flat_map(|it| &it.users);
+    users
+        .filter(|(user, it)| *user != PLUGIN_USER && !refusing(&it.results).is_empty())
+        .filter_map(|(user, _)| problem(seen, user))
+}
 #[cfg(test)]
 mod tests;

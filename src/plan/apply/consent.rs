@@ -5,98 +5,128 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::declaration::Action;
-use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::notation::Consent;
 use crate::ensemble::settings::weakenings;
 use crate::plan::apply::ownership::is_own;
 
+/// The value of a flag that names no object.
+pub(crate) const ANY: &str = "*";
+
+/// An effect of a file that needs a flag.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Risk {
+    pub(crate) consent: Consent,
+    /// The name under which the flag can allow only this, such as `user/app` or `tls`.
+    pub(crate) object: String,
+    /// What the file does, such as `turns TLS off`.
+    pub(crate) effect: String,
+}
+
+impl Risk {
+    pub(crate) fn weakening(object: &str, effect: &str) -> Self {
+        Self {
+            consent: Consent::WeakenSecurity,
+            object: object.to_owned(),
+            effect: effect.to_owned(),
+        }
+    }
+
+    /// No earlier consent covers this, because the credential may have been revoked again since.
+    fn revives_credential(&self) -> bool {
+        self.consent == Consent::WeakenSecurity && self.object.starts_with("user/")
+    }
+}
+
+/// `previous` is the intent before an unfinished update that `apply` began. Reverting that update
+/// needs no flag for what it has added.
+pub(crate) fn risks(
+    previous: Option<&Ensemble>,
+    current: &Ensemble,
+    desired: &Ensemble,
+    users: &[Change],
+    moves_disks: bool,
+) -> Vec<Risk> {
+    let mut weakened = weakenings(current, desired);
+    let mut deleted_users = users.to_vec();
+    deleted_users.retain(|it| it.action == Action::Delete);
+    if let Some(previous) = previous {
+        let since_previous = weakenings(previous, desired);
+        weakened.retain(|object, _| since_previous.contains_key(object));
+        // The update only unloads such a user. Its deletion still needs the flag afterwards.
+        let before = &previous.security.sasl_users;
+        if !before.is_empty() || !desired.security.has_sasl() {
+            deleted_users.retain(|it| before.contains_key(it.subject.trim_start_matches("user/")));
+        }
+    }
+    let deletions = deleted_users.into_iter().map(|it| Risk {
+        consent: Consent::DeleteUsers,
+        effect: format!("deletes {}", it.subject),
+        object: it.subject,
+    });
+    let smaller = if desired.disk_size() < current.disk_size() {
+        " that are smaller"
+    } else {
+        ""
+    };
+    let disks = moves_disks.then(|| Risk {
+        consent: Consent::ReplaceDisks,
+        object: "disks".to_owned(),
+        effect: format!("needs new disks{smaller}"),
+    });
+    let weakened = weakened
+        .iter()
+        .map(|(object, effect)| Risk::weakening(object, effect));
+    deletions.chain(disks).chain(weakened).collect()
+}
+
 /// The flags of `apply` that bear on the decision.
-#[derive(Clone, Copy)]
-pub(crate) struct GivenFlags {
-    pub(crate) delete_users: bool,
-    pub(crate) replace_disks: bool,
-    pub(crate) weaken_security: bool,
+pub(crate) struct GivenFlags<'a> {
+    /// Each consent, with an object that it names or [`ANY`].
+    pub(crate) consents: Vec<(Consent, &'a str)>,
+    pub(crate) release: Option<&'a str>,
     pub(crate) scheduled: bool,
 }
 
-/// The effects of a file that need a flag.
-pub(crate) struct Risks {
-    pub(crate) weakened: BTreeSet<&'static str>,
-    deleted_users: Vec<Change>,
-    moves_disks: bool,
-}
-
-pub(crate) enum Objection {
-    /// A scheduled run would replace disks that have changed since the file was applied.
-    ChangedDisks,
-    /// The missing flags, and the effects that need them.
-    MissingFlags(Vec<Consent>, Vec<String>),
-}
-
-impl Risks {
-    /// `previous` is the intent before an unfinished update that `apply` began. Reverting that
-    /// update needs no flag for what it has added.
-    pub(crate) fn of(
-        previous: Option<&Ensemble>,
-        current: &Ensemble,
-        desired: &Ensemble,
-        users: &[Change],
-        moves_disks: bool,
-    ) -> Self {
-        let mut weakened = weakenings(current, desired);
-        let mut deleted_users = users.to_vec();
-        deleted_users.retain(|it| it.action == Action::Delete);
-        if let Some(previous) = previous {
-            weakened = &weakened & &weakenings(previous, desired);
-            // The update only unloads such a user. Its deletion still needs the flag afterwards.
-            let before = &previous.security.sasl_users;
-            if !before.is_empty() || !desired.security.has_sasl() {
-                deleted_users
-                    .retain(|it| before.contains_key(it.subject.trim_start_matches("user/")));
-            }
-        }
-        Self {
-            weakened,
-            deleted_users,
-            moves_disks,
-        }
+impl GivenFlags<'_> {
+    /// Whether a flag covers the risk, regardless of earlier runs.
+    pub(crate) fn names(&self, risk: &Risk) -> bool {
+        let (kind, name) = risk.object.split_once('/').unwrap_or((&risk.object, ""));
+        let short = if kind == "user" { name } else { kind };
+        self.consents.iter().any(|(consent, object)| {
+            *consent == risk.consent && [ANY, &risk.object, short].contains(object)
+        })
     }
 
-    /// Whether users or disks will be deleted.
-    pub(crate) fn is_destructive(&self) -> bool {
-        self.moves_disks || !self.deleted_users.is_empty()
+    /// Returns the objects to which the consent is limited, if this release has run before.
+    pub(crate) fn spent<'s>(&self, seen: Option<&'s Observed>) -> Option<&'s BTreeSet<String>> {
+        seen?.apply_history()?.spent_consent(self.release?)
     }
 
-    /// Returns the reason why the file of `record` may not be applied with these flags.
-    pub(crate) fn objection(
-        &self,
-        flags: GivenFlags,
-        seen: Option<&Observed>,
-        record: &AppliedRecord,
-    ) -> Option<Objection> {
-        let lacks_disk_flag = self.moves_disks && !flags.replace_disks;
-        let applied = seen.and_then(Observed::applied_record);
-        if flags.scheduled && applied.is_some_and(|it| it.file == record.file) {
-            if self.moves_disks && !seen.is_some_and(is_own) {
-                return Some(Objection::ChangedDisks);
-            }
-            // The run that began the step had the flags, and the next step is checked again.
-            if seen.is_some_and(|it| it.change.is_some() && is_own(it)) && !lacks_disk_flag {
-                return None;
-            }
+    /// Returns the value for `History::record_consent`, or `None` without a consent.
+    pub(crate) fn used_for(&self, risks: &[Risk]) -> Option<BTreeSet<String>> {
+        let repeatable = risks.iter().filter(|it| !it.revives_credential());
+        (!self.consents.is_empty()).then(|| repeatable.map(|it| it.object.clone()).collect())
+    }
+
+    /// `file` is the hash of the file that has the risk.
+    pub(crate) fn allows(&self, risk: &Risk, seen: Option<&Observed>, file: &str) -> bool {
+        let is_under_way = |it: &Observed| {
+            it.change.is_some()
+                && is_own(it)
+                && it.applied_record().is_some_and(|it| it.file == file)
+        };
+        // The run that began the step had the flags, and the next step is checked again.
+        if self.scheduled
+            && seen.is_some_and(is_under_way)
+            && risk.consent != Consent::ReplaceDisks
+            && !risk.revives_credential()
+        {
+            return true;
         }
-        let users = self.deleted_users.iter();
-        let deleted: Vec<String> = users.map(|it| format!("deletes {}", it.subject)).collect();
-        let weakened: Vec<&str> = self.weakened.iter().copied().collect();
-        let all = [
-            (!deleted.is_empty() && !flags.delete_users)
-                .then(|| (Consent::DeleteUsers, deleted.join(", "))),
-            lacks_disk_flag.then(|| (Consent::ReplaceDisks, "needs new disks".to_owned())),
-            (!weakened.is_empty() && !flags.weaken_security)
-                .then(|| (Consent::WeakenSecurity, weakened.join(", "))),
-        ];
-        let (missing, effects): (Vec<Consent>, Vec<String>) = all.into_iter().flatten().unzip();
-        (!missing.is_empty()).then_some(Objection::MissingFlags(missing, effects))
+        self.names(risk)
+            && self
+                .spent(seen)
+                .is_none_or(|it| it.contains(&risk.object) && !risk.revives_credential())
     }
 }

@@ -96,6 +96,10 @@ fn only_a_wider_address_range_weakens_the_policy() {
     ] {
         let found =
             crate::ensemble::settings::weakenings(&admitting("10.1.0.0/16"), &admitting(range));
-        assert_eq!(found.contains("widens allowFrom"), weakens, "{range}");
+        assert_eq!(
+            found.values().any(|it| *it == "widens allowFrom"),
+            weakens,
+            "{range}"
+        );
     }
 }

@@ -34,7 +34,8 @@ pub struct UpdateArgs {
     /// Take ownership of fields that other field managers own
     #[arg(long)]
     pub(crate) force_conflicts: bool,
-    /// Continue even if connected clients are cut off, or the data is too large or cannot be examined
+    /// Continue even if connected clients are cut off, or the data is too large or cannot be examined,
+    /// and do not try a new image first
     #[arg(long, help_heading = "Security options")]
     pub(crate) force: bool,
     #[command(flatten)]

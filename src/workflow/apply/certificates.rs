@@ -20,6 +20,7 @@ use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::declaration::Declaration;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -313,9 +314,12 @@ async fn issue_clients(
             let existing = &objects[&client.name];
             let renewed = issue(renewed_trust(&stored, client, now))?.stored_in(existing);
             cluster.write_secret(Some(existing), &renewed).await?;
+            let when = match stored.client_problem(client, now) {
+                Some(_) => "now, because the old files no longer work",
+                None => "before the old one expires",
+            };
             context.ui.status(&format!(
-                "renewed the client certificate in Secret {}; its clients must load it before the \
-                 old one expires",
+                "renewed the client certificate in Secret {}; its clients must load it {when}",
                 client.name
             ));
         } else {
@@ -420,5 +424,47 @@ fn warn_of_authorities(context: &Context<'_>, name: &EnsembleName, stored: &Stor
                     .purpose(advice),
             ),
         );
+    }
+}
+
+/// Records the expiry of the client Secrets in other namespaces that this run may read, for those
+/// that may not. An earlier plugin or a restore may have left no record.
+pub(super) async fn track_other_namespaces(context: &Context<'_>, seen: &Observed) {
+    let registry = seen
+        .extension()
+        .and_then(|it| it.registered_secrets.as_ref());
+    let Some((registry, state)) = registry.zip(
+        seen.security_state()
+            .filter(|it| matches!(it.certificates, Fact::Known(_))),
+    ) else {
+        return;
+    };
+    let mut expiry = BTreeMap::new();
+    for record in registry.custom.iter().filter(|it| it.namespace.is_some()) {
+        let secret = record.to_string();
+        let found = state.clients.found.iter().find(|it| it.name == secret);
+        let mut time = found.and_then(|it| Some(it.contents.certificate()?.not_after));
+        if state.clients.unread.contains(&secret) {
+            time = registry.expiry.get(&secret).copied();
+            if time.is_none() {
+                context.ui.warning(&format!(
+                    "when Secret {secret} expires is unknown; to issue and record it again: {}",
+                    context.in_namespace(&record.command(&seen.name))
+                ));
+            }
+        }
+        expiry.extend(time.map(|time| (secret, time)));
+    }
+    let replace = |it: &mut SecretRegistry| {
+        if it.expiry == registry.expiry {
+            it.expiry.clone_from(&expiry);
+        }
+    };
+    if expiry != registry.expiry
+        && let Err(fault) = context.cluster.edit_registry(&seen.name, replace).await
+    {
+        context.ui.warning(&format!(
+            "the expiry of the client Secrets is not recorded: {fault}"
+        ));
     }
 }

@@ -69,7 +69,7 @@ pub(crate) async fn resolve(
     Ok((declaration, record))
 }
 
-fn hash(spec: &Spec) -> String {
+pub(super) fn hash(spec: &Spec) -> String {
     let mut fields = serde_json::to_value(spec).unwrap_or_default();
     fields.sort_all_objects();
     hex(&digest(&SHA256, fields.to_string().as_bytes()).as_ref()[..10])

@@ -14,6 +14,7 @@ use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -112,11 +113,16 @@ pub(crate) async fn current(
 async fn compare(context: &Context<'_>, declaration: &Declaration) -> Result<Comparison, Error> {
     let (ensemble, is_declared) = (&declaration.ensemble, declaration.monitoring.is_some());
     let name = &ensemble.name;
-    let expiry = if is_declared && ensemble.security.tls.is_on() {
+    let mut expiry = if is_declared && ensemble.security.tls.is_on() {
         monitoring::certificate_expiry(context, name).await?
     } else {
         None
     };
+    if expiry.is_some() && ensemble.security.require_auth == Some(AuthScheme::X509) {
+        // Nothing renews the client Secrets in other namespaces.
+        let clients = context.cluster.secret_registry(name).await?.expiry;
+        expiry = clients.into_values().chain(expiry).min();
+    }
     let labels = declaration.monitoring.clone().unwrap_or_default();
     let mut result = Comparison::default();
     for document in documents(context, ensemble, &labels, expiry) {

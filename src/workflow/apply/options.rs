@@ -4,15 +4,20 @@ use std::time::Duration;
 
 use clap::ArgAction;
 use clap::Args;
+use clap::builder::NonEmptyStringValueParser;
 
 use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Size;
+use crate::ensemble::notation::Consent;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers::duration;
+use crate::plan::apply::consent::ANY;
 use crate::plan::apply::consent::GivenFlags;
+use crate::plan::apply::unattended::WaitLimits;
+use crate::plan::apply::unattended::down_before;
 use crate::plan::members::scale::Goal;
 use crate::ui::Format;
 use crate::workflow::create::options::CreateOptions;
@@ -22,28 +27,35 @@ use crate::workflow::update::options::UpdateOptions;
 
 #[derive(Args, Debug)]
 pub(crate) struct ApplyFlags {
-    /// Allow deleting the users that the file does not list
-    #[arg(long)]
-    pub(super) delete_users: bool,
+    /// Allow deleting the users that the file does not list, or only the named ones
+    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = ANY, value_delimiter = ',', value_name = "USER")]
+    delete_users: Vec<String>,
     /// Allow replacing the disks whose class or size cannot be changed in place
     #[arg(long)]
     pub(super) replace_disks: bool,
-    /// Allow weakening TLS, logins or the NetworkPolicy
+    /// Allow weakening TLS, logins or the NetworkPolicy, or only one object, such as tls, user/NAME or
+    /// allowFrom/NAMESPACE (can be repeated)
+    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = ANY, value_name = "OBJECT")]
+    weaken_security: Vec<String>,
+    /// Continue even if connected clients are cut off, or the data is too large or cannot be examined,
+    /// and do not try a new image first
     #[arg(long)]
-    pub(super) weaken_security: bool,
-    /// Continue even if connected clients are cut off, or the data is too large or cannot be examined
-    #[arg(long)]
-    force: bool,
+    pub(super) force: bool,
     /// Take ownership of fields that other field managers own
     #[arg(long)]
     force_conflicts: bool,
     /// Whether an ensemble that does not exist may be created without data
     #[arg(long, action = ArgAction::Set, default_value = "true", num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "true|false")]
     pub(super) bootstrap: bool,
-    /// Run unattended: create no ensemble, leave the unfinished changes of other commands alone,
-    /// and renew certificates even if the file is refused
+    /// Run unattended: create no ensemble, keep the emergency changes that an unchanged file would
+    /// undo, and fail on any critical finding
     #[arg(long)]
     pub(super) scheduled: bool,
+    /// Name of this deployment, such as a commit: wait for Secrets, revert an update whose first server
+    /// fails, and let no retry or rollback reuse a consent [default: $KUBECTL_ZK_RELEASE]
+    #[arg(long, value_name = "ID", value_parser = NonEmptyStringValueParser::new())]
+    #[expect(clippy::doc_markdown, reason = "this is help text")]
+    pub(crate) release: Option<String>,
     /// Only show the steps that would be taken, and change nothing
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     pub(crate) dry_run: DryRun,
@@ -57,13 +69,25 @@ impl ApplyFlags {
         self.dry_run != DryRun::None
     }
 
-    pub(super) fn consent(&self) -> GivenFlags {
+    pub(super) fn consent(&self) -> GivenFlags<'_> {
+        let users = self
+            .delete_users
+            .iter()
+            .map(|it| (Consent::DeleteUsers, it.as_str()));
+        let security = self
+            .weaken_security
+            .iter()
+            .map(|it| (Consent::WeakenSecurity, it.as_str()));
+        let disks = self.replace_disks.then_some((Consent::ReplaceDisks, ANY));
         GivenFlags {
-            delete_users: self.delete_users,
-            replace_disks: self.replace_disks,
-            weaken_security: self.weaken_security,
+            consents: users.chain(security).chain(disks).collect(),
+            release: self.release.as_deref(),
             scheduled: self.scheduled,
         }
+    }
+
+    pub(super) fn is_unattended(&self) -> bool {
+        self.scheduled || self.release.is_some()
     }
 
     /// Retained disks start with their own settings, so that the guard of the update sees the servers.
@@ -109,6 +133,10 @@ impl ApplyFlags {
                 && (current.storage != desired.storage || seen.is_moving_disks()),
             sets_disk_size: current.disk_size() != desired.disk_size(),
             follows_changes: false,
+            limits: WaitLimits {
+                down_before: down_before(seen).unwrap_or_default(),
+                reverts: self.is_unattended(),
+            },
             missing_rights: MissingRights::Named,
             ..UpdateOptions::of_other_verb(seen.name.clone(), how)
         }

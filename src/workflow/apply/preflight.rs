@@ -1,5 +1,10 @@
 //! The refusals and questions that precede the first write of `apply`.
 
+use std::collections::BTreeSet;
+
+use k8s_openapi::api::core::v1::ConfigMap;
+use serde_json::json;
+
 use crate::engine::Context;
 use crate::engine::lease::check_conflict;
 use crate::engine::refusal_hints::Attempt;
@@ -8,33 +13,35 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::declaration::Action;
 use crate::ensemble::diff::Naming;
 use crate::ensemble::notation::Consent;
 use crate::ensemble::notation::Consent::ReplaceDisks;
 use crate::ensemble::notation::Notation;
+use crate::ensemble::notation::camel_case;
+use crate::ensemble::shell::quote;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
-use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
+use crate::flags::ensemble_file::EnsembleFile;
 use crate::flags::value_parsers::check_release;
 use crate::plan::apply::Stage;
-use crate::plan::apply::consent::Objection;
-use crate::plan::apply::consent::Risks;
+use crate::plan::apply::consent;
+use crate::plan::apply::consent::Risk;
 use crate::plan::apply::ownership::foreign_change;
 use crate::plan::apply::ownership::is_own;
+use crate::ui::PromptError;
+use crate::workflow::apply::hold;
+use crate::workflow::apply::hold::way_to_enforce;
+use crate::workflow::apply::lookup::refusal;
 use crate::workflow::apply::options::ApplyFlags;
+use crate::workflow::apply::repairs;
 use crate::workflow::apply::survey::Survey;
 use crate::workflow::create;
 use crate::workflow::scale;
 use crate::workflow::security::required_secrets;
 use crate::workflow::update;
-
-pub(super) fn refusal(name: &EnsembleName, why: &str) -> Error {
-    Error::new(
-        Kind::Refused,
-        format!("cannot configure ensemble {name}: {why}"),
-    )
-}
+use crate::workflow::user::connected;
 
 /// Refuses if the unfinished change of another command is in the way.
 pub(super) async fn check_other_change(
@@ -55,12 +62,12 @@ pub(super) async fn check_other_change(
     Err(refusal(&seen.name, &why).hint(format!("to see how to finish it: {status}")))
 }
 
-/// Refuses the changes that lack their flag. Returns whether users or disks will be deleted.
+/// Refuses the changes that lack their flag. Returns those that have it.
 pub(super) async fn check_flags(
     context: &Context<'_>,
     flags: &ApplyFlags,
     survey: &Survey,
-) -> Result<bool, Error> {
+) -> Result<Vec<Risk>, Error> {
     let (current, desired) = (survey.origin(), &survey.declaration.ensemble);
     let (cluster, seen) = (context.cluster, survey.seen.as_ref());
     let previous = if seen.is_some_and(|it| it.updating && is_own(it)) {
@@ -70,37 +77,169 @@ pub(super) async fn check_flags(
     };
     let moves_disks = seen.is_some_and(Observed::is_moving_disks)
         || current.storage != desired.storage
+            && !survey.has_unused_claims
             && !Box::pin(cluster.disks_to_replace(desired))
                 .await?
                 .is_empty();
-    let mut risks = Risks::of(
+    let mut risks = consent::risks(
         previous.as_ref(),
         current,
         desired,
         &survey.users,
         moves_disks,
     );
-    risks.weakened.extend(survey.schedule.weakening);
-    let (missing, effects) = match risks.objection(flags.consent(), seen, &survey.record) {
-        None => return Ok(risks.is_destructive()),
-        Some(Objection::MissingFlags(missing, effects)) => (missing, effects),
-        Some(Objection::ChangedDisks) => {
-            let why = "its disks have changed since the file was applied, and a scheduled run does not replace them";
-            return Err(refusal(&desired.name, why).hint(format!(
-                "put their class and size into the file, or apply it with {ReplaceDisks} in an \
-                 unscheduled run"
-            )));
-        }
-    };
+    risks.extend_from_slice(&survey.weakenings);
+    let given = flags.consent();
+    let refused: Vec<&Risk> = risks
+        .iter()
+        .filter(|it| !given.allows(it, seen, &survey.record.file))
+        .collect();
+    if refused.is_empty() {
+        return Ok(risks);
+    }
+    let mut effects: Vec<&str> = refused.iter().map(|it| it.effect.as_str()).collect();
+    effects.dedup();
+    let mut error = refusal(&desired.name, &format!("the file {}", effects.join(", ")));
+    let (spent, missing): (Vec<&Risk>, Vec<&Risk>) = refused.iter().partition(|it| given.names(it));
+    if !spent.is_empty() {
+        error = error.hint(format!(
+            "this release has run before, and its consent covers only what it changed then; if \
+             that is intended, {}",
+            way_to_enforce()
+        ));
+    }
+    error.hints.extend(consent_hints(&missing));
     let export = context.in_namespace(&command!("kubectl zk export {}", desired.name));
-    let error = refusal(&desired.name, &format!("the file {}", effects.join(", "))).hint(format!(
-        "if that is intended, add {}",
-        Consent::list(&missing)
-    ));
     Err(match seen {
         Some(_) => error.hint(format!("to see the file of its present state: {export}")),
         None => error,
     })
+}
+
+fn consent_hints(risks: &[&Risk]) -> Vec<String> {
+    let mut flags: Vec<Consent> = risks.iter().map(|it| it.consent).collect();
+    flags.dedup();
+    let named = |consent: &Consent| {
+        let objects: BTreeSet<&String> = risks
+            .iter()
+            .filter(|it| it.consent == *consent)
+            .map(|it| &it.object)
+            .collect();
+        match Notation::current() {
+            Notation::Chart => vec![format!(
+                "`{}: {}`",
+                camel_case(consent.flag()),
+                json!(objects)
+            )],
+            Notation::Flags | Notation::File => objects
+                .iter()
+                .map(|it| format!("{consent}={}", quote(it)))
+                .collect(),
+        }
+    };
+    let narrow: Vec<String> = flags
+        .iter()
+        .filter(|it| **it != ReplaceDisks)
+        .flat_map(named)
+        .collect();
+    let hints = [
+        (!flags.is_empty()).then(|| format!("if that is intended, add {}", Consent::list(&flags))),
+        (!narrow.is_empty()).then(|| {
+            format!(
+                "to allow nothing else, name the objects: {}",
+                narrow.join(" ")
+            )
+        }),
+    ];
+    hints.into_iter().flatten().collect()
+}
+
+/// Refuses a workflow that would replace a lost disk, identity or CA. A deleted ensemble starts from
+/// its disks alone, so that case only warns.
+pub(super) async fn check_losses(context: &Context<'_>, survey: &Survey) -> Result<(), Error> {
+    let (seen, Some(current)) = (survey.seen.as_ref(), &survey.current) else {
+        return Ok(());
+    };
+    // Removing a server replaces nothing.
+    let writes = survey.stages.iter().any(|it| !matches!(*it, Stage::Scale(voters, observers) if voters <= current.replicas && observers <= current.observers));
+    for (loss, command) in repairs::losses(context, seen, current).await? {
+        let hint = format!("restore it, or give it up: {command}");
+        if seen.is_none() {
+            context
+                .ui
+                .warning(&format!("{loss}, so a new one is created"));
+        } else if writes {
+            return Err(refusal(&current.name, &loss).hint(hint));
+        } else {
+            context.ui.warning(&format!("{loss}; {hint}"));
+        }
+    }
+    Ok(())
+}
+
+/// Stops a pod of the chart that has outlived its release, as a hook does after Helm's timeout.
+pub(super) async fn check_release_is_current(
+    context: &Context<'_>,
+    flags: &ApplyFlags,
+    name: &EnsembleName,
+) -> Result<(), Error> {
+    if let Some(id) = flags
+        .release
+        .as_ref()
+        .filter(|_| Notation::current() == Notation::Chart)
+        && let Ok(Some(map)) = context.cluster.get::<ConfigMap>(&name.apply_job()).await
+        && map.data.unwrap_or_default().get("release") != Some(id)
+    {
+        return Err(refusal(
+            name,
+            &format!("another release has replaced release {id}"),
+        ));
+    }
+    Ok(())
+}
+
+/// Refuses an unattended run whose file is neither new nor the recorded one, if it would undo anything
+/// that is held otherwise. Its release was refused, or a person has applied another file since.
+pub(super) async fn check_displaced_file(
+    context: &Context<'_>,
+    flags: &ApplyFlags,
+    file: &EnsembleFile,
+    survey: &Survey,
+) -> Result<(), Error> {
+    let Some(mut seen) = survey.seen.clone() else {
+        return Ok(());
+    };
+    let (hash, Some(stored)) = (&survey.record.file, &mut seen.extension_mut().applied) else {
+        return Ok(());
+    };
+    let is_retry =
+        flags.release.is_some() && stored.history.current_release() == flags.release.as_deref();
+    if stored.file == *hash || !(is_retry || flags.scheduled && stored.history.knows_file(hash)) {
+        return Ok(());
+    }
+    if stored.history.failed_file.as_ref() == Some(hash) {
+        return Err(
+            refusal(&file.name, "a server has failed with this file before").hint(format!(
+                "correct it; to try it again as it is, {}",
+                way_to_enforce()
+            )),
+        );
+    }
+    // What is unfinished belongs to the other file.
+    stored.pending = None;
+    let held = Box::pin(hold::find(
+        context,
+        &seen,
+        file,
+        &mut survey.declaration.clone(),
+        true,
+    ))
+    .await?;
+    if held.is_empty() {
+        Ok(())
+    } else {
+        Err(hold::error(&seen, &held))
+    }
 }
 
 /// Refuses a forbidden creation. It comes first, because a lost namespace fails other checks too.
@@ -182,6 +321,10 @@ pub(super) async fn check_stages(
         }
         return Box::pin(create::check(context, survey.origin())).await;
     };
+    // The stages are checked once the missing objects are back.
+    if !survey.repairs.is_empty() {
+        return Ok(());
+    }
     let mut settings = survey.settings();
     let is_settled = seen.verify().is_ok() && seen.change.is_none();
     for (index, stage) in survey.stages.iter().enumerate() {
@@ -215,8 +358,28 @@ pub(super) async fn check_stages(
     Ok(())
 }
 
+/// Names the clients that still use a login which the file deletes.
+pub(super) async fn warn_of_connected_users(context: &Context<'_>, survey: &Survey) {
+    let Some(seen) = survey
+        .seen
+        .as_ref()
+        .filter(|_| survey.origin().security.has_sasl())
+    else {
+        return;
+    };
+    for change in survey.users.iter().filter(|it| it.action == Action::Delete) {
+        let user = change.subject.trim_start_matches("user/");
+        if let Some(clients) = Box::pin(connected::sasl_clients(context, seen, user)).await {
+            context.ui.warning(&format!(
+                "deleting user {user} locks out these connected clients: {clients}"
+            ));
+        }
+    }
+}
+
 /// Lists the changes, and asks once for all workflows if anything is removed.
-pub(super) fn confirm(context: &Context<'_>, survey: &Survey, deletes: bool) -> Result<(), Error> {
+pub(super) fn confirm(context: &Context<'_>, survey: &Survey, risks: &[Risk]) -> Result<(), Error> {
+    let deletes = risks.iter().any(|it| it.consent != Consent::WeakenSecurity);
     let Context { ui, cluster } = context;
     let (current, changes) = (survey.origin(), survey.changes(Naming::User));
     if !changes.is_empty() {
@@ -235,6 +398,8 @@ pub(super) fn confirm(context: &Context<'_>, survey: &Survey, deletes: bool) -> 
     });
     let effect = if deletes {
         "USERS OR OLD DISKS WILL BE DELETED"
+    } else if survey.schedule.is_removal() {
+        "NO MORE BACKUPS WILL BE MADE"
     } else {
         "The disks of removed servers are kept"
     };
@@ -244,6 +409,10 @@ pub(super) fn confirm(context: &Context<'_>, survey: &Survey, deletes: bool) -> 
     );
     if deletes || shrinks {
         context.confirm(&question, "changed")?;
+    } else if survey.schedule.is_removal()
+        && matches!(ui.confirm(&question), Ok(false) | Err(PromptError::Read(_)))
+    {
+        return Err(Error::declined("changed"));
     }
     Ok(())
 }

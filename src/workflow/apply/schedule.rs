@@ -47,6 +47,12 @@ pub(crate) struct ScheduleChanges {
     pub(super) weakening: Option<&'static str>,
 }
 
+impl ScheduleChanges {
+    pub(super) fn is_removal(&self) -> bool {
+        self.changes.iter().any(|it| it.action == Action::Delete)
+    }
+}
+
 pub(crate) async fn changes(
     context: &Context<'_>,
     seen: Option<&Observed>,
@@ -138,6 +144,24 @@ pub(crate) async fn apply(
     // An update earlier in this command may have found the schedule outdated.
     context.ui.withdraw_final_warning();
     Ok(())
+}
+
+/// Returns the arguments of a schedule that a person has changed, if the file would take from it.
+pub(super) async fn threatened(
+    context: &Context<'_>,
+    seen: &Observed,
+    declaration: &Declaration,
+) -> Result<Option<Vec<String>>, Error> {
+    let job = cron_job(context, &seen.name, seen.has_backup_schedule()).await?;
+    let declared = declaration
+        .backup
+        .as_deref()
+        .map(backup_schedule::parse)
+        .transpose()?;
+    let present = job.as_ref().and_then(existing_flags);
+    Ok(present
+        .filter(|it| declared.is_none_or(|other| it.is_threatened_by(&other)))
+        .map(|it| it.arguments()))
 }
 
 /// Returns the arguments that declare the existing schedule.

@@ -3,10 +3,9 @@
 use std::cell::RefCell;
 
 use futures::try_join;
+use serde_json::json;
 
-use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::ensemble_lookup::require_intent;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -17,21 +16,41 @@ use crate::ensemble::declaration::Declaration;
 use crate::ensemble::diff::Naming;
 use crate::ensemble::formatting::format_member_counts;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::settings::servers::STORAGE;
 use crate::error::Error;
 use crate::flags::ensemble_file::EnsembleFile;
+use crate::flags::ensemble_file::Spec;
 use crate::flags::ensemble_file::check_new_settings;
 use crate::plan::apply::Condition;
+use crate::plan::apply::Creation;
 use crate::plan::apply::Stage;
 use crate::plan::apply::at_size_of;
+use crate::plan::apply::consent::Risk;
+use crate::plan::apply::grown_disks;
+use crate::plan::apply::grown_disks::Shrinking;
+use crate::plan::apply::missing::Repairs;
 use crate::plan::apply::stages;
-use crate::plan::run_state::observation_refusal;
 use crate::workflow::apply::certificates;
 use crate::workflow::apply::desired;
+use crate::workflow::apply::hold;
+use crate::workflow::apply::hold::Held;
 use crate::workflow::apply::monitoring;
+use crate::workflow::apply::repairs;
 use crate::workflow::apply::schedule;
 use crate::workflow::apply::schedule::ScheduleChanges;
 use crate::workflow::apply::scripts;
+use crate::workflow::apply::shared_paths::Shares;
+use crate::workflow::apply::unused_claims;
 use crate::workflow::apply::users;
+
+/// How a run reads the file. The default is that of `diff`.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Mode {
+    /// Whether the run repeats an earlier one unattended, and so holds emergency changes.
+    pub(super) is_repeated: bool,
+    pub(super) is_scheduled: bool,
+    pub(super) shrinking: Shrinking,
+}
 
 /// All that separates an ensemble from its file.
 pub(crate) struct Survey {
@@ -41,33 +60,18 @@ pub(crate) struct Survey {
     pub(crate) current: Option<Ensemble>,
     pub(crate) declaration: Declaration,
     pub(super) record: AppliedRecord,
+    pub(super) held: Held,
+    pub(super) repairs: Repairs,
+    /// Whether the file asks for other disks, and no claim has ever had a volume.
+    pub(super) has_unused_claims: bool,
+    /// What needs `--weaken-security`, apart from the settings.
+    pub(super) weakenings: Vec<Risk>,
     pub(crate) stages: Vec<Stage>,
     pub(super) users: Vec<Change>,
+    pub(super) shares: Shares,
     pub(super) certificates: Vec<Change>,
     pub(super) schedule: ScheduleChanges,
     pub(super) monitoring: Vec<Change>,
-}
-
-/// Returns `None` if there is no intent. `create` judges whatever else has the name.
-pub(crate) async fn observe(
-    context: &Context<'_>,
-    name: &EnsembleName,
-) -> Result<Option<Observed>, Error> {
-    let seen = Box::pin(context.cluster.observe(name, ProbeOptions::default())).await?;
-    if seen
-        .as_ref()
-        .is_some_and(|it| observation_refusal(it).is_none())
-    {
-        return Ok(seen);
-    }
-    if context.cluster.intent(name).await?.0 == Intent::Absent {
-        return Ok(None);
-    }
-    Ok(Some(
-        Box::pin(require_intent(context, name, "configure"))
-            .await?
-            .0,
-    ))
 }
 
 async fn retained_intent(
@@ -85,11 +89,57 @@ async fn retained_intent(
     Ok(retained.into_inner())
 }
 
+/// Puts the present size into `file` and `desired` if the disks stay, and returns it.
+async fn keep_grown_disks(
+    context: &Context<'_>,
+    seen: &Observed,
+    file: &mut EnsembleFile,
+    desired: &mut Ensemble,
+    shrinking: Shrinking,
+) -> Result<Option<u64>, Error> {
+    if let Some((current, stored)) = seen.ensemble().zip(seen.applied_record())
+        && let Some((present, asked)) = current.disk_size().zip(desired.disk_size())
+        && seen.sealed.is(&true)
+        && !seen.is_moving_disks()
+        && grown_disks::stay(
+            current,
+            desired,
+            (stored, &desired::hash(&file.spec)),
+            shrinking,
+        )
+        && context
+            .cluster
+            .largest_disk(current)
+            .await?
+            .is_some_and(|it| *asked < it)
+    {
+        context.ui.warning(&format!(
+            "the disks stay at {present}, because they cannot shrink back to {asked} in place; \
+             set `{}`",
+            STORAGE.set(present)
+        ));
+        file.spec.settings.insert(STORAGE.field(), json!(present));
+        desired.storage.clone_from(&current.storage);
+        return Ok(grown_disks::size_of(current));
+    }
+    Ok(None)
+}
+
+fn backup_risk(schedule: &ScheduleChanges, spec: &Spec) -> Option<Risk> {
+    // Helm renders an empty spec if the values file is forgotten.
+    let is_accident = schedule.is_removal() && *spec == Spec::default();
+    let effect = schedule
+        .weakening
+        .or(is_accident.then_some("has an empty spec, which ends the backups"))?;
+    Some(Risk::weakening("backup", effect))
+}
+
 impl Survey {
     pub(crate) async fn take(
         context: &Context<'_>,
         file: &EnsembleFile,
         seen: Option<Observed>,
+        mode: Mode,
     ) -> Result<Self, Error> {
         let observed = seen.as_ref();
         let current = match observed {
@@ -97,12 +147,51 @@ impl Survey {
             None => retained_intent(context, &file.name).await?,
         };
         let stored = observed.and_then(Observed::applied_record);
-        let (mut declaration, record) =
+        let (mut declaration, mut record) =
             Box::pin(desired::resolve(context, file, current.as_ref(), stored)).await?;
+        let (mut held, mut repairs, mut has_unused_claims) =
+            (Held::new(), Repairs::default(), false);
+        if let Some((seen, current)) = observed.zip(current.as_ref()) {
+            has_unused_claims = current.storage != declaration.ensemble.storage
+                && !unused_claims::find(context, seen).await?.is_empty();
+            let mut file = file.clone();
+            record.history.kept_disk_size = keep_grown_disks(
+                context,
+                seen,
+                &mut file,
+                &mut declaration.ensemble,
+                mode.shrinking,
+            )
+            .await?;
+            if mode.is_repeated {
+                held = Box::pin(hold::find(
+                    context,
+                    seen,
+                    &file,
+                    &mut declaration,
+                    mode.is_scheduled,
+                ))
+                .await?;
+            }
+            repairs = Box::pin(repairs::find(context, seen, &declaration.ensemble)).await?;
+        }
+        record.history.failed_update.take_if(|_| !mode.is_repeated);
+        record
+            .history
+            .failed_file
+            .take_if(|it| !mode.is_repeated && *it == record.file);
+        record.history.held = held.keys().cloned().collect();
+        let is_applied = stored.is_some_and(|it| it.file == record.file && it.pending.is_none());
         check_new_settings(current.as_ref(), &declaration.ensemble)?;
-        let (desired, users, certificates, schedule, monitoring) = try_join!(
+        let (desired, (users, mut weakenings, shares), certificates, schedule, mut monitoring) = try_join!(
             Box::pin(users::intent(context, observed, &declaration)),
-            Box::pin(users::changes(context, observed, &declaration, stored)),
+            Box::pin(users::changes(
+                context,
+                observed,
+                &declaration,
+                is_applied,
+                mode.is_repeated
+            )),
             Box::pin(certificates::changes(
                 context,
                 observed,
@@ -112,11 +201,16 @@ impl Survey {
             Box::pin(schedule::changes(context, observed, &declaration)),
             Box::pin(monitoring::changes(context, observed, &declaration, stored)),
         )?;
-        let stages = stages(
-            current.as_ref().unwrap_or(&desired),
-            &desired,
-            Condition::of(observed, &record.file),
-        );
+        weakenings.extend(backup_risk(&schedule, &file.spec));
+        // The alerts of a newer plugin are no difference from the file. Its first run writes them.
+        if is_applied && record.history.last_success.is_none() {
+            monitoring.retain(|it| it.action != Action::Update);
+        }
+        let mut condition = Condition::of(observed, &record.file);
+        if has_unused_claims {
+            condition.creation = Creation::Partial;
+        }
+        let stages = stages(current.as_ref().unwrap_or(&desired), &desired, condition);
         let mut kept = None;
         if let Some((seen, current)) = observed.zip(current.as_ref())
             && stages.contains(&Stage::Update)
@@ -135,8 +229,13 @@ impl Survey {
             current,
             declaration,
             record,
+            held,
+            repairs,
+            has_unused_claims,
+            weakenings,
             stages,
             users,
+            shares,
             certificates,
             schedule,
             monitoring,
@@ -168,7 +267,16 @@ impl Survey {
     /// Returns all changes, in order.
     pub(super) fn changes(&self, naming: Naming) -> Vec<Change> {
         let stages = self.stages.iter().map(|it| self.describe(*it, naming));
-        stages.chain(self.upkeep().cloned()).collect()
+        self.repairs()
+            .into_iter()
+            .chain(stages)
+            .chain(self.upkeep().cloned())
+            .collect()
+    }
+
+    /// Returns the changes that precede the stages.
+    pub(crate) fn repairs(&self) -> Vec<Change> {
+        repairs::changes(&self.repairs)
     }
 
     pub(crate) fn describe(&self, stage: Stage, naming: Naming) -> Change {

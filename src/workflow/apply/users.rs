@@ -15,6 +15,7 @@ use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::id_generation::new_password;
 use crate::engine::lease::ChangeLease;
+use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Chroot;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -23,8 +24,9 @@ use crate::ensemble::announcement::ChangeDetail;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::user_goal::UserAction;
 use crate::ensemble::announcement::user_goal::UserGoal;
+use crate::ensemble::apply_history::PendingShare;
+use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::declaration::Action;
-use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
@@ -38,31 +40,81 @@ use crate::manifest::credential_secrets::PASSWORD_REVISION;
 use crate::manifest::identity_secret;
 use crate::manifest::identity_secret::PASSWORD;
 use crate::manifest::user_records;
+use crate::plan::apply::consent::Risk;
+use crate::plan::apply::ownership;
 use crate::plan::user::SaslState;
 use crate::plan::user::UserState;
 use crate::plan::user::predict;
+use crate::workflow::apply::lookup::refusal;
+use crate::workflow::apply::revival::Candidate;
+use crate::workflow::apply::shared_paths;
+use crate::workflow::apply::shared_paths::Shares;
 use crate::workflow::user;
 use crate::workflow::user::account::UserChange;
 use crate::workflow::user::account::require_username;
 use crate::workflow::user::paths;
 use crate::workflow::user::paths::PathAcls;
 
-/// Returns the users to create, to give a path to, and to delete. Changes nothing.
+/// Returns the users to create, to give a path to, and to delete, and the credentials that this would
+/// revive. Changes nothing. `is_applied` is whether this file has been applied in full.
 pub(crate) async fn changes(
     context: &Context<'_>,
     seen: Option<&Observed>,
     declaration: &Declaration,
-    _: Option<&AppliedRecord>,
-) -> Result<Vec<Change>, Error> {
+    is_applied: bool,
+    is_repeated: bool,
+) -> Result<(Vec<Change>, Vec<Risk>, Shares), Error> {
     let roster = Roster::read(context, seen, declaration).await?;
     // The file may have the very change that makes the servers reachable.
-    let acls = roster.read_acls(context).await.unwrap_or_else(|error| {
+    let acls = roster.read_acls(context).await;
+    let knows_acls = acls.is_ok();
+    let acls = acls.unwrap_or_else(|error| {
         context.ui.warning(&format!(
             "whether the users have their paths is unknown: {error}"
         ));
         PathAcls::new()
     });
-    let goals = Box::pin(roster.goals(context, &acls)).await?;
+    let mut goals = Box::pin(roster.goals(context, &acls)).await?;
+    let pending = seen
+        .and_then(Observed::apply_history)
+        .map(|it| it.pending_shares.clone())
+        .unwrap_or_default();
+    let mut shares = pending.clone();
+    // What is due shows only later if a path is new or unread, or a deleted user's clients still write.
+    let deletes = goals.iter().any(|it| it.action == UserAction::Delete);
+    for grant in declared_grants(declaration)
+        .iter()
+        .filter(|_| knows_acls || !is_repeated)
+    {
+        let path = grant.path().filter(|it| deletes || !acls.contains_key(*it));
+        shares.extend(path.map(|it| PendingShare {
+            user: grant.user.clone(),
+            path: it.to_owned(),
+            is_new: false,
+        }));
+    }
+    // A repeated run only finishes a share, because a person may have removed any other entry.
+    if let Some(seen) = seen.filter(|_| !is_repeated || !pending.is_empty()) {
+        let due = shared_paths::find(
+            context,
+            seen,
+            declaration,
+            (&roster.listed, &acls),
+            &pending,
+            !is_applied,
+        );
+        for share in Box::pin(due)
+            .await?
+            .iter()
+            .filter(|it| !is_repeated || it.is_in(&pending))
+        {
+            goals.push(goal(
+                share.user,
+                UserAction::Create(share.path.parse().ok()),
+            ));
+            shares.insert(share.pending());
+        }
+    }
     let users: BTreeSet<&str> = goals.iter().map(|it| it.user.as_str()).collect();
     let change = |user: &str| {
         let own = goals.iter().filter(|it| it.user == user);
@@ -86,7 +138,8 @@ pub(crate) async fn changes(
             },
         }
     };
-    Ok(users.into_iter().map(change).collect())
+    let revivals = roster.revivals(context, &goals, &acls, knows_acls).await?;
+    Ok((users.into_iter().map(change).collect(), revivals, shares))
 }
 
 /// Returns the declared ensemble with the SASL users that its servers must load. Changes nothing.
@@ -121,6 +174,8 @@ pub(crate) async fn apply(
     context: &Context<'_>,
     declaration: &Declaration,
     changes: &[Change],
+    allowed: &[Risk],
+    shares: &Shares,
     timeout: Duration,
 ) -> Result<(), Error> {
     if changes.is_empty() {
@@ -144,10 +199,59 @@ pub(crate) async fn apply(
         }
     }
     Box::pin(roster.store_passwords(context)).await?;
-    for goal in goals {
+    // The survey may have lacked the ACLs.
+    if let Some(risk) = roster
+        .revivals(context, &goals, &acls, true)
+        .await?
+        .iter()
+        .find(|it| !allowed.contains(it))
+    {
+        return Err(refusal(&seen.name, &format!("the file {}", risk.effect)).hint(RUN_AGAIN));
+    }
+    // The first user of a new path creates it, and the others then share it.
+    let mut created = BTreeSet::new();
+    for mut goal in goals {
+        if goal
+            .path()
+            .is_some_and(|it| !acls.contains_key(it) && !created.insert(it.to_owned()))
+        {
+            goal.action = UserAction::Create(None);
+        }
         run(context, &seen, goal, timeout).await?;
     }
+    let (users, acls) = (
+        declaration.users.keys().cloned().collect(),
+        roster.read_acls(context).await?,
+    );
+
+    for share in Box::pin(shared_paths::find(
+        context,
+        &seen,
+        declaration,
+        (&users, &acls),
+        shares,
+        true,
+    ))
+    .await?
+    {
+        if share.is_in(shares) {
+            Box::pin(share.apply(context, &seen, &declaration.ensemble)).await?;
+        }
+    }
     Ok(())
+}
+
+/// Returns the users that exist, and those that were deleted and do not.
+pub(super) async fn existing_and_deleted(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<(BTreeSet<String>, BTreeSet<String>), Error> {
+    let identity: Option<Secret> = context.cluster.get(&seen.name.identity()).await?;
+    let identity = identity.unwrap_or_default();
+    let existing =
+        &listed(&seen.name, Some(seen), &identity) - &user_records::deleting_users(&identity);
+    let deleted = &user_records::revoked_users(&identity) - &existing;
+    Ok((existing, deleted))
 }
 
 /// Whether this is a kind of change that `apply` makes to users.
@@ -187,10 +291,7 @@ pub(crate) async fn current(
     context: &Context<'_>,
     seen: &Observed,
 ) -> Result<BTreeMap<String, Vec<Chroot>>, Error> {
-    let identity: Option<Secret> = context.cluster.get(&seen.name.identity()).await?;
-    let identity = identity.unwrap_or_default();
-    let names =
-        &listed(&seen.name, Some(seen), &identity) - &user_records::deleting_users(&identity);
+    let (names, _) = existing_and_deleted(context, seen).await?;
     let mut users: BTreeMap<_, _> = names.into_iter().map(|it| (it, Vec::new())).collect();
     if let Some(ensemble) = seen.ensemble().filter(|_| !users.is_empty())
         && let Err(error) = Box::pin(paths::find(context, seen, ensemble, &mut users)).await
@@ -202,7 +303,7 @@ pub(crate) async fn current(
     Ok(users)
 }
 
-fn subject(user: &str) -> String {
+pub(super) fn subject(user: &str) -> String {
     format!("user/{user}")
 }
 
@@ -400,7 +501,7 @@ impl<'a> Roster<'a> {
             {
                 let id = user_records::current_id(user, &secret);
                 cluster
-                    .record_applied_ids(&identity, user, id.as_slice())
+                    .record_applied_ids(&identity, user, id.as_slice(), None)
                     .await?;
             }
         }
@@ -429,7 +530,7 @@ impl<'a> Roster<'a> {
         let declared = &self.declaration.users;
         let removed = self.listed.iter().filter(|it| !declared.contains_key(*it));
         let mut goals: Vec<UserGoal> = removed.map(|it| goal(it, UserAction::Delete)).collect();
-        for grant in declared_grants(self.declaration)? {
+        for grant in declared_grants(self.declaration) {
             if self.is_due(context, &grant, acls).await? {
                 goals.push(grant);
             }
@@ -440,6 +541,66 @@ impl<'a> Roster<'a> {
             }
         }
         Ok(goals)
+    }
+
+    async fn revivals(
+        &self,
+        context: &Context<'_>,
+        goals: &[UserGoal],
+        acls: &PathAcls,
+        knows_acls: bool,
+    ) -> Result<Vec<Risk>, Error> {
+        let (ensemble, mut all) = (&self.declaration.ensemble, Vec::new());
+        for UserGoal { user, action } in goals {
+            let UserAction::Create(path) = action else {
+                continue;
+            };
+            let candidate = Candidate {
+                user,
+                exists: self.exists(user),
+                secret: self.secret(user),
+                identity: &self.identity,
+                ensemble,
+                entries: acls.values().flatten().collect(),
+            };
+            // Reverting a file withdraws the deletion that it has failed to finish.
+            if candidate.is_being_deleted() && self.seen.is_some_and(ownership::is_own) {
+                continue;
+            }
+            let mut note = |credential: &str| {
+                all.push(Risk::weakening(
+                    &subject(user),
+                    &format!("makes {credential} of user {user} work again"),
+                ));
+            };
+            if candidate.has_revoked_password() {
+                note("a revoked password");
+            }
+            // The file may make the servers reachable, and the next round then has the ACLs.
+            let is_known = knows_acls || !candidate.exists;
+            if path.is_some()
+                && is_known
+                && candidate.was_deleted()
+                && ensemble.security.tls.is_on()
+            {
+                let names = [
+                    TrustDomain::Client.ca_secret(&ensemble.name),
+                    TrustDomain::Client.server_secret(&ensemble.name),
+                ];
+                let secrets = context
+                    .cluster
+                    .secrets(&context.cluster.namespace, names)
+                    .await?;
+                let trusted: Vec<_> = secrets
+                    .values()
+                    .flat_map(|it| credential_secrets::certificates(it).trusted)
+                    .collect();
+                if candidate.may_have_revoked_certificate(&trusted) {
+                    note("any revoked certificate");
+                }
+            }
+        }
+        Ok(all)
     }
 
     async fn is_due(
@@ -454,6 +615,14 @@ impl<'a> Roster<'a> {
             return Ok(true);
         };
         if self.exists(user) && paths::is_granted(acl, user, ensemble) {
+            return Ok(false);
+        }
+        // `shared_paths` adds the user to the path of another.
+        if !paths::has_entry(acl, user)
+            && acl
+                .iter()
+                .any(|it| paths::owner(it, &self.listed).is_some())
+        {
             return Ok(false);
         }
         // The user's own client may have created the znode first, or replaced its ACL. That must
@@ -478,24 +647,15 @@ fn include(goals: &mut Vec<UserGoal>, user: &str) {
 }
 
 /// Returns a goal for each path, parents first: one that is created for a child belongs to nobody.
-fn declared_grants(declaration: &Declaration) -> Result<Vec<UserGoal>, Error> {
+fn declared_grants(declaration: &Declaration) -> Vec<UserGoal> {
     let mut by_path = BTreeMap::new();
     for (user, paths) in &declaration.users {
         for path in paths {
-            let grant = goal(user, UserAction::Create(Some(path.clone())));
-            if let Some(other) = by_path
-                .insert(path.to_string(), grant)
-                .filter(|it| it.user != *user)
-            {
-                let text = format!(
-                    "users {} and {user} both have the path {path}, which can belong to only one",
-                    other.user
-                );
-                return Err(
-                    Error::new(Kind::Usage, text).hint("remove it from the paths of one of them")
-                );
-            }
+            by_path.insert(
+                (path.to_string(), user),
+                goal(user, UserAction::Create(Some(path.clone()))),
+            );
         }
     }
-    Ok(by_path.into_values().collect())
+    by_path.into_values().collect()
 }

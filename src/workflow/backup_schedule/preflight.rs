@@ -5,6 +5,7 @@ use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::error::Setback;
 use crate::manifest::scheduled_backup_objects::Schedule;
 
 /// Fails if the claim or the Secret of the jobs is missing.
@@ -14,7 +15,9 @@ pub(crate) async fn require_dependencies(
 ) -> Result<(), Error> {
     if let Some(missing) = context.cluster.missing_schedule_dependency(schedule).await {
         let text = format!("{missing} not found in namespace {:?}", schedule.namespace);
-        return Err(Error::new(Kind::NotFound, text).hint("docs/backup.md shows how to create it"));
+        return Err(Error::new(Kind::NotFound, text)
+            .caused_by(Setback::MissingDependency)
+            .hint("docs/backup.md shows how to create it"));
     }
     Ok(())
 }

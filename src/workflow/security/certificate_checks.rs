@@ -13,6 +13,7 @@ use crate::ensemble::settings::access::TLS_SECRET;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::error::Setback;
 use crate::manifest::credential_secrets;
 
 const ALL_FILES: &str = "tls.crt,tls.key,ca.crt";
@@ -106,7 +107,9 @@ pub(crate) fn require_loadable<'a>(
             name,
             ALL_FILES
         );
-        return Err(Error::new(Kind::NotFound, text).hint(context.in_namespace(&create)));
+        return Err(Error::new(Kind::NotFound, text)
+            .caused_by(Setback::MissingDependency)
+            .hint(context.in_namespace(&create)));
     };
     match &secret.load_problem {
         Some(why) => Err(refusal(context, name, &why.to_string(), &why.remedy(name))),

@@ -178,6 +178,15 @@ pub(crate) async fn write_secret(
         .edit_registry(name, |it| it.add_client(name, record))
         .await?;
     send(false).await?;
+    if record.namespace.is_some()
+        && let Some(issued) = Certificate::all_from_pem(files.certificate.as_bytes()).first()
+    {
+        cluster
+            .edit_registry(name, |it| {
+                it.expiry.insert(record.to_string(), issued.not_after);
+            })
+            .await?;
+    }
     Box::pin(backup_schedule::keep_working(
         context,
         Some(ensemble),

@@ -11,6 +11,7 @@ use crate::cluster::server::probe_options::Depth;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::lease::ChangeLease;
+use crate::engine::lease::require_turn;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
@@ -181,6 +182,9 @@ impl<'a> DiskMove<'a> {
                 .await
                 .unwrap_or(false);
         if confirms_first {
+            if let Some(change) = context.cluster.announced(&options.name).await? {
+                require_turn(&change, context.cluster.now())?;
+            }
             self.confirm(steps)?;
             disk_trial::remove(context, &options.name).await?;
             poll::within(options.how.timeout, || {

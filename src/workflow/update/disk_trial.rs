@@ -36,7 +36,7 @@ use crate::ui::Progress;
 const RENEWAL_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The time for removing a failed trial. It is short because the user may have pressed Ctrl-C.
-const CLEANUP_TIMEOUT: Duration = Duration::from_secs(5);
+pub(super) const CLEANUP_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A claim like the new ones, and a pod that writes to it.
 pub(super) struct Trial {

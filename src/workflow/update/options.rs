@@ -10,6 +10,7 @@ use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
+use crate::plan::apply::unattended::WaitLimits;
 use crate::workflow::guard::verdict::Route;
 use crate::workflow::pod_admission::MissingRights;
 
@@ -28,6 +29,7 @@ pub(crate) struct UpdateOptions {
     pub(crate) missing_rights: MissingRights,
     /// The change of the calling verb, which holds the lease and releases it.
     pub(crate) held: Option<Announcement>,
+    pub(crate) limits: WaitLimits,
     pub(crate) how: RollingFlags,
 }
 
@@ -44,6 +46,7 @@ impl UpdateOptions {
             follows_changes: true,
             missing_rights: MissingRights::Expected,
             held: None,
+            limits: WaitLimits::default(),
             how,
         }
     }

@@ -14,9 +14,9 @@ use crate::manifest::user_records;
 use crate::workflow::security::acl_rewrite::rewrite_in;
 use crate::workflow::security::acl_rewrite::znode_error;
 use crate::workflow::user::account::Account;
+use crate::workflow::user::paths::identities;
 use crate::workflow::user::preflight::is_unexplained;
 use crate::zookeeper::acl_edit::AclEdit;
-use crate::zookeeper::acl_edit::x509_id;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::CreateMode;
@@ -33,12 +33,9 @@ pub(super) async fn grant_path(
     path: &Chroot,
     approved: &BTreeSet<String>,
 ) -> Result<(), Error> {
-    let (context, user, security) = (account.context, account.user, &account.ensemble.security);
+    let (context, user) = (account.context, account.user);
     let mut known = account.digest_ids();
-    let mut identities: Vec<(&str, String)> =
-        known.iter().map(|it| ("digest", it.clone())).collect();
-    identities.extend(security.has_sasl().then(|| ("sasl", user.to_owned())));
-    identities.extend(security.tls.is_on().then(|| ("x509", x509_id(user))));
+    let identities = identities(&account.ensemble, user, &known);
     let entry = |(scheme, id): &(&str, String)| Acl {
         perms: Acl::ALL,
         scheme: (*scheme).to_owned(),

@@ -1,6 +1,7 @@
 //! Tells from ACLs which znodes `user create --path` has given to a user.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::collections::VecDeque;
 
 use crate::cluster::server::access::ServerSession;
@@ -24,6 +25,8 @@ use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::message::stat_and_acl::Stat;
+use crate::zookeeper::user_acls::admitted_user;
+use crate::zookeeper::user_acls::revoked_user;
 
 /// The limit on the znodes that a search reads.
 const MAX_SEARCHED: usize = 1000;
@@ -160,8 +163,12 @@ pub(crate) async fn find(
                 .map(|it| format!("{}/{it}", path.trim_end_matches('/')));
             queue.extend(children.filter(|it| it != "/zookeeper"));
         } else if stat.ephemeral_owner == 0 {
+            let names = users.keys().cloned().collect();
+            let is_shared = acl.iter().all(|it| owner(it, &names).is_some());
             for (user, paths) in &mut *users {
-                if is_granted(&acl, user, ensemble) && acl.iter().all(|it| names_user(it, user)) {
+                if is_granted(&acl, user, ensemble)
+                    && (is_shared || acl.iter().all(|it| names_user(it, user)))
+                {
                     paths.extend(path.parse::<Chroot>());
                 }
             }
@@ -175,4 +182,25 @@ pub(crate) async fn find(
         Kind::Refused,
         format!("only the first {MAX_SEARCHED} znodes were searched"),
     ))
+}
+
+/// Returns the user to whom an entry gives all permissions, if it is one of `users` or was deleted.
+pub(crate) fn owner<'a>(entry: &'a Acl, users: &BTreeSet<String>) -> Option<&'a str> {
+    let listed = admitted_user(entry).filter(|it| users.contains(*it));
+    revoked_user(entry)
+        .or(listed)
+        .filter(|_| entry.perms == Acl::ALL)
+}
+
+/// Returns the scheme and the id of each way in which a user can log in.
+pub(crate) fn identities(
+    ensemble: &Ensemble,
+    user: &str,
+    digest_ids: &[String],
+) -> Vec<(&'static str, String)> {
+    let security = &ensemble.security;
+    let mut all: Vec<_> = digest_ids.iter().map(|it| ("digest", it.clone())).collect();
+    all.extend(security.has_sasl().then(|| ("sasl", user.to_owned())));
+    all.extend(security.tls.is_on().then(|| ("x509", x509_id(user))));
+    all
 }

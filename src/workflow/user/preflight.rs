@@ -21,6 +21,7 @@ use crate::plan::user::UserState;
 use crate::plan::user::UserStep;
 use crate::workflow::security::acl_rewrite;
 use crate::workflow::user::account::Account;
+use crate::workflow::user::connected;
 use crate::zookeeper::acl_edit::AclEdit;
 use crate::zookeeper::acl_edit::names_user;
 use crate::zookeeper::message::stat_and_acl::Acl;
@@ -329,6 +330,7 @@ async fn check_new_password(account: &Account<'_>, steps: &[UserStep]) -> Result
             "user {user} has a new password already, and gets no other before --drop-old"
         ));
     } else if state.sasl.is_some() {
+        Box::pin(warn_of_sasl_clients(account)).await;
         confirm(
             account,
             &format!(
@@ -432,4 +434,19 @@ async fn check_deletion(account: &Account<'_>) -> Result<(), Error> {
             "Delete user {user} of ensemble {name} in namespace {namespace}? Every ACL entry with its name is revoked, and its znodes are kept."
         ),
     )
+}
+
+/// The servers know one SASL password for each user, and a client logs in again after each restart.
+async fn warn_of_sasl_clients(account: &Account<'_>) {
+    let (ui, user) = (account.context.ui, account.user);
+    let clients = connected::sasl_clients(account.context, &account.seen, user).await;
+    let known = clients.as_deref().unwrap_or("none");
+    ui.warning(&format!(
+        "the servers restart, which disconnects every SASL client of user {user} until it has the \
+         new password; connected now, according to the servers' logs: {known}"
+    ));
+    ui.hint(
+        "to avoid an outage, move the clients to a second user with the same path, as \
+         docs/git.md#rotate-a-login describes",
+    );
 }

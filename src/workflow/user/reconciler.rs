@@ -113,7 +113,7 @@ impl<'a> UserReconciler<'a> {
             return Ok(());
         }
         cluster
-            .record_applied_ids(&account.identity, account.user, lost)
+            .record_applied_ids(&account.identity, account.user, lost, None)
             .await
     }
 
@@ -137,7 +137,13 @@ impl<'a> UserReconciler<'a> {
             UserStep::Register | UserStep::Unregister => {
                 let is_listed = step == UserStep::Register;
                 cluster
-                    .set_user_listed(&change.name, &account.identity, account.user, is_listed)
+                    .set_user_listed(
+                        &change.name,
+                        &account.identity,
+                        account.user,
+                        &account.digest_ids(),
+                        is_listed,
+                    )
                     .await
             }
             UserStep::MarkDeleting => {
@@ -148,7 +154,12 @@ impl<'a> UserReconciler<'a> {
             UserStep::RecordPassword => {
                 let id = account.digest_id(PASSWORD);
                 cluster
-                    .record_applied_ids(&account.identity, account.user, id.as_slice())
+                    .record_applied_ids(
+                        &account.identity,
+                        account.user,
+                        id.as_slice(),
+                        account.digest_id(PREVIOUS_PASSWORD).as_deref(),
+                    )
                     .await
             }
             UserStep::StorePassword => {

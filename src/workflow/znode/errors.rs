@@ -7,6 +7,7 @@ use crate::engine::client_session::describe_session_error;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::shell::quote;
+use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
@@ -79,8 +80,7 @@ pub(crate) fn command(
     path: &ZnodePath,
 ) -> String {
     let scheme = flags.auth_scheme.and_then(|it| it.to_possible_value());
-    let command = command!("kubectl zk znode")
-        .args(verb.split(' '))
+    let command = Suggestion::znode(verb)
         .args([name.as_str(), path.as_str()])
         .arg_if(flags.superuser, "--superuser")
         .flag("--login", &flags.login)

@@ -82,7 +82,10 @@ fn objects(world: &World) -> Value {
                 .as_object()
                 .cloned()
                 .unwrap_or_default();
-            annotations.retain(|key, _| key != "kubectl-zk/applied" && !key.starts_with("argocd."));
+            annotations.retain(|key, _| {
+                !["kubectl-zk/applied", "kubectl-zk/apply-history"].contains(&key.as_str())
+                    && !key.starts_with("argocd.")
+            });
             metadata["annotations"] = annotations.into();
             metadata["resourceVersion"] = Value::Null;
             all[format!("{resource}/{name}")] = object;

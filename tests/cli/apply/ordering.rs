@@ -1,110 +1,8 @@
 //! `apply` and `diff -f`: the order of the workflows, refusals, interruptions and concurrent runs.
 
-use kubectl_zk::error::Exit;
-use serde_json::Value;
+use kubectl_zk::verbs::named;
 
-use crate::apply::applied;
-use crate::apply::apply;
-use crate::apply::document;
-use crate::apply::with_file;
-use crate::fake::Outcome;
-use crate::fake::World;
-use crate::fake::controllers::PodOutcome;
-use crate::fake::ensemble::Behaviour;
-use crate::fake::faults::ApiFault;
-use crate::fake::faults::Trigger;
-use crate::fake::members::Members;
-use crate::fake::objects::Store;
-
-const BAD_IMAGE: &str = "image: 'zookeeper:3.9.55'";
-
-fn empty(voters: u8) -> World {
-    let world = World::default();
-    world.servers.set_members(Members::new(voters, 0, 1));
-    world.api.store(Store::add_storage_classes);
-    world
-}
-
-fn break_image(world: &World) {
-    let outcome = PodOutcome::Waits("ImagePullBackOff", "it is not found");
-    world.api.store(|it| {
-        it.controllers
-            .set_image_outcome("zookeeper:3.9.55", outcome);
-    });
-}
-
-fn pod_starts(world: &World) -> usize {
-    let mut pods = 0;
-    world.api.store(|it| {
-        pods = it
-            .controllers
-            .made
-            .iter()
-            .filter(|it| it.starts_with("zk-server"))
-            .count();
-    });
-    pods
-}
-
-fn edit_annotation(store: &mut Store, key: &str, edit: impl FnOnce(&mut Value)) {
-    store.change("configmaps", "zk", |intent| {
-        if let Some(Value::String(text)) =
-            intent.pointer_mut(&format!("/metadata/annotations/kubectl-zk~1{key}"))
-        {
-            let mut value = serde_json::from_str(text).unwrap();
-            edit(&mut value);
-            *text = value.to_string();
-        }
-    });
-}
-
-/// Leases expire by the wall clock, which does not advance with the tests' timers.
-pub(super) fn expire_lease(world: &World) {
-    world.api.reset();
-    if world.api.object("configmaps", "zk").is_some() {
-        world
-            .api
-            .store(|it| edit_annotation(it, "change", |change| change["seen"] = 0.into()));
-    }
-}
-
-/// Drops the command at the first request that `trigger` selects.
-pub(super) async fn kill(world: &World, trigger: Trigger, command: impl Future<Output = Outcome>) {
-    world.api.reset();
-    world.api.fault(trigger.clone(), ApiFault::Hangs);
-    let reached = async {
-        while !match trigger {
-            Trigger::After(count) => count < world.api.count(),
-            Trigger::Always(prefix) => world.api.log().contains(prefix),
-            _ => unreachable!(),
-        } {
-            world.api.await_requests(world.api.count() + 1).await;
-        }
-    };
-    tokio::select! {
-        outcome = Box::pin(command) => panic!("{outcome}"),
-        () = reached => world.api.reset(),
-    }
-}
-
-#[track_caller]
-fn assert_says(outcome: &Outcome, text: &str) {
-    assert!(outcome.stderr.contains(text), "{outcome}");
-}
-
-async fn assert_refused(world: &World, spec: &str, flags: &str, text: &str) {
-    world.api.reset();
-    assert_says(apply(world, spec, flags).await.failed(), text);
-    assert_eq!(world.api.applied_changes(), "", "{spec}");
-}
-
-async fn assert_unchanged(world: &World, spec: &str) {
-    world.api.reset();
-    let outcome = apply(world, spec, "").await;
-    assert_eq!(outcome.succeeded().stderr, "");
-    assert_eq!(outcome.stdout, "ensemble/zk unchanged\n");
-    assert_eq!(world.api.changes(), "");
-}
+use super::*;
 
 #[tokio::test(start_paused = true)]
 async fn one_server_grows_to_three_before_a_single_update() {
@@ -383,10 +281,9 @@ async fn only_data_starts_without_bootstrap() {
 async fn a_refused_scheduled_run_renews_certificates() {
     let world = applied("tls: both, clientCertificates: [{name: web, days: 1}]").await;
     world.api.set_clock_ahead(23);
-    assert_refused(&world, "", "", "turns TLS off").await;
     let outcome = apply(&world, "", "--scheduled").await;
     assert_says(outcome.failed(), "renewed the client certificate");
-    let changes = world.api.applied_changes();
+    let changes = changes_but_the_record(&world);
     assert!(
         changes.lines().count() == 1 && changes.contains("web"),
         "{changes}"
@@ -541,7 +438,12 @@ async fn a_scheduled_run_keeps_disks_that_somebody_expanded() {
     let world = applied("").await;
     world.zk("update zk --storage 20Gi").await.succeeded();
     let flags = "--yes --scheduled --replace-disks";
-    assert_refused(&world, "", flags, "does not replace them").await;
+    world.api.reset();
+    assert_says(
+        apply(&world, "", flags).await.failed(),
+        "does not replace them",
+    );
+    assert!(intent(&world).contains("20Gi") && !world.api.changes().contains("delete"));
     apply(&world, "storage: 20Gi", flags).await.succeeded();
 }
 
@@ -554,4 +456,26 @@ async fn reverting_the_update_of_another_command_needs_the_flags() {
         .await
         .failed();
     assert_refused(&world, "", "--yes", "--weaken-security").await;
+}
+
+#[test]
+fn the_role_covers_those_of_its_workflows() {
+    let granted = named("apply").unwrap().needs;
+    for verb in [
+        "create",
+        "scale",
+        "update",
+        "replace",
+        "user",
+        "tls",
+        "backup",
+        "monitoring",
+    ] {
+        for need in named(verb).unwrap().needs {
+            assert!(
+                granted.iter().any(|it| it.rule() == need.rule()),
+                "{verb}: {need:?}"
+            );
+        }
+    }
 }

@@ -7,6 +7,8 @@ use serde_json::json;
 use crate::apply::applied;
 use crate::apply::apply;
 use crate::apply::document;
+use crate::apply::put;
+use crate::apply::with_claim;
 use crate::apply::with_file;
 use crate::fake::Outcome;
 use crate::fake::World;
@@ -24,18 +26,6 @@ const MONITORS: &str = "podmonitors";
 
 fn backup(more: &str) -> String {
     format!("backup: {{schedule: '@daily', to: pvc/backups, {more}}}")
-}
-
-fn put(world: &World, resource: &str, name: &str) {
-    world
-        .api
-        .store(|it| it.put(resource, "default", json!({"metadata": {"name": name}})));
-}
-
-async fn with_claim(spec: &str) -> World {
-    let world = applied(spec).await;
-    put(&world, "persistentvolumeclaims", "backups");
-    world
 }
 
 fn certificate(world: &World, secret: &str) -> Value {
@@ -258,8 +248,8 @@ async fn a_schedule_is_created_changed_repaired_and_removed() {
     world
         .api
         .fault(Trigger::Always("delete cronjobs"), ApiFault::Forbidden);
-    apply(&world, "", "--yes").await.failed();
-    converge(&world, "", "--yes").await;
+    apply(&world, "replicas: 3", "--yes").await.failed();
+    converge(&world, "replicas: 3", "--yes").await;
     assert_eq!(world.api.names(), before);
 }
 

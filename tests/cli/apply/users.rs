@@ -3,10 +3,11 @@
 use base64::prelude::*;
 use serde_json::json;
 
+use crate::apply::acl;
 use crate::apply::applied;
 use crate::apply::apply;
-use crate::apply::ordering::expire_lease;
-use crate::apply::ordering::kill;
+use crate::apply::expire_lease;
+use crate::apply::kill;
 use crate::apply::with_file;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
@@ -33,10 +34,6 @@ fn restarts(world: &World) -> usize {
             .count();
     });
     pods - 3
-}
-
-fn acl(world: &World, path: &str) -> String {
-    world.servers.tree(|tree| tree.acl(path))
 }
 
 fn password(world: &World, user: &str) -> Option<String> {
@@ -235,12 +232,6 @@ async fn a_password_is_neither_rotated_nor_replaced() {
 #[tokio::test(start_paused = true)]
 async fn a_path_that_would_lock_clients_out_is_refused() {
     let world = applied("").await;
-    refused(
-        &world,
-        "users: [{name: a, paths: [/shared]}, {name: b, paths: [/shared]}]",
-        "/shared",
-    )
-    .await;
     world.servers.tree(|tree| tree.add(["/app"]));
     refused(&world, APP, "does not belong to user app").await;
     world

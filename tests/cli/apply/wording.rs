@@ -110,3 +110,29 @@ async fn no_complaint_about_a_value_prints_its_password() {
         );
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_pod_of_the_chart_stops_when_it_is_replaced_and_records_an_invalid_file() {
+    let world = applied("").await;
+    let map = serde_json::json!({"metadata": {"name": "zk-apply"}, "data": {"release": "2-b"}});
+    world.api.store(|it| it.put("configmaps", "default", map));
+    let (server, file) = (listen(&world.api), tempfile::NamedTempFile::new().unwrap());
+    let run = |release, spec| {
+        std::fs::write(&file, document(spec)).unwrap();
+        let mut command = subprocess::zk(&["apply", "-s", &server, "-f"]);
+        command
+            .arg(file.path())
+            .env("KUBECTL_ZK_CHART", "zk")
+            .env("KUBECTL_ZK_RELEASE", release);
+        String::from_utf8(command.output().unwrap().stderr).unwrap()
+    };
+    let stderr = run("1-a", "memory: 2Gi");
+    assert!(stderr.contains("has replaced release 1-a"), "{stderr}");
+    assert_eq!(world.api.changes(), "");
+    run("2-b", "memory: much");
+    let status = world.zk("status zk").await.stdout;
+    assert!(
+        status.contains("release 2-b failed") && status.contains("much"),
+        "{status}"
+    );
+}

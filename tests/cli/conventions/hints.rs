@@ -43,10 +43,8 @@ fn check_files(roots: &[&str], extension: &str, extract: fn(&str) -> String) {
 fn commands_in_the_source_parse() {
     check_files(&["src"], "rs", |source| {
         let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap();
-        // A string ends a command, unless a final space shows that more is appended. The
-        // subcommand of a bare `znode` is appended too.
+        // A string ends a command, unless a final space shows that more is appended.
         code.replace(" [flags]", "")
-            .replace("\"kubectl zk znode\"", "")
             .replace("\\\"", "`")
             .replace("\\n", "\n")
             .replace(" \"", " …\n")

@@ -34,7 +34,7 @@ impl Store {
                 "csi".into();
         }
         if key.0 == "pods"
-            && key.2.ends_with("-disk-trial")
+            && (key.2.ends_with("-disk-trial") || key.2.contains("-image-trial"))
             && let Some(pod) = self.objects.get_mut(key)
         {
             let outcome = self

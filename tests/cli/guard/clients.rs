@@ -2,7 +2,7 @@
 
 use super::*;
 
-fn run_client_in(world: &World, namespace: &str) {
+pub(crate) fn run_client_in(world: &World, namespace: &str) {
     let pod = json!({
         "apiVersion": "v1",
         "kind": "Pod",

@@ -2,7 +2,7 @@
 
 use super::*;
 
-fn set_data_size(world: &World, mebibytes: u64) {
+pub(crate) fn set_data_size(world: &World, mebibytes: u64) {
     let size = format!("data_size\t{}", mebibytes << 20);
     world.servers.respond_with("data_size\t240", size);
 }

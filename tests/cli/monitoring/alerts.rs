@@ -95,6 +95,10 @@ fn mismatch(uptime: &str) -> Scenario {
 
 /// A CronJob that last started at second 1. `success` and `next` are Unix times.
 fn backups(success: Option<i32>, next: i32, suspended: bool) -> Scenario {
+    runs_of("zk-backup", success, next, suspended)
+}
+
+fn runs_of(cron_job: &str, success: Option<i32>, next: i32, suspended: bool) -> Scenario {
     let mut scenario = Scenario::lasting(62, "1", &["L"]);
     for (metric, value) in [
         ("status_last_schedule_time", Some(1)),
@@ -104,7 +108,7 @@ fn backups(success: Option<i32>, next: i32, suspended: bool) -> Scenario {
     ] {
         if let Some(value) = value {
             let series =
-                format!(r#"kube_cronjob_{metric}{{namespace="default",cronjob="zk-backup"}}"#);
+                format!(r#"kube_cronjob_{metric}{{namespace="default",cronjob="{cron_job}"}}"#);
             scenario = scenario.with_series(&series, &format!("{value}+0x62"));
         }
     }
@@ -210,6 +214,7 @@ used_heap("80+0x25", "0+1x25").fires("HeapAlmostFull", 6, "server=1 pod_uid=1-0 
         refused_writes("_x12 1+0x13").fires("QuotaExceeded", 12, "key=a", "A hard quota in /a refused a write"),
         refused_writes("1 1 2+0x23").fires("QuotaExceeded", 2, "key=a", "A hard quota in /a refused a write"),
         large_reply("-1 838859 838860"),
+        runs_of("zk-apply", None, 86_400, false).fires("ApplyLate", 60, "", "The daily apply has not succeeded"),
         late(backups(None, 86_400, false), 60),
         late(backups(Some(-86_400), 86_400, false), 60),
         // The next run has been due for an hour at minute 0, and never starts.
@@ -316,6 +321,7 @@ async fn bursts_and_values_below_the_thresholds_fire_nothing() {
         refused_writes("3+0x25"),
         open_files("79+0x25"),
         backups(Some(2), 86_400, false),
+        runs_of("zk-apply", Some(2), 86_400, false),
         backups(None, -86_400, true),
     ];
     assert_scenarios(&rule_file("").await, scenarios);

@@ -173,8 +173,9 @@ const USER: [Case; 6] = [
 ];
 
 const EVERYTHING: &str = "{networkPolicy: open, users: [{name: app}], monitoring: true, \
-    backup: {schedule: '@daily', to: pvc/backups, image: plugin}}";
+    backup: {schedule: '@weekly', to: pvc/backups, image: plugin}}";
 /// A case in which a permission is required precedes those in which it is optional.
+// Objects in memory are three days old, so a daily backup would be reported as late.
 const APPLY: [Case; 8] = [
     first(with_claim_and_crds, EVERYTHING),
     after(

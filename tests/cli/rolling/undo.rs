@@ -28,6 +28,7 @@ async fn an_image_that_cannot_be_pulled() {
     exit 1
     --- stdout
     --- stderr
+    pull image zookeeper:3.9.55 in a temporary pod
     (1 of 5) save the settings: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.55
     (2 of 5) apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 3 statefulsets
     (3 of 5) restart server 2

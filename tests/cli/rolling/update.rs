@@ -39,6 +39,7 @@ async fn image() {
     2        follower   serving   zk-server-2-0   node-2   0     1         3.7ms     3d1h
     3        follower   serving   zk-server-3-0   node-3   0     1         3.7ms     3d1h
     --- stderr
+    pull image zookeeper:3.9.7-jre-17 in a temporary pod
     (1 of 5) save the settings: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.7-jre-17
     (2 of 5) apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 3 statefulsets
     (3 of 5) restart server 2
@@ -51,6 +52,9 @@ async fn image() {
     patch persistentvolumeclaims/data-zk-server-1-0 fieldManager=kubectl-zk
     patch persistentvolumeclaims/data-zk-server-2-0 fieldManager=kubectl-zk
     patch persistentvolumeclaims/data-zk-server-3-0 fieldManager=kubectl-zk
+    create configmaps/zk-image-trial fieldManager=kubectl-zk
+    create pods/zk-image-trial-32 fieldManager=kubectl-zk
+    delete configmaps/zk-image-trial uid=configmaps/zk-image-trial#1
     patch configmaps/zk fieldManager=kubectl-zk
     patch poddisruptionbudgets/zk fieldManager=kubectl-zk fieldValidation=Strict
     patch networkpolicies/zk fieldManager=kubectl-zk fieldValidation=Strict

@@ -5,10 +5,13 @@ mod changed_passwords;
 mod lease;
 mod logins;
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use base64::prelude::*;
+use serde_json::Value;
 
+use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::trace;
@@ -41,7 +44,7 @@ async fn servers_restart_only_for_a_change_of_sasl_users() {
                 .await;
             assert_eq!(list.succeeded().stdout.trim(), password, "{flags}: {line}");
         }
-        assert_eq!(secrets(&world), before);
+        assert_eq!(secrets_after_deletion(&world), before);
     }
 }
 
@@ -211,4 +214,12 @@ async fn create_says_whether_it_created_the_user() {
     assert_eq!(outcome.succeeded().stdout, "");
     says(&world, "user create zk app", "user app created").await;
     says(&world, "user create zk app", "user app exists already").await;
+}
+
+/// Returns the Secrets without the record of the passwords that the deletion of `app` has revoked.
+fn secrets_after_deletion(world: &World) -> BTreeMap<String, Value> {
+    let mut all = secrets(world);
+    let identity = all.get_mut("zk-identity").unwrap().as_object_mut().unwrap();
+    assert!(identity.remove("revoked.app").is_some());
+    all
 }

@@ -1,6 +1,7 @@
 //! The Helm chart: as a dependency, as rendered YAML, its daily run, and the recipe in `docs/git.md`.
 
 use std::fs;
+use std::time::Instant;
 
 use tempfile::TempDir;
 
@@ -81,7 +82,8 @@ fn dependency(helm: &str) {
     assert!(messages.contains("weakenSecurity: true"), "{messages}");
     assert_eq!(zk.uids(), pods);
 
-    user.run("helm rollback shop 1 --wait --timeout 10m").ok();
+    user.run("helm rollback shop 1 --wait --timeout 10m && await_release")
+        .ok();
     assert_eq!((zk.intent(), zk.ids().len()), ((3, 0), 3));
 
     let pods = zk.uids();
@@ -175,4 +177,54 @@ fn the_recipe_recovers_a_lost_namespace() {
     assert_eq!(user.run("prunable_by_label").ok(), "");
     let _check = DataCheck;
     zk.verify(&written);
+}
+
+#[live_test(tier = full, area = apply, minutes = 12)]
+fn bad_releases_with_helm_3() {
+    bad_releases("3");
+}
+
+#[live_test(tier = full, area = apply, minutes = 12)]
+fn bad_releases_with_helm_4() {
+    bad_releases("4");
+}
+
+fn bad_releases(helm: &str) {
+    let user = Checkout::new(&format!("chart-atomic{helm}"), helm);
+    let (zk, good) = (
+        user.namespace.ensemble("shop-zk"),
+        "spec.replicas=3 spec.storageClass=expandable",
+    );
+    user.run(&format!("release install {good}")).ok();
+    let writers = zk.start_writers(1..=3);
+    for (mistake, why, restarted) in [
+        ("spec.image=zookeeper:3.9.77", "cannot be pulled", 0),
+        ("spec.memory=640Gi", "cannot be scheduled", 1),
+        ("spec.storageClass=absent replaceDisks=true", "absent", 0),
+        (
+            "spec.storage=2Gi spec.image=zookeeper:3.9.77",
+            "cannot be pulled",
+            0,
+        ),
+        // This image passes the trial, so the disks grow.
+        ("spec.storage=2Gi spec.image=localhost/pause:3", "bash", 1),
+    ] {
+        let (pods, began) = (zk.uids(), Instant::now());
+        user.run(&format!("atomic_upgrade {good} {mistake}"))
+            .exits_with(1);
+        eprintln!(
+            "Helm {helm}, {mistake}: rolled back after {:.0?}",
+            began.elapsed()
+        );
+        user.run("await_release").ok();
+        zk.await_healthy();
+        let findings = zk.status()["findings"].to_string();
+        assert!(findings.contains(why), "{findings}");
+        user.run(&format!("atomic_upgrade {good} || fail_with_logs"))
+            .ok();
+        let replaced = zk.uids().into_iter().filter(|(id, uid)| pods[id] != *uid);
+        assert_eq!(replaced.count(), restarted, "{mistake}");
+        writers.lap(mistake);
+    }
+    writers.stop("after five bad releases");
 }

@@ -36,6 +36,11 @@ await_job() {
     [[ ${BASH_REMATCH[0]} == Complete ]] || fail_with_logs
 }
 
+atomic_upgrade() { helm upgrade shop parent --atomic --timeout 12m "${@/#/--set=zookeeper.}"; }
+
+# Waits for the Job of the deployed revision, as Helm does not after a rollback.
+await_release() { await_job "$(helm get manifest shop | kubectl get -f - -o name | grep '^job')"; }
+
 # sync_rendered VALUE...: applies and prunes the chart's objects as the namespace's administrator, waits for the Job, and prints its name.
 sync_rendered() {
     local job

@@ -136,6 +136,9 @@ fn a_secure_ensemble_is_created_changed_and_exported() {
     file.run("apply --yes")
         .exits_with(1)
         .stderr_contains("--delete-users");
+    namespace
+        .kubectl(&["delete", "service/zk-client", "pdb/zk"])
+        .ok();
     file.run("apply --yes --delete-users").ok();
     file.assert_applied();
     let users = namespace.zk(&["user", "list", "zk", "-o", "jsonpath={.items[*].name}"]);

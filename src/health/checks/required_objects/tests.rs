@@ -3,6 +3,8 @@
 mod suppressed;
 
 use super::*;
+use crate::ensemble::intent::network_policy::ClientSource;
+use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::fixture;
@@ -267,5 +269,17 @@ fn an_externally_changed_image_is_reported() {
     assert!(
         finding_lines(&IMAGE_DIFFERS, &seen).is_empty(),
         "an update is on"
+    );
+}
+
+#[test]
+fn a_missing_policy_is_a_warning_if_it_restricted_the_clients() {
+    let mut seen = complete_ensemble();
+    seen.ingress = Fact::Known(Ingress::default());
+    fixture::intent_mut(&mut seen).network_policy = true;
+    assert!(finding_lines(&NO_POLICY, &seen).is_empty());
+    fixture::intent_mut(&mut seen).allow_from = vec![ClientSource::Cidr("10.0.0.0/8".to_owned())];
+    assert!(
+        finding_lines(&NO_POLICY, &seen)[0].starts_with("no-policy: NetworkPolicy zk is missing")
     );
 }

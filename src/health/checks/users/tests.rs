@@ -133,3 +133,15 @@ fn a_running_deletion_raises_no_alarm_and_an_abandoned_one_is_continued() {
         Some("kubectl zk user delete zk kafka -n default")
     );
 }
+
+#[test]
+fn an_old_password_is_mentioned_until_it_is_dropped() {
+    let (mut seen, mut secret) = (with_sasl(), UserSecret::default());
+    assert!(finding_lines(&OLD_PASSWORD, &seen).is_empty());
+    secret.rotation.has_previous = true;
+    kafka(&mut seen).secret = Fact::Known(Some(secret));
+    assert!(
+        finding_lines(&OLD_PASSWORD, &seen)[0]
+            .starts_with("old-password: the old password of user kafka")
+    );
+}

@@ -118,7 +118,8 @@ async fn an_interrupted_change_is_reported_with_its_command() {
             "{status}"
         );
         world.zk(&format!("{line} --yes")).await.succeeded();
-        assert_eq!(findings(&world, "status zk").await, [""; 0]);
+        let left = Vec::from_iter(line.contains("passwd").then_some("old-password"));
+        assert_eq!(findings(&world, "status zk").await, left);
         assert_eq!(restarts(&world), before + 3, "{line}");
     }
 }

@@ -10,6 +10,7 @@ use crate::security::put_secret;
 use crate::security::refusal;
 use crate::security::restarts;
 use crate::security::secrets;
+use crate::security::users::secrets_after_deletion;
 use crate::security::value;
 
 fn put_password(world: &World, password: &str) {
@@ -51,6 +52,12 @@ async fn follow_fix(world: &World, text: &str, fix: &str) {
         "{status}"
     );
     world.zk(&format!("{fix} --yes")).await.succeeded();
+    if fix.contains("passwd") {
+        world
+            .zk(&format!("{fix} --drop-old --yes"))
+            .await
+            .succeeded();
+    }
     assert_eq!(findings(world, "status zk").await, [""; 0]);
 }
 
@@ -153,7 +160,7 @@ async fn a_user_with_an_unusable_secret_gets_a_new_password_or_is_deleted() {
         identity.as_object_mut().unwrap().remove("applied.app");
         identity.as_object_mut().unwrap().remove("retired.app");
         world.zk("user delete zk app --yes").await.succeeded();
-        assert_eq!(secrets(&world), before);
+        assert_eq!(secrets_after_deletion(&world), before);
         assert_eq!(findings(&world, "status zk").await, [""; 0]);
     }
 }

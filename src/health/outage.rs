@@ -1,0 +1,45 @@
+//! Decides which problems make a run of `apply` fail after its work.
+
+use crate::ensemble::Observed;
+use crate::ensemble::intent::security_settings::AuthScheme;
+use crate::health::checks::diverged_data::DIVERGED_DATA;
+use crate::health::checks::membership::TWO_LEADERS;
+use crate::health::checks::required_objects::CLIENT_SERVICE;
+use crate::health::checks::security::CLIENT_SECRET;
+use crate::health::checks::security::failing_client_ports;
+use crate::health::checks::stalled_leader::LEADER_STALLED;
+use crate::health::checks::users::refused_logins;
+use crate::health::finding::Finding;
+use crate::health::finding::Severity;
+
+/// Returns the reasons why clients cannot work or the trees differ. A scheduled run holds up no
+/// release, so it also counts every other critical finding.
+pub(crate) fn reasons(seen: &Observed, findings: &[Finding], is_scheduled: bool) -> Vec<String> {
+    let outages = [
+        TWO_LEADERS.id,
+        LEADER_STALLED.id,
+        DIVERGED_DATA.id,
+        CLIENT_SERVICE.id,
+    ];
+    let needs_certificates = seen
+        .ensemble()
+        .is_some_and(|it| it.security.require_auth == Some(AuthScheme::X509));
+    let of_clients: Vec<String> = failing_client_ports(seen)
+        .into_iter()
+        .chain(refused_logins(seen))
+        .map(|it| it.what)
+        .collect();
+    let counts = |it: &&Finding| {
+        it.severity == Severity::Critical && (is_scheduled || outages.contains(&it.id))
+            || is_scheduled && needs_certificates && it.id == CLIENT_SECRET.id
+            || of_clients.contains(&it.what)
+    };
+    let no_quorum = seen
+        .leader()
+        .is_none()
+        .then(|| seen.no_quorum_reason().to_string());
+    no_quorum
+        .into_iter()
+        .chain(findings.iter().filter(counts).map(|it| it.what.clone()))
+        .collect()
+}

@@ -1,0 +1,140 @@
+//! Restores the earlier settings after the first server of an unattended update has failed.
+
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::error::Setback;
+use crate::flags::ensemble_file::EnsembleFile;
+use crate::plan::apply::ownership::is_own;
+use crate::plan::apply::unattended::first_restarted;
+use crate::workflow::apply::desired;
+use crate::workflow::apply::hold::way_to_enforce;
+use crate::workflow::apply::lookup::observe;
+use crate::workflow::apply::options::ApplyFlags;
+use crate::workflow::apply::scripts;
+use crate::workflow::update;
+use crate::workflow::update::options::UpdateOptions;
+use crate::workflow::update::undo::previous_intent;
+
+/// The announced change is the failed update or its revert, unless a person has begun another.
+pub(super) fn is_unfinished(seen: &Observed) -> bool {
+    let Some(record) = seen.applied_record() else {
+        return false;
+    };
+    let is_announced = |(failed, _): &(ChangeGoal, String)| {
+        is_own(seen) || seen.change.as_ref().is_some_and(|it| it.aim == *failed)
+    };
+    seen.updating
+        && record
+            .pending
+            .as_ref()
+            .is_some_and(|it| it.verb == Operation::Undo)
+        && record
+            .history
+            .failed_update
+            .as_ref()
+            .is_some_and(is_announced)
+}
+
+/// Records the decision to revert after this error, so that any later run carries it out. Returns
+/// whether the error calls for that. `known_file` is the recorded file when this run last looked.
+pub(super) async fn decide(
+    context: &Context<'_>,
+    flags: &ApplyFlags,
+    file: &EnsembleFile,
+    known_file: Option<&str>,
+    error: &Error,
+) -> Result<bool, Error> {
+    let (name, hash) = (&file.name, desired::hash(&file.spec));
+    let is_stuck = error.find_cause() == Some(&Setback::StuckServer);
+    if !flags.is_unattended() || flags.is_dry_run() || !is_stuck && error.kind != Kind::Deadline {
+        return Ok(false);
+    }
+    let Some(seen) = observe(context, name).await? else {
+        return Ok(false);
+    };
+    let has_failed = first_restarted(&seen).is_some_and(|it| is_stuck || it.answer().is_none());
+    let stored = seen
+        .applied_record()
+        .filter(|it| has_failed && (it.file == hash || Some(it.file.as_str()) == known_file));
+    let goal = stored
+        .and_then(|it| it.pending.as_ref())
+        .filter(|it| it.verb == Operation::Update);
+    let (Some(stored), Some(goal), Some(current)) = (stored, goal, seen.ensemble()) else {
+        return Ok(false);
+    };
+    // A file that has only changed the disks, or that is itself the revert, leaves nothing to restore.
+    let Some(previous) = previous_intent(context, &seen, current, false)
+        .await
+        .ok()
+        .filter(|it| it != current)
+    else {
+        return Ok(false);
+    };
+    context
+        .ui
+        .warning(&format!("restoring the earlier settings: {error}"));
+    let mut record = stored.clone();
+    record.pending = Some(update::aim(&options(flags, &seen, &previous), &previous));
+    // This run may have found the update of an earlier one stuck, and have written nothing yet.
+    record.file = hash;
+    if let Some(id) = &flags.release {
+        record.history.begin_release(id);
+    }
+    record.history.failed_file = Some(record.file.clone());
+    record.history.failed_update = Some((goal.clone(), error.message.clone()));
+    context
+        .cluster
+        .write_applied_record(name, Some(stored), &record)
+        .await?;
+    Ok(true)
+}
+
+pub(super) async fn run(
+    context: &Context<'_>,
+    flags: &ApplyFlags,
+    seen: &Observed,
+    current: &Ensemble,
+) -> Result<(), Error> {
+    let previous = previous_intent(context, seen, current, false).await?;
+    let kept = Box::pin(scripts::to_keep(context, seen, &previous)).await?;
+    let previous = previous.with_kept_config(kept.as_ref());
+    context.ui.assume_yes(true);
+    let result = Box::pin(update::run_without_output(
+        context,
+        &options(flags, seen, &previous),
+        seen,
+        &previous,
+    ))
+    .await;
+    context.ui.assume_yes(false);
+    result.map(drop)
+}
+
+fn options(flags: &ApplyFlags, seen: &Observed, previous: &Ensemble) -> UpdateOptions {
+    let mut options = flags.for_update(seen, previous);
+    (options.undo, options.replace_disks, options.limits.reverts) = (true, false, false);
+    options
+}
+
+/// Returns the error of a repeated run, if the update of its file has been given up.
+pub(super) fn error(seen: &Observed) -> Option<Error> {
+    let (_, reason) = seen.apply_history()?.failed_update.as_ref()?;
+    Some(
+        Error::new(
+            Kind::Refused,
+            format!(
+                "this file is not tried again, because the earlier settings had to be restored: \
+                 {reason}"
+            ),
+        )
+        .hint(format!(
+            "correct the file; to try it again as it is, {}",
+            way_to_enforce()
+        )),
+    )
+}
