@@ -4,7 +4,6 @@ pub(crate) mod adoption;
 pub(crate) mod client_secret;
 pub mod config_maps;
 pub(crate) mod credential_secrets;
-pub(crate) mod disk_trial;
 pub mod disruption_budget;
 mod env_escape;
 pub(crate) mod environment;
@@ -22,6 +21,7 @@ pub mod scheduling;
 mod secret_volumes;
 pub mod services;
 pub mod stateful_set;
+pub(crate) mod trials;
 pub(crate) mod user_records;
 pub(crate) mod yaml_input;
 

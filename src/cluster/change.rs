@@ -13,7 +13,6 @@ mod custom_metadata;
 pub mod delete;
 pub mod disk_annotations;
 pub(crate) mod disk_move;
-pub(crate) mod disk_trial;
 pub(crate) mod external_edit_reversal;
 pub mod lease_and_fencing;
 pub(crate) mod monitoring_objects;
@@ -25,6 +24,7 @@ pub mod restore_disk;
 mod secret_writes;
 pub mod server_creation_and_removal;
 pub(crate) mod service_ip_config_map;
+pub(crate) mod trials;
 pub mod update;
 pub mod write_desired_state;
 

@@ -277,5 +277,13 @@ pub(crate) fn qualified_name<K: Metadata<Ty = ObjectMeta>>(object: &K) -> String
     ObjectRef::new(&kind, &object_name(object.metadata())).to_string()
 }
 
+/// Whether a claim has no volume, and names no source of data.
+pub(crate) fn is_blank_claim(claim: &PersistentVolumeClaim) -> bool {
+    let phase = claim.status.as_ref().and_then(|it| it.phase.as_deref());
+    phase == Some("Pending")
+        && claim.spec.as_ref().is_some_and(|it| {
+            it.volume_name.is_none() && it.data_source.is_none() && it.data_source_ref.is_none()
+        })
+}
 #[cfg(test)]
 mod tests;

@@ -11,7 +11,6 @@ pub(crate) mod permissions;
 mod preflight;
 mod repairs;
 mod revert;
-mod revival;
 pub(crate) mod rounds;
 pub(crate) mod schedule;
 mod scripts;

@@ -84,7 +84,7 @@ fn break_image(world: &World) {
     });
 }
 
-fn pod_starts(world: &World) -> usize {
+pub(crate) fn pod_starts(world: &World) -> usize {
     let mut pods = 0;
     world.api.store(|it| {
         pods = it
@@ -145,7 +145,7 @@ fn assert_says(outcome: &Outcome, text: &str) {
 
 async fn assert_refused(world: &World, spec: &str, flags: &str, text: &str) {
     world.api.reset();
-    let before = intent(world);
+    let before = (intent(world), annotation(world, "applied"));
     assert_says(apply(world, spec, flags).await.failed(), text);
     let is_unattended = flags.contains("--scheduled") || flags.contains("--release");
     let changes = if is_unattended {
@@ -154,7 +154,7 @@ async fn assert_refused(world: &World, spec: &str, flags: &str, text: &str) {
         world.api.applied_changes()
     };
     assert_eq!(changes, "", "{spec}");
-    assert_eq!(intent(world), before);
+    assert_eq!((intent(world), annotation(world, "applied")), before);
 }
 
 async fn assert_unchanged(world: &World, spec: &str) {
@@ -169,7 +169,13 @@ async fn assert_unchanged(world: &World, spec: &str) {
 fn changes_but_the_record(world: &World) -> String {
     let all = world.api.applied_changes();
     let mut lines: Vec<&str> = all.lines().collect();
-    lines.pop_if(|it| it.split([' ', '?']).take(2).eq(["patch", "configmaps/zk"]));
+    let patch = world.api.last_change().unwrap_or_default();
+    let size = |it: &Value| it.as_object().map(serde_json::Map::len);
+    let annotations = &patch["metadata"]["annotations"];
+    lines.pop_if(|_| {
+        annotations["kubectl-zk/apply-history"].is_string()
+            && [&patch, &patch["metadata"], annotations].map(size) == [1, 2, 2].map(Some)
+    });
     lines.join("\n")
 }
 
@@ -216,4 +222,9 @@ fn store_password(world: &World, password: &str) {
         "zk-user-app",
         &[("username", "app"), ("password", password)],
     );
+}
+
+fn annotation(world: &World, key: &str) -> Value {
+    let mut map = world.api.object("configmaps", "zk").unwrap_or_default();
+    map["metadata"]["annotations"][format!("kubectl-zk/{key}")].take()
 }

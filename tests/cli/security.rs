@@ -18,6 +18,7 @@ use base64::prelude::*;
 use serde_json::Value;
 use serde_json::json;
 
+use crate::apply::pod_starts;
 use crate::fake::Outcome;
 use crate::fake::World;
 use crate::fake::members::Members;
@@ -68,17 +69,8 @@ pub(crate) fn put_secret(world: &World, name: &str, values: &[(&str, &str)]) {
 }
 
 /// The number of pods that were started after the first three.
-fn restarts(world: &World) -> usize {
-    let mut pods = 0;
-    world.api.store(|store| {
-        pods = store
-            .controllers
-            .made
-            .iter()
-            .filter(|it| it.starts_with("zk-"))
-            .count();
-    });
-    pods - 3
+pub(crate) fn restarts(world: &World) -> usize {
+    pod_starts(world) - 3
 }
 
 /// Asserts that a command fails without changing anything, and returns its exit code and message.

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::declaration::Action;
+use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::notation::Consent;
 use crate::ensemble::settings::weakenings;
@@ -107,6 +108,12 @@ impl GivenFlags<'_> {
     pub(crate) fn used_for(&self, risks: &[Risk]) -> Option<BTreeSet<String>> {
         let repeatable = risks.iter().filter(|it| !it.revives_credential());
         (!self.consents.is_empty()).then(|| repeatable.map(|it| it.object.clone()).collect())
+    }
+
+    /// Whether the run repeats a file, with this hash, that is neither new nor the recorded one.
+    pub(crate) fn repeats_displaced_file(&self, stored: &AppliedRecord, file: &str) -> bool {
+        let is_retry = self.release.is_some() && stored.history.current_release() == self.release;
+        stored.file != file && (is_retry || self.scheduled && stored.history.knows_file(file))
     }
 
     /// `file` is the hash of the file that has the risk.

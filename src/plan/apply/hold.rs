@@ -6,9 +6,15 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::declaration::AppliedRecord;
+use crate::ensemble::notation::Name;
 use crate::ensemble::settings;
 use crate::ensemble::settings::definition::Effect;
 use crate::ensemble::settings::definition::Setting;
+use crate::ensemble::settings::servers::HEAP;
+use crate::ensemble::settings::servers::MEMORY;
+use crate::ensemble::settings::servers::OBSERVERS;
+use crate::ensemble::settings::servers::REPLICAS;
+use crate::health::sizing;
 use crate::plan::apply::ownership::is_own;
 
 /// Returns the fields that are held from the moment that `desired` is stored. Later, the settings
@@ -54,4 +60,25 @@ pub(crate) fn held_settings(
     settings::differing(current, desired)
         .filter(is_held)
         .collect()
+}
+
+/// Returns the fields whose surplus is provably unused. A flag or a limit may serve a peak that the
+/// night does not show. `is_idle` says that the servers that `desired` lacks have no clients.
+pub(crate) fn unneeded_fields(
+    current: &Ensemble,
+    desired: &Ensemble,
+    load: Option<&Observed>,
+    is_idle: bool,
+) -> BTreeSet<String> {
+    let mut names: Vec<Name> = Vec::new();
+    if load
+        .map(sizing::profile)
+        .is_some_and(|data| 0 < data.heap_bytes && sizing::mismatches(&data, desired).is_empty())
+    {
+        names.extend([MEMORY, HEAP]);
+    }
+    if is_idle && current.replicas.get().min(3) <= desired.replicas.get() {
+        names.extend([REPLICAS, OBSERVERS]);
+    }
+    names.into_iter().map(Name::field).collect()
 }

@@ -3,6 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::ensemble::Observed;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::observed::Member;
 use crate::plan::apply::ownership::is_own;
 use crate::plan::refusal::Refusal;
@@ -38,11 +41,26 @@ pub(crate) struct WaitLimits {
 }
 
 /// Returns the only server that has the new settings, if it served before.
-pub(crate) fn first_restarted(seen: &Observed) -> Option<&Member> {
+fn first_restarted(seen: &Observed) -> Option<&Member> {
     let mut restarted = seen.members.values().filter(|it| !it.has_outdated_pod());
     let first = restarted.next()?;
     (seen.updating && restarted.next().is_none() && !down_before(seen)?.contains(&first.id.get()))
         .then_some(first)
+}
+
+/// Returns the record and the goal of an update that must be reverted, unless it belongs to a file
+/// other than `own_files`. A server that is not stuck has failed only if it does not serve.
+pub(crate) fn failed_update<'a>(
+    seen: &'a Observed,
+    is_stuck: bool,
+    own_files: [Option<&str>; 2],
+) -> Option<(&'a AppliedRecord, &'a ChangeGoal)> {
+    let record = seen.applied_record()?;
+    let goal = record.pending.as_ref()?;
+    let first = first_restarted(seen)?;
+    let has_failed = is_stuck || first.answer().is_none();
+    (has_failed && goal.verb == Operation::Update && own_files.contains(&Some(&record.file)))
+        .then_some((record, goal))
 }
 
 /// Adjusts the update planner's decision.

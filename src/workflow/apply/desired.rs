@@ -163,7 +163,7 @@ async fn default_class(
     present: &str,
 ) -> Result<String, Error> {
     let keep = format!("to keep the disks, set `storageClass: {present}` in the file");
-    let mut claim = manifest::disk_trial::claim(draft).unwrap_or_default();
+    let mut claim = manifest::trials::claim(draft).unwrap_or_default();
     claim.metadata.name = Some(format!("{}-default", draft.name.disk_trial()));
     let admitted = context.cluster.as_admitted(&claim).await;
     let admitted = admitted.map_err(|fault| Error::from(fault).hint(keep.clone()))?;

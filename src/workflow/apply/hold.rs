@@ -13,20 +13,15 @@ use crate::ensemble::Observed;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::notation::Consent::ReplaceDisks;
-use crate::ensemble::notation::Name;
 use crate::ensemble::notation::Notation;
-use crate::ensemble::settings::servers::HEAP;
-use crate::ensemble::settings::servers::MEMORY;
-use crate::ensemble::settings::servers::OBSERVERS;
-use crate::ensemble::settings::servers::REPLICAS;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::settings::servers::STORAGE_CLASS;
 use crate::error::Error;
 use crate::flags::ensemble_file::BackupSpec;
 use crate::flags::ensemble_file::EnsembleFile;
 use crate::flags::ensemble_file::UserSpec;
-use crate::health::sizing;
 use crate::plan::apply::hold::held_settings;
+use crate::plan::apply::hold::unneeded_fields;
 use crate::ui::format::serialize;
 use crate::workflow::apply::desired;
 use crate::workflow::apply::lookup::refusal;
@@ -122,27 +117,20 @@ async fn hold_settings(
     }
 }
 
-/// Returns the fields whose surplus is provably unused. A flag or a limit may serve a peak that the
-/// night does not show.
 async fn unneeded(
     context: &Context<'_>,
     seen: &Observed,
     current: &Ensemble,
     desired: &Ensemble,
 ) -> BTreeSet<String> {
-    let mut names: Vec<Name> = Vec::new();
     if seen.verify().is_err() {
         return BTreeSet::new();
     }
-    if (desired.memory < current.memory || desired.heap_mebibytes() < current.heap_mebibytes())
-        && let Some(load) = Box::pin(observe_load(context, &seen.name)).await
-    {
-        let data = sizing::profile(&load);
-        if 0 < data.heap_bytes && sizing::mismatches(&data, desired).is_empty() {
-            names.extend([MEMORY, HEAP]);
-        }
+    let mut load = None;
+    if desired.memory < current.memory || desired.heap_mebibytes() < current.heap_mebibytes() {
+        load = Box::pin(observe_load(context, &seen.name)).await;
     }
-    let mut is_idle = current.replicas.get().min(3) <= desired.replicas.get();
+    let mut is_idle = true;
     let removed = seen
         .members
         .values()
@@ -151,10 +139,7 @@ async fn unneeded(
         let clients = context.cluster.client_connections(pod).await;
         is_idle &= clients.is_ok_and(|all| all.iter().all(|it| it.address.is_loopback()));
     }
-    if is_idle {
-        names.extend([REPLICAS, OBSERVERS]);
-    }
-    names.into_iter().map(Name::field).collect()
+    unneeded_fields(current, desired, load.as_ref(), is_idle)
 }
 
 async fn hold_users(

@@ -212,9 +212,7 @@ pub(super) async fn check_displaced_file(
     let (hash, Some(stored)) = (&survey.record.file, &mut seen.extension_mut().applied) else {
         return Ok(());
     };
-    let is_retry =
-        flags.release.is_some() && stored.history.current_release() == flags.release.as_deref();
-    if stored.file == *hash || !(is_retry || flags.scheduled && stored.history.knows_file(hash)) {
+    if !flags.consent().repeats_displaced_file(stored, hash) {
         return Ok(());
     }
     if stored.history.failed_file.as_ref() == Some(hash) {

@@ -10,7 +10,7 @@ use crate::error::Kind;
 use crate::error::Setback;
 use crate::flags::ensemble_file::EnsembleFile;
 use crate::plan::apply::ownership::is_own;
-use crate::plan::apply::unattended::first_restarted;
+use crate::plan::apply::unattended::failed_update;
 use crate::workflow::apply::desired;
 use crate::workflow::apply::hold::way_to_enforce;
 use crate::workflow::apply::lookup::observe;
@@ -57,14 +57,8 @@ pub(super) async fn decide(
     let Some(seen) = observe(context, name).await? else {
         return Ok(false);
     };
-    let has_failed = first_restarted(&seen).is_some_and(|it| is_stuck || it.answer().is_none());
-    let stored = seen
-        .applied_record()
-        .filter(|it| has_failed && (it.file == hash || Some(it.file.as_str()) == known_file));
-    let goal = stored
-        .and_then(|it| it.pending.as_ref())
-        .filter(|it| it.verb == Operation::Update);
-    let (Some(stored), Some(goal), Some(current)) = (stored, goal, seen.ensemble()) else {
+    let failed = failed_update(&seen, is_stuck, [Some(&hash), known_file]);
+    let (Some((stored, goal)), Some(current)) = (failed, seen.ensemble()) else {
         return Ok(false);
     };
     // A file that has only changed the disks, or that is itself the revert, leaves nothing to restore.

@@ -16,6 +16,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::error::Error;
+use crate::observation::object_facts::is_blank_claim;
 use crate::poll;
 use crate::workflow::apply::lookup::observe;
 
@@ -29,19 +30,13 @@ pub(super) async fn find(
         return Ok(Vec::new());
     }
     let claims: Vec<PersistentVolumeClaim> = context.cluster.list_own(&seen.name).await?;
-    let unused = |claim: &PersistentVolumeClaim| {
-        let spec = claim.spec.as_ref()?;
-        let is_blank = spec.volume_name.is_none()
-            && spec.data_source.is_none()
-            && spec.data_source_ref.is_none();
-        (is_blank && claim.status.as_ref()?.phase.as_deref()? == "Pending")
-            .then(|| owned_object(claim, Kind::Disk))
-    };
+    if !claims.iter().all(is_blank_claim) {
+        return Ok(Vec::new());
+    }
     Ok(claims
         .iter()
-        .map(unused)
-        .collect::<Option<_>>()
-        .unwrap_or_default())
+        .map(|it| owned_object(it, Kind::Disk))
+        .collect())
 }
 
 pub(super) async fn remove(

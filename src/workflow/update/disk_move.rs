@@ -88,7 +88,7 @@ pub(super) async fn with_named_class(
             class: class @ None,
             size,
         } = &mut named.storage
-        && let Some(mut claim) = manifest::disk_trial::claim(desired)
+        && let Some(mut claim) = manifest::trials::claim(desired)
     {
         require_permissions(context, desired, &[DISK_MOVE_NEEDS], role()).await?;
         claim.metadata.name = Some(format!("{}-default", desired.name.disk_trial()));

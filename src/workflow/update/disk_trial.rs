@@ -11,8 +11,8 @@ use tokio::time::Instant;
 use crate::cluster::Fault;
 use crate::cluster::change::disk_move::class_of;
 use crate::cluster::change::disk_move::storage_differences;
-use crate::cluster::change::disk_trial::Provisioning;
 use crate::cluster::change::restore_disk::HelperPodState;
+use crate::cluster::change::trials::Provisioning;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::last_transient_fault::LastTransientFault;
@@ -25,7 +25,7 @@ use crate::ensemble::Quantity;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::manifest::disk_trial;
+use crate::manifest::trials;
 use crate::plan::quota_room::Usage;
 use crate::plan::quota_room::claim_usage;
 use crate::plan::quota_room::limits;
@@ -66,8 +66,8 @@ pub(super) async fn prepare(
         ..desired.clone()
     };
     let (Some(claim), Some(pod), Some(size)) = (
-        disk_trial::claim(desired),
-        disk_trial::pod(&runner),
+        trials::claim(desired),
+        trials::pod(&runner),
         desired.disk_size(),
     ) else {
         return Ok(None);
@@ -102,7 +102,7 @@ pub(super) async fn prepare(
         return Ok(None);
     }
     // A LimitRange may demand more than the small pod has.
-    let small = disk_trial::shrunk(pod.clone());
+    let small = trials::shrunk(pod.clone());
     if cluster.as_admitted(&small).await.is_ok() {
         return Ok(Some(Trial {
             claim,

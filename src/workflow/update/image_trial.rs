@@ -13,7 +13,7 @@ use crate::ensemble::settings::servers::IMAGE;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
-use crate::manifest::disk_trial::image_pod;
+use crate::manifest::trials::image_pod;
 use crate::plan::rolling::image_trial;
 use crate::plan::rolling::image_trial::Pull;
 use crate::poll;

@@ -166,7 +166,12 @@ async fn a_release_waits_for_a_late_secret_or_claim() {
 
 #[tokio::test(start_paused = true)]
 async fn the_successor_of_a_killed_release_restores_the_settings() {
-    for successor in ["--release 2", "--release 3"] {
+    let edited = format!("{BAD_IMAGE}, replicas: 3");
+    for (spec, successor) in [
+        (BAD_IMAGE, "--release 2"),
+        (BAD_IMAGE, "--release 3"),
+        (&edited, "--release 3"),
+    ] {
         let world = applied("").await;
         break_image(&world);
         let (before, release) = (intent(&world), || apply(&world, BAD_IMAGE, "--release 2"));
@@ -180,16 +185,13 @@ async fn the_successor_of_a_killed_release_restores_the_settings() {
             .api
             .store(|it| it.remove_pod(&("pods".into(), "default".into(), "zk-server-2-0".into())));
         expire_lease(&world);
-        apply(&world, BAD_IMAGE, successor).await.failed();
+        apply(&world, spec, successor).await.failed();
         assert_eq!(intent(&world), before);
         for _ in 0..2 {
-            assert_says(
-                apply(&world, BAD_IMAGE, NIGHT).await.failed(),
-                "it is not found",
-            );
+            assert_says(apply(&world, spec, NIGHT).await.failed(), "it is not found");
         }
         apply(&world, "", "").await.succeeded();
-        assert_refused(&world, BAD_IMAGE, NIGHT, "failed with this file before").await;
+        assert_refused(&world, spec, NIGHT, "failed with this file before").await;
     }
 }
 
@@ -218,4 +220,18 @@ async fn a_pod_for_which_a_node_is_being_added_has_the_whole_timeout() {
     .failed();
     assert!(300 <= began.elapsed().as_secs());
     assert_eq!(intent(&world), before);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_release_waits_for_a_late_pull_secret() {
+    let world = applied("").await;
+    world.api.store(|it| it.controllers.trial = Some(NOT_FOUND));
+    let arrive = async {
+        tokio::time::sleep(std::time::Duration::from_secs(100)).await;
+        put(&world, "secrets", "registry");
+        world.api.store(|it| it.controllers.trial = None);
+    };
+    let spec = "image: 'zookeeper:3.9.5', imagePullSecrets: [registry]";
+    let (outcome, ()) = tokio::join!(apply(&world, spec, "--release 2"), arrive);
+    assert_says(outcome.succeeded(), "waiting for it");
 }

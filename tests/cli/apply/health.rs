@@ -161,29 +161,42 @@ async fn a_refused_file_renews_certificates_without_scheduled() {
     world.api.set_clock_ahead(23);
     assert_says(
         apply(&world, "", "").await.failed(),
-        "renewed the client certificate",
+        "its clients must load it before the old one expires",
     );
+    world.api.set_clock_ahead(72);
+    assert_says(apply(&world, "", "").await.failed(), "must load it now");
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_expiry_in_another_namespace_is_known_without_access_to_it() {
     let spec = "tls: only, requireAuth: x509";
-    let world = applied(spec).await;
-    let issue = "tls client zk app --secret-name login --secret-namespace shop --days 9";
-    world.zk(issue).await.succeeded();
-    world
-        .api
-        .fault(Trigger::Always("get secrets/login"), ApiFault::Forbidden);
-    world.api.set_clock_ahead(8 * 24);
-    assert_says(
-        apply(&world, spec, NIGHT).await.succeeded(),
-        "Secret shop/login expires on",
-    );
-    world.api.set_clock_ahead(10 * 24);
-    assert_says(
-        apply(&world, spec, NIGHT).await.failed(),
-        "Secret shop/login expired on",
-    );
+    for is_recorded in [true, false] {
+        let world = applied(spec).await;
+        let issue = "tls client zk app --secret-name login --secret-namespace shop --days 9";
+        world.zk(issue).await.succeeded();
+        if !is_recorded {
+            world.api.store(|it| {
+                it.change("secrets", "zk-identity", |secret| {
+                    let annotations = secret["metadata"]["annotations"].as_object_mut().unwrap();
+                    annotations.remove("kubectl-zk/client-expiry").unwrap();
+                });
+            });
+            apply(&world, spec, "").await.succeeded();
+        }
+        world
+            .api
+            .fault(Trigger::Always("get secrets/login"), ApiFault::Forbidden);
+        world.api.set_clock_ahead(8 * 24);
+        assert_says(
+            apply(&world, spec, NIGHT).await.succeeded(),
+            "Secret shop/login expires on",
+        );
+        world.api.set_clock_ahead(10 * 24);
+        assert_says(
+            apply(&world, spec, NIGHT).await.failed(),
+            "Secret shop/login expired on",
+        );
+    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -439,11 +439,16 @@ async fn a_scheduled_run_keeps_disks_that_somebody_expanded() {
     world.zk("update zk --storage 20Gi").await.succeeded();
     let flags = "--yes --scheduled --replace-disks";
     world.api.reset();
-    assert_says(
-        apply(&world, "", flags).await.failed(),
-        "does not replace them",
-    );
-    assert!(intent(&world).contains("20Gi") && !world.api.changes().contains("delete"));
+    apply(&world, "", flags).await.failed();
+    // The first run records the hold, and protects the recreated StatefulSets from pruning.
+    insta::assert_snapshot!(changes_but_the_record(&world), @r"
+    patch configmaps/zk fieldManager=kubectl-zk
+    patch statefulsets/zk-server-1 fieldManager=kubectl-zk
+    patch statefulsets/zk-server-2 fieldManager=kubectl-zk
+    patch statefulsets/zk-server-3 fieldManager=kubectl-zk
+    ");
+    assert!(intent(&world).contains("20Gi"));
+    assert_refused(&world, "", flags, "does not replace them").await;
     apply(&world, "storage: 20Gi", flags).await.succeeded();
 }
 

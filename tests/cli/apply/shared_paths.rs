@@ -105,3 +105,29 @@ async fn the_znodes_of_a_user_that_a_person_deleted_pass_to_the_other() {
         .succeeded();
     assert!(acl(&world, "/app/late").contains("sasl:new"));
 }
+
+#[tokio::test(start_paused = true)]
+async fn the_night_finishes_the_share_of_a_killed_run() {
+    let world = applied(&format!("sasl: true, users: [{OLD}, {NEW}]")).await;
+    let spec = format!("sasl: true, users: [{NEW}]");
+    let is_deleted = async {
+        while exists(&world, "secrets/zk-user-old") || !annotation(&world, "change").is_null() {
+            world.api.await_requests(world.api.count() + 1).await;
+        }
+    };
+    tokio::select! {
+        outcome = apply(&world, &spec, "--yes --delete-users") => panic!("{outcome}"),
+        () = is_deleted => {}
+    }
+    let of_deleted_user = acl(&world, "/app")
+        .split(',')
+        .filter(|it| !it.contains(":new:"))
+        .collect::<Vec<_>>()
+        .join(",");
+    world.servers.tree(|tree| {
+        tree.add(["/app/late"]);
+        tree.protect("/app/late", &of_deleted_user);
+    });
+    apply(&world, &spec, NIGHT).await.succeeded();
+    assert!(acl(&world, "/app/late").contains("sasl:new"));
+}

@@ -15,6 +15,7 @@ use crate::fake::faults::Trigger;
 use crate::fake::operations::digest;
 use crate::fake::tls::decoded;
 use crate::fake::traffic::SessionFault;
+use crate::security::restarts;
 
 const APP: &str = "users: [{name: app, paths: [/app]}]";
 const BEFORE: &str = "sasl: true, users: [{name: a, paths: [/a]}, {name: b}]";
@@ -22,19 +23,6 @@ const AFTER: &str =
     "sasl: true, memory: 2Gi, users: [{name: c, paths: [/d/c]}, {name: d, paths: [/d]}]";
 const DELETING: &str = "--yes --delete-users";
 const WARNING: &str = "a file manages ensemble zk";
-
-fn restarts(world: &World) -> usize {
-    let mut pods = 0;
-    world.api.store(|store| {
-        pods = store
-            .controllers
-            .made
-            .iter()
-            .filter(|it| it.starts_with("zk-"))
-            .count();
-    });
-    pods - 3
-}
 
 fn password(world: &World, user: &str) -> Option<String> {
     let secret = world.api.object("secrets", &format!("zk-user-{user}"))?;

@@ -145,6 +145,9 @@ impl Team {
             assert_eq!(uid(object), *first, "{object} is lost");
         }
 
+        let data = world.servers.tree(|it| it.znode("/kept").data.clone());
+        assert_eq!(data.as_deref(), Some(&b"precious"[..]));
+
         let acl = acl(world, "/app");
         for entry in acl.split(',').filter(|it| !it.contains(":revoked:")) {
             assert!(
@@ -202,6 +205,7 @@ async fn no_run_does_harm_or_hides_an_outage() {
     let day_of = |run: u64| -i64::try_from((runs - run) * YEAR / runs).unwrap();
     world.api.set_clock_ahead(24 * day_of(0));
     apply(&world, "tls: both", "").await.succeeded();
+    world.zk("znode create zk /kept precious").await.succeeded();
     let mut team = Team {
         world: world.clone(),
         random: Rng::with_seed(seed),

@@ -117,6 +117,16 @@ impl Api {
         lines(done)
     }
 
+    /// The body of the last mutating request.
+    pub(crate) fn last_change(&self) -> Option<Value> {
+        let state = self.state();
+        let last = state
+            .log
+            .iter()
+            .rfind(|it| it.is_mutating() && !it.is_dry_run());
+        last.map(|it| it.body.clone())
+    }
+
     /// The number of requests so far.
     pub(crate) fn count(&self) -> usize {
         self.state().log.len()

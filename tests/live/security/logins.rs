@@ -175,6 +175,9 @@ fn sasl_users(zk: &Ensemble<'_>) {
     restarts("user passwd zk kafka");
     assert_eq!(old.get("/kafka"), AUTH_FAILED);
     assert_eq!(sasl_login(zk, "kafka").get("/kafka"), "value");
+    // The old password still has its digest entries.
+    assert_eq!(users(zk), ["kafka zk-user-kafka digest,sasl rotating"]);
+    plugin(zk, "user passwd zk kafka --drop-old").ok();
 }
 
 fn require_sasl(zk: &Ensemble<'_>) {

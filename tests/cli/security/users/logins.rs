@@ -33,7 +33,7 @@ async fn with_own_secret(flags: &str) -> World {
 }
 
 /// Asserts that all three commands report the problem, and that its fix clears it.
-async fn follow_fix(world: &World, text: &str, fix: &str) {
+async fn follow_fix(world: &World, text: &str, fix: &str, remaining: &[&str]) {
     let list = world.zk("user list zk -o json").await;
     let list: Value = serde_json::from_str(&list.succeeded().stdout).unwrap();
     let problem = list["items"][0]["problem"].as_str().unwrap();
@@ -52,13 +52,7 @@ async fn follow_fix(world: &World, text: &str, fix: &str) {
         "{status}"
     );
     world.zk(&format!("{fix} --yes")).await.succeeded();
-    if fix.contains("passwd") {
-        world
-            .zk(&format!("{fix} --drop-old --yes"))
-            .await
-            .succeeded();
-    }
-    assert_eq!(findings(world, "status zk").await, [""; 0]);
+    assert_eq!(findings(world, "status zk").await, remaining);
 }
 
 #[tokio::test(start_paused = true)]
@@ -134,7 +128,7 @@ async fn a_password_that_another_tool_changed_is_reported_until_a_restart() {
     put_password(&world, "first");
     world.zk("user create zk app").await.succeeded();
     put_password(&world, "second");
-    follow_fix(&world, "is refused by servers 1", "restart zk").await;
+    follow_fix(&world, "is refused by servers 1", "restart zk", &[]).await;
     put_password(&world, "third");
     let before = (secrets(&world).remove("zk-user-app"), restarts(&world) + 3);
     world.zk("user create zk app").await.succeeded();
@@ -153,7 +147,13 @@ async fn a_user_with_an_unusable_secret_gets_a_new_password_or_is_deleted() {
     ] {
         let world = with_own_secret(flags).await;
         put_password(&world, password);
-        follow_fix(&world, text, "user passwd zk app").await;
+        // An empty Secret has no password to keep.
+        let remaining: &[&str] = if password.is_empty() {
+            &[]
+        } else {
+            &["old-password"]
+        };
+        follow_fix(&world, text, "user passwd zk app", remaining).await;
         put_password(&world, password);
         let mut before = secrets(&world);
         let identity = before.get_mut("zk-identity").unwrap();
@@ -205,6 +205,7 @@ async fn a_user_that_a_template_has_lost_is_reported_even_without_the_secrets() 
         &world,
         "the pod template of server 1",
         "update zk --force-conflicts",
+        &[],
     )
     .await;
     sync();
@@ -226,7 +227,7 @@ async fn a_user_that_only_the_identity_lists_is_reported() {
                 "zk-user-app,zk-user-kubectl-zk".into();
         });
     });
-    follow_fix(&world, "have not loaded", "update zk").await;
+    follow_fix(&world, "have not loaded", "update zk", &[]).await;
 }
 
 #[tokio::test(start_paused = true)]

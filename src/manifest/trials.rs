@@ -1,5 +1,5 @@
-//! The claim and the pod that prove that a server can get a new disk and write to it. Neither has
-//! the ensemble's labels, so no command takes them for a server's.
+//! The claim and the pods that try a new disk or image before a server needs it. None has the
+//! ensemble's labels, so no command takes them for a server's.
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Pod;

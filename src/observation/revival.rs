@@ -11,18 +11,18 @@ use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::user_acls::admitted_user;
 
 /// A user that is about to be created, or to get a path or another password.
-pub(super) struct Candidate<'a> {
-    pub(super) user: &'a str,
-    pub(super) exists: bool,
-    pub(super) secret: Option<&'a Secret>,
-    pub(super) identity: &'a Secret,
-    pub(super) ensemble: &'a Ensemble,
+pub(crate) struct Candidate<'a> {
+    pub(crate) user: &'a str,
+    pub(crate) exists: bool,
+    pub(crate) secret: Option<&'a Secret>,
+    pub(crate) identity: &'a Secret,
+    pub(crate) ensemble: &'a Ensemble,
     /// The ACL entries of the declared paths.
-    pub(super) entries: Vec<&'a Acl>,
+    pub(crate) entries: Vec<&'a Acl>,
 }
 
 impl Candidate<'_> {
-    pub(super) fn has_revoked_password(&self) -> bool {
+    pub(crate) fn has_revoked_password(&self) -> bool {
         let Self { user, identity, .. } = *self;
         let Some((secret, id)) = self
             .secret
@@ -51,7 +51,7 @@ impl Candidate<'_> {
 
     /// Whether a path would admit a certificate from before the user's deletion. Certificates are not
     /// all recorded, so one may exist for as long as a client CA of that time is trusted.
-    pub(super) fn may_have_revoked_certificate(&self, trusted: &[Certificate]) -> bool {
+    pub(crate) fn may_have_revoked_certificate(&self, trusted: &[Certificate]) -> bool {
         let is_admitted = self.exists
             && self
                 .entries
@@ -68,11 +68,11 @@ impl Candidate<'_> {
         self.was_deleted() && !is_admitted && trusted.iter().any(is_older)
     }
 
-    pub(super) fn was_deleted(&self) -> bool {
+    pub(crate) fn was_deleted(&self) -> bool {
         user_records::revoked_users(self.identity).contains(self.user)
     }
 
-    pub(super) fn is_being_deleted(&self) -> bool {
+    pub(crate) fn is_being_deleted(&self) -> bool {
         user_records::deleting_users(self.identity).contains(self.user)
     }
 }

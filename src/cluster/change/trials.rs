@@ -1,6 +1,5 @@
-//! Observes where a StorageClass gets its volumes and how a trial of it is going, and removes the
-//! trial. Its claim and pod are listed, and deleted through their owner, because a Role for one
-//! ensemble does not name them.
+//! Observes and removes the trials of a StorageClass or an image. Their claims and pods are listed,
+//! and deleted through their owner, because a Role for one ensemble does not name them.
 
 use k8s_openapi::api::core::v1::PersistentVolume;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
