@@ -56,7 +56,7 @@ soak: ## run the searches, matrices and long live tests, which take hours [AREA=
 	@echo "to repeat this run: make $@ SEED=$(seed)$(if $(AREA), AREA=$(AREA))"
 	$(seeded) $(MAKE) --no-print-directory --jobs 1 --keep-going soak-live $(if $(AREA),,soak-search soak-platforms soak-release)
 
-chaos: ## change an ensemble at random under writers and injected faults [MINUTES=5] [SEED=N] [VERBS=scale,restart]
+chaos: ## change an ensemble at random under writers and injected faults [MINUTES=5] [SEED=N] [VERBS=scale,restart] [LINKS=bad]
 	testbed/testbed up
 	cargo test --locked --test live chaos::rounds -- --nocapture
 
@@ -95,6 +95,7 @@ soak-search:
 	APPLY_PAIRS=300 cargo test --locked $(optimised) --test cli any_two_files
 
 soak-platforms:
+	hack/ipv6
 	hack/versions
 	hack/platforms
 

@@ -4,6 +4,9 @@ name: ""
 # The spec of an ensemble file, as "kubectl zk export" prints it.
 spec: {}
 
+# Labels for the objects and pods of both the chart and the ensemble. A change restarts the servers.
+commonLabels: {}
+
 # Whether the Job may create the ensemble. Set this to false after the installation, so that
 # clients never find an empty ensemble in place of a lost one.
 bootstrap: true
@@ -26,10 +29,14 @@ image:
   # The default is the chart's appVersion.
   tag: ""
   pullPolicy: IfNotPresent
-  # The names of Secrets. Backups use spec.imagePullSecrets instead, so list them there too.
+  # The names of Secrets for the Jobs, beside spec.imagePullSecrets and global.imagePullSecrets.
   pullSecrets: []
+  # Whether global.imageRegistry replaces the registry of every image, and the servers and backups
+  # get global.imagePullSecrets. Turning this on restarts the servers. The registry needs spec.image.
+  useGlobal: false
 
-# The settings of every Job that runs "apply".
+# The settings of every Job that runs "apply". The Jobs also inherit the labels, pod labels, CPU limit
+# and tolerations of spec.
 job:
   # When the CronJob renews certificates and repeats "apply".
   schedule: "17 4 * * *"

@@ -331,7 +331,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__adopt)
-            opts="-o -h -n -s -v -q -y --name --observe --undo --controller-stopped --keep-release --save-to --no-backup --dns-delay --dry-run --output --timeout --replicas --observers --storage-class --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --ephemeral --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --name --observe --undo --controller-stopped --keep-release --save-to --no-backup --dns-delay --dry-run --output --timeout --replicas --observers --storage-class --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --log-level --node-port --external-traffic-policy --ip-family-policy --metrics --tls --tls-secret --tls-name --sasl --require-auth --ephemeral --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -497,6 +497,22 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --allow-from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --log-level)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --node-port)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --external-traffic-policy)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --ip-family-policy)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -778,7 +794,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__backup)
-            opts="-o -h -n -s -v -q -y --file --compression --encrypt-to --s3-endpoint --from --decrypt-with --keep --keep-days --timeout --schedule --to --image --s3-secret --ephemeral-storage --dry-run --record --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes verify show diff schedule"
+            opts="-o -h -n -s -v -q -y --file --compression --encrypt-to --s3-endpoint --from --decrypt-with --keep --keep-days --timeout --schedule --to --image --s3-secret --ephemeral-storage --service-account-annotation --dry-run --record --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes verify show diff schedule"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -874,6 +890,10 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --ephemeral-storage)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --service-account-annotation)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1518,7 +1538,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__check)
-            opts="-o -h -n -s -v -q -y --pre --df --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --output --exit-code --fail-on --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --pre --df --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --log-level --node-port --external-traffic-policy --ip-family-policy --metrics --tls --tls-secret --tls-name --sasl --require-auth --output --exit-code --fail-on --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1653,6 +1673,22 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --allow-from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --log-level)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --node-port)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --external-traffic-policy)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --ip-family-policy)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1796,7 +1832,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__clone)
-            opts="-o -h -n -s -v -q -y --to-namespace --to-context --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --with-credentials --allow-inexact --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --to-namespace --to-context --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --log-level --node-port --external-traffic-policy --ip-family-policy --metrics --tls --tls-secret --tls-name --sasl --require-auth --with-credentials --allow-inexact --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1939,6 +1975,22 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --allow-from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --log-level)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --node-port)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --external-traffic-policy)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --ip-family-policy)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -3028,7 +3080,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__create)
-            opts="-o -h -n -s -v -q -y --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --from --s3-endpoint --decrypt-with --allow-inexact --discard-data --dry-run --with-identity --force-conflicts --output --wait --no-wait --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --replicas --observers --storage-class --ephemeral --run-as-user --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --log-level --node-port --external-traffic-policy --ip-family-policy --metrics --tls --tls-secret --tls-name --sasl --require-auth --from --s3-endpoint --decrypt-with --allow-inexact --discard-data --dry-run --with-identity --force-conflicts --output --wait --no-wait --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -3163,6 +3215,22 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --allow-from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --log-level)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --node-port)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --external-traffic-policy)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --ip-family-policy)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -3451,7 +3519,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__diff)
-            opts="-f -R -o -h -n -s -v -q -y --filename --recursive --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --storage-class --replace-disks --unset --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-f -R -o -h -n -s -v -q -y --filename --recursive --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --log-level --node-port --external-traffic-policy --ip-family-policy --metrics --tls --tls-secret --tls-name --sasl --require-auth --storage-class --replace-disks --unset --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -3581,6 +3649,22 @@ _kubectl__zk() {
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
+                --log-level)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --node-port)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --external-traffic-policy)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --ip-family-policy)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
                 --metrics)
                     COMPREPLY=($(compgen -W "true false" -- "${cur}"))
                     return 0
@@ -3610,7 +3694,7 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --unset)
-                    COMPREPLY=($(compgen -W "image image-pull-policy image-pull-secret cpu cpu-limit memory heap jvm-flags config tls-secret tls-name service-type service-annotation load-balancer-source-range allow-from anti-affinity topology-key topology-spread node-selector toleration priority-class shutdown-delay label annotation pod-label pod-annotation pod-template" -- "${cur}"))
+                    COMPREPLY=($(compgen -W "image image-pull-policy image-pull-secret cpu cpu-limit memory heap jvm-flags log-level config tls-secret tls-name service-type service-annotation load-balancer-source-range node-port external-traffic-policy ip-family-policy allow-from anti-affinity topology-key topology-spread node-selector toleration priority-class shutdown-delay label annotation pod-label pod-annotation pod-template" -- "${cur}"))
                     return 0
                     ;;
                 --output)
@@ -6106,7 +6190,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__update)
-            opts="-o -h -n -s -v -q -y --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --metrics --tls --tls-secret --tls-name --sasl --require-auth --storage-class --replace-disks --unset --undo --force-conflicts --force --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --config --config-file --service-type --service-annotation --load-balancer-source-range --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --shutdown-delay --label --annotation --pod-label --pod-annotation --pod-template --service-account --network-policy --allow-from --log-level --node-port --external-traffic-policy --ip-family-policy --metrics --tls --tls-secret --tls-name --sasl --require-auth --storage-class --replace-disks --unset --undo --force-conflicts --force --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -6228,6 +6312,22 @@ _kubectl__zk() {
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
+                --log-level)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --node-port)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --external-traffic-policy)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --ip-family-policy)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
                 --metrics)
                     COMPREPLY=($(compgen -W "true false" -- "${cur}"))
                     return 0
@@ -6257,7 +6357,7 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --unset)
-                    COMPREPLY=($(compgen -W "image image-pull-policy image-pull-secret cpu cpu-limit memory heap jvm-flags config tls-secret tls-name service-type service-annotation load-balancer-source-range allow-from anti-affinity topology-key topology-spread node-selector toleration priority-class shutdown-delay label annotation pod-label pod-annotation pod-template" -- "${cur}"))
+                    COMPREPLY=($(compgen -W "image image-pull-policy image-pull-secret cpu cpu-limit memory heap jvm-flags log-level config tls-secret tls-name service-type service-annotation load-balancer-source-range node-port external-traffic-policy ip-family-policy allow-from anti-affinity topology-key topology-spread node-selector toleration priority-class shutdown-delay label annotation pod-label pod-annotation pod-template" -- "${cur}"))
                     return 0
                     ;;
                 --dry-run)

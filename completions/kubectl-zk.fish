@@ -123,6 +123,10 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l log-level -d 'Log level of the servers: error, warn, info or debug [default: info]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses [default: Cluster]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
@@ -304,6 +308,10 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l log-level -d 'Log level of the servers: error, warn, info or debug [default: info]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses [default: Cluster]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
@@ -1107,6 +1115,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l image -d 'Image of the backup jobs, which must contain kubectl-zk; required in a build from source [default: the schedule\'s custom image, or else this release\'s image]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l s3-secret -d 'Secret that provides the backup jobs with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l ephemeral-storage -d 'Ephemeral storage of the backup jobs; a bucket needs twice the size of the data [default: the cluster\'s default]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l service-account-annotation -d 'Annotation of the backup jobs\' service account, such as their cloud identity (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l dry-run -d 'Only show which backups would be written and deleted. With --schedule, print its objects, which server has the API server check first' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"
@@ -1371,6 +1380,10 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l log-level -d 'Log level of the servers: error, warn, info or debug [default: info]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses [default: Cluster]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
@@ -1392,12 +1405,16 @@ cpu-limit\t'None'
 memory\t'1Gi'
 heap\t'60 % of the memory'
 jvm-flags\t'None'
+log-level\t'info'
 config\t'The plugin\'s defaults'
 tls-secret\t'The plugin\'s certificate'
 tls-name\t'None'
 service-type\t'Only inside the cluster'
 service-annotation\t'None'
 load-balancer-source-range\t'None'
+node-port\t'Kubernetes\' choice'
+external-traffic-policy\t'Cluster'
+ip-family-policy\t'The Service keeps its families'
 allow-from\t'None'
 anti-affinity\t'Preferred'
 topology-key\t'Host and zone'
@@ -1487,6 +1504,10 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l log-level -d 'Log level of the servers: error, warn, info or debug [default: info]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses [default: Cluster]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
@@ -1508,12 +1529,16 @@ cpu-limit\t'None'
 memory\t'1Gi'
 heap\t'60 % of the memory'
 jvm-flags\t'None'
+log-level\t'info'
 config\t'The plugin\'s defaults'
 tls-secret\t'The plugin\'s certificate'
 tls-name\t'None'
 service-type\t'Only inside the cluster'
 service-annotation\t'None'
 load-balancer-source-range\t'None'
+node-port\t'Kubernetes\' choice'
+external-traffic-policy\t'Cluster'
+ip-family-policy\t'The Service keeps its families'
 allow-from\t'None'
 anti-affinity\t'Preferred'
 topology-key\t'Host and zone'
@@ -1722,6 +1747,10 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l log-level -d 'Log level of the servers: error, warn, info or debug [default: info]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses [default: Cluster]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
@@ -1820,6 +1849,10 @@ isolated\t''
 true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l log-level -d 'Log level of the servers: error, warn, info or debug [default: info]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses [default: Cluster]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''

@@ -7,6 +7,7 @@ pub(crate) mod credential_secrets;
 pub mod disruption_budget;
 mod env_escape;
 pub(crate) mod environment;
+mod helper_pods;
 pub mod identity_secret;
 pub(crate) mod network_policy;
 pub mod peer_address_config_map;

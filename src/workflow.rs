@@ -6,6 +6,7 @@ pub(crate) mod apply;
 pub(crate) mod backup_schedule;
 pub(crate) mod create;
 pub(crate) mod guard;
+pub(crate) mod helper_admission;
 pub(crate) mod monitoring;
 mod new_server_quota;
 pub(crate) mod permissions;

@@ -14,8 +14,9 @@
 
 {{/* These labels omit app.kubernetes.io/instance, by which the plugin finds an ensemble's objects. */}}
 {{- define "kubectl-zk.labels" -}}
-app.kubernetes.io/name: kubectl-zk
-kubectl-zk/apply: {{ include "kubectl-zk.name" . | quote }}
+{{- $own := dict "app.kubernetes.io/name" "kubectl-zk" "kubectl-zk/apply" (include "kubectl-zk.name" .) -}}
+{{- $spec := include "kubectl-zk.spec" . | fromYaml -}}
+{{- merge $own (include "kubectl-zk.userLabels" $spec.labels | fromYaml) | toYaml -}}
 {{- end -}}
 
 {{- define "kubectl-zk.metadata" -}}
@@ -30,7 +31,7 @@ kind: Ensemble
 metadata:
   name: {{ include "kubectl-zk.name" . | quote }}
 spec:
-  {{- .Values.spec | default dict | toYaml | nindent 2 }}
+  {{- include "kubectl-zk.spec" . | nindent 2 }}
 {{- end -}}
 
 {{/*
@@ -53,12 +54,17 @@ outlives the consent to one release, and keeps only --replace-disks, which an un
 {{- $job := .Values.job -}}
 {{- $repository := required "set the value \"image.repository\" to an image of kubectl-zk: only the published chart has a default" .Values.image.repository -}}
 {{- $image := printf "%s:%s" $repository (.Values.image.tag | default .Chart.AppVersion) -}}
+{{- $image = include "kubectl-zk.image" (dict "root" . "image" $image) -}}
+{{- $spec := include "kubectl-zk.spec" . | fromYaml -}}
+{{- $templateLabels := include "kubectl-zk.templateLabels" $spec | fromYaml -}}
+{{- $podLabels := merge (dict) ($job.podLabels | default dict) $templateLabels (include "kubectl-zk.userLabels" $spec.podLabels | fromYaml) -}}
+{{- $labels := include "kubectl-zk.labels" . | fromYaml -}}
 activeDeadlineSeconds: {{ int64 $job.activeDeadlineSeconds }}
 backoffLimit: {{ int64 $job.backoffLimit }}
 template:
   metadata:
     labels:
-      {{- merge (include "kubectl-zk.labels" . | fromYaml) ($job.podLabels | default dict) | toYaml | nindent 6 }}
+      {{- merge (pick $labels "app.kubernetes.io/name" "kubectl-zk/apply") $podLabels $labels | toYaml | nindent 6 }}
     {{- with $job.podAnnotations }}
     annotations:
       {{- toYaml . | nindent 6 }}
@@ -67,7 +73,7 @@ template:
     restartPolicy: Never
     serviceAccountName: {{ include "kubectl-zk.runner" . }}
     enableServiceLinks: false
-    {{- with .Values.image.pullSecrets }}
+    {{- with include "kubectl-zk.secretNames" (list .Values.image.pullSecrets (.Values.global).imagePullSecrets $spec.imagePullSecrets) | fromYamlArray }}
     imagePullSecrets:
       {{- range . }}
       - name: {{ quote . }}
@@ -77,7 +83,7 @@ template:
     nodeSelector:
       {{- toYaml . | nindent 6 }}
     {{- end }}
-    {{- with $job.tolerations }}
+    {{- with concat ($job.tolerations | default list) (include "kubectl-zk.tolerations" $spec.tolerations | fromYamlArray) }}
     tolerations:
       {{- toYaml . | nindent 6 }}
     {{- end }}
@@ -131,9 +137,19 @@ template:
           - name: KUBECTL_ZK_RELEASE
             value: {{ quote . }}
           {{- end }}
-        {{- with $job.resources }}
+        {{- with include "kubectl-zk.resources" . | fromYaml }}
         resources:
           {{- toYaml . | nindent 10 }}
+        {{- end }}
+        {{- /* Policies require two different probes. Neither must ever stop the work, or let a Service send clients here. */}}
+        {{- range $probe, $seconds := dict "readinessProbe" 86400 "livenessProbe" 600 }}
+        {{ $probe }}:
+          exec:
+            command: [kubectl-zk, --version]
+          initialDelaySeconds: {{ $seconds }}
+          periodSeconds: {{ $seconds }}
+          timeoutSeconds: 10
+          failureThreshold: 10000
         {{- end }}
         securityContext:
           allowPrivilegeEscalation: false

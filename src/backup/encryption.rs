@@ -148,6 +148,7 @@ impl Keys {
         if Format::of(&head) != Format::Age {
             return Ok(Box::new(Cursor::new(head).chain(input)));
         }
+        head = head.trim_ascii_start().to_vec();
         input.by_ref().take(MAX_HEADER).read_to_end(&mut head)?;
         let header = Decryptor::new_buffered(ArmoredReader::new(&*head));
         if header.map_err(read_error)?.is_scrypt() {

@@ -10,7 +10,10 @@ const HEAD: usize = 512;
 /// The signature of the stream format of snappy-java, in which ZooKeeper compresses snapshots.
 pub(super) const SNAPPY: &[u8] = b"\x82SNAPPY\0";
 
-const SIGNATURES: [(&[u8], Format); 15] = [
+/// The first line of an armored age file, which may follow empty lines.
+const AGE_ARMOR: &[u8] = b"-----BEGIN AGE ENCRYPTED FILE-----";
+
+const SIGNATURES: [(&[u8], Format); 14] = [
     (b"ZKSN", Format::Snapshot),
     (b"ZKLG", Format::Log),
     (b"\x1f\x8b", Format::Gzip),
@@ -25,7 +28,6 @@ const SIGNATURES: [(&[u8], Format); 15] = [
     (b"Rar!", Format::Foreign("a RAR archive")),
     (b"\x04\x22\x4d\x18", Format::Foreign("compressed with LZ4")),
     (b"age-encryption", Format::Age),
-    (b"-----BEGIN AGE ENCRYPTED FILE-----", Format::Age),
     (b"Salted__", Format::Foreign("encrypted with OpenSSL")),
 ];
 
@@ -66,6 +68,7 @@ impl Format {
             _ if is_tar_header(head) => Self::Tar,
             Some((_, format)) => *format,
             None if head.get(257..262) == Some(b"ustar") => Self::Tar,
+            None if head.trim_ascii_start().starts_with(AGE_ARMOR) => Self::Age,
             None if head.is_empty() => Self::Empty,
             None if head.starts_with(b"\xff\xfe") => Self::Utf16,
             None if head.iter().all(|byte| *byte == 0) => Self::Zeros,

@@ -9,10 +9,13 @@ use clap::error::ContextValue;
 use clap::error::ErrorKind;
 
 use crate::cli::complete::cursor;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::intent::labels;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::value_parsers;
 use crate::flags::value_parsers::ensemble_or_member;
 use crate::ui::FormatError;
 use crate::ui::nearest;
@@ -49,7 +52,8 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
     let texts = texts.chain([String::new()]).collect::<Vec<_>>();
     let mut built = program.clone();
     built.build();
-    let connection = cursor::connection(&cursor::read(&built, &texts)).unwrap_or_default();
+    let typed = cursor::read(&built, &texts);
+    let connection = cursor::connection(&typed).unwrap_or_default();
     let render = |command: Suggestion| {
         let command = command.flag("-n", &connection.namespace);
         connection.suggested_flags().during(|| command.in_cluster())
@@ -69,6 +73,13 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
                 command!("kubectl zk {} NAME --id N", verb).purpose("for one server"),
             ));
         }
+    }
+    if verb == "scale"
+        && argument_name(&context_value(error, ContextKind::InvalidArg)) == "--replicas"
+        && context_value(error, ContextKind::InvalidValue) == "0"
+    {
+        told.hints
+            .extend(stop_and_start(typed.value("name")).map(render));
     }
     if let Some(hint) = znode_hint(error, verb) {
         return told.hint(render(hint));
@@ -106,6 +117,30 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
         }
         _ => told.hint(format!("see {path} --help")),
     }
+}
+
+/// Returns the commands that stop and start all servers. The Services stay, and with them the addresses.
+fn stop_and_start(name: Option<&str>) -> [Suggestion; 2] {
+    let name = name
+        .and_then(|it| value_parsers::ensemble(it).ok())
+        .unwrap_or_else(|| EnsembleName::third_party("NAME"));
+    let selector = labels::query(&labels::common(&name));
+    [
+        (
+            0,
+            "to stop the ensemble with its disks and addresses kept (an ephemeral one loses all \
+             its data)",
+        ),
+        (1, "to start it again"),
+    ]
+    .map(|(replicas, purpose)| {
+        command!(
+            "kubectl scale statefulset -l {} --replicas {}",
+            selector,
+            replicas
+        )
+        .purpose(purpose)
+    })
 }
 
 /// Returns whether `pod/NAME` or `statefulset/NAME` was refused as the name of an ensemble.

@@ -3,6 +3,7 @@
 //! Faults contain no secrets: their texts come from the server's `Status`, the operating system or
 //! this module.
 
+pub(crate) mod admission;
 pub mod api_status;
 pub mod config_error;
 pub mod connection;
@@ -158,6 +159,15 @@ impl Fault {
         matches!(self, Self::Forbidden(denied) if denied.message.contains("exceeded quota"))
     }
 
+    /// Whether validation or admission refused the object, as opposed to RBAC.
+    pub(crate) fn is_rejection(&self) -> bool {
+        match self {
+            Self::Forbidden(denied) => !denied.right.is_named(),
+            Self::Invalid(_) => true,
+            other => admission::is_by_policy(&other.to_string()),
+        }
+    }
+
     /// Whether the usage already exceeds a quota without this request, because the quota was lowered.
     /// Pods that stop may then be unable to start again.
     pub(crate) fn is_over_quota(&self) -> bool {
@@ -225,6 +235,9 @@ impl Fault {
 
     /// Returns hints for fixing the error, if any.
     pub fn hints(&self) -> Vec<String> {
+        if let Some(hint) = admission::exemption(&self.to_string()) {
+            return vec![hint];
+        }
         match self {
             Self::Config(bad) => bad.hints(),
             Self::Credentials(bad) => bad.hints(),

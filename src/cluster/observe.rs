@@ -28,6 +28,7 @@ pub(crate) mod room;
 pub(crate) mod security_state;
 pub(crate) mod source_surroundings;
 pub(crate) mod stalled_leader;
+mod stalled_learners;
 pub(crate) mod third_party;
 mod user_lockout;
 pub(crate) mod user_logins;

@@ -279,7 +279,11 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
             };
             Box::pin(cluster.add_users(seen, logins)).await;
             Box::pin(cluster.add_old_members(seen)).await;
-            let data = Box::pin(cluster.compare_data(seen, is_single && seen.is_managed())).await;
+            let (data, stalled) = join!(
+                Box::pin(cluster.compare_data(seen, is_single && seen.is_managed())),
+                Box::pin(cluster.stalled_learners(seen))
+            );
+            seen.extension_mut().stalled_learners = stalled;
             seen.extension_mut().data = data;
             let state =
                 Box::pin(cluster.security_state(seen, depth >= Depth::Diagnostics, tls)).await;

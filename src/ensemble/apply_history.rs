@@ -133,6 +133,12 @@ impl History {
             .drain(..self.releases.len().saturating_sub(MAX_RELEASES));
     }
 
+    /// Lets a run that repeats no other try this file, even if it has failed before.
+    pub(crate) fn try_again(&mut self, file: &str) {
+        self.failed_update = None;
+        self.failed_file.take_if(|it| it == file);
+    }
+
     pub(crate) fn finish_release(&mut self) {
         for release in &mut self.releases {
             release.is_finished |= self.current_release.as_ref() == Some(&release.id);

@@ -196,7 +196,9 @@ pub enum InvalidIntent {
 
 /// Whether a label of this key would replace a label or a selector of the plugin.
 pub(crate) fn is_reserved_label(key: &str) -> bool {
-    key.starts_with("app.kubernetes.io/") || ["name", "server"].contains(&key)
+    key.strip_prefix("app.kubernetes.io/")
+        .is_some_and(|it| !["part-of", "component"].contains(&it))
+        || ["name", "server"].contains(&key)
 }
 
 #[expect(

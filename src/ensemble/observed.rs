@@ -9,6 +9,7 @@ pub mod drift;
 pub(crate) mod extension;
 pub(crate) mod external_and_standalone;
 pub(crate) mod hard_quotas;
+pub(crate) mod helper_trials;
 pub mod identity;
 pub(crate) mod incident;
 pub(crate) mod inheritance;

@@ -22,7 +22,7 @@ pub struct InvalidVersion(String);
 impl Version {
     /// The version in an image's tag, if it begins with one: `registry:5000/zookeeper:3.9.5-jre17@sha256:…`.
     pub fn of_image(image: &str) -> Option<Self> {
-        image::tag(image)?.parse().ok()
+        image::release(image)?.parse().ok()
     }
 
     /// Whether this version can lose committed transactions because of defects fixed in 3.8.5 and

@@ -9,6 +9,7 @@ use crate::ensemble::intent::harmful_settings;
 use crate::ensemble::intent::jvm_flags;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::setting;
+use crate::ensemble::settings::access::check_routing;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::error::Error;
 use crate::error::Kind;
@@ -89,6 +90,7 @@ impl UpdateFlags {
         self.security.apply(&mut desired)?;
         check_image(&desired.image)?;
         desired.validate().map_err(usage_error)?;
+        check_routing(&desired).map_err(usage_error)?;
         // A value that an earlier version accepted must not block an unrelated change.
         harmful_settings::check(&before, &desired).map_err(usage_error)?;
         if sets {
@@ -150,6 +152,8 @@ impl UpdateFlags {
             setting::check_characters(key.trim(), value).map_err(usage_error)?;
         }
         config.extend(setting::parse(set).map_err(usage_error)?);
+        // The start script writes these itself.
+        config.retain(|key, value| !setting::is_enforced(key, value));
         for key in flags.filter_map(parse_removal) {
             config.remove(key);
         }

@@ -9,6 +9,7 @@ use clap::Parser;
 use crate::cluster::bucket::s3_url::Address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
+use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::notation::Name;
 use crate::error::Error;
 use crate::error::Kind;
@@ -20,6 +21,7 @@ use crate::flags::value_parsers::at_least_one;
 use crate::flags::value_parsers::duration;
 use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
+use crate::manifest::scheduled_backup_record::account_annotation_flags;
 
 pub(crate) const DEFAULT_TIMEOUT: &str = "10m";
 
@@ -39,6 +41,8 @@ pub(crate) struct ScheduleFlags {
     pub(crate) s3_secret: Option<String>,
     #[arg(long, value_parser = quantity::storage)]
     pub(crate) ephemeral_storage: Option<Quantity>,
+    #[arg(long, value_parser = account_annotation)]
+    pub(crate) service_account_annotation: Vec<(String, String)>,
     #[arg(long, value_parser = at_least_one)]
     pub(crate) keep: Option<NonZeroU32>,
     #[arg(long, value_parser = at_least_one)]
@@ -132,8 +136,13 @@ impl ScheduleFlags {
             secret: self.s3_secret.as_deref(),
             image,
             ephemeral_storage: self.ephemeral_storage.as_ref(),
+            account_annotations: self.account_annotations(),
             flags: self.job_flags(),
         }
+    }
+
+    fn account_annotations(&self) -> Labels {
+        self.service_account_annotation.iter().cloned().collect()
     }
 
     /// Returns the flags in a canonical form, each as `--FLAG=VALUE`.
@@ -149,6 +158,7 @@ impl ScheduleFlags {
                 .iter()
                 .map(|it| format!("--ephemeral-storage={it}")),
         );
+        all.extend(account_annotation_flags(&self.account_annotations()));
         all.extend(self.job_flags());
         if duration(DEFAULT_TIMEOUT).is_ok_and(|it| it.as_secs() == self.timeout.as_secs()) {
             all.retain(|it| !it.starts_with("--timeout="));
@@ -194,4 +204,9 @@ pub(crate) fn store(text: &str) -> Result<Store, String> {
     let mut folder = Address::parse(text)?.ok_or("expected pvc/CLAIM or s3://BUCKET/FOLDER/")?;
     folder.is_folder = true;
     Ok(Store::Bucket(folder.to_string()))
+}
+
+pub(crate) fn account_annotation(text: &str) -> Result<(String, String), String> {
+    let (key, value) = value_parsers::annotation(text)?;
+    Ok((key, value.ok_or("expected KEY=VALUE")?))
 }

@@ -6,6 +6,7 @@
 mod arguments;
 mod declare;
 mod document;
+mod kubernetes_forms;
 mod node;
 mod problem;
 pub(crate) mod schema;
@@ -39,7 +40,7 @@ const EXTENSIONS: [&str; 3] = ["yaml", "yml", "json"];
 /// # Errors
 /// Fails if a file is unreadable or invalid, if an ensemble is declared twice, or if there is none.
 pub(crate) fn read(paths: &[PathBuf], recursive: bool) -> Result<Vec<EnsembleFile>, Error> {
-    let (mut ensembles, mut places) = (Vec::new(), BTreeMap::new());
+    let (mut ensembles, mut places, mut errors) = (Vec::new(), BTreeMap::new(), Vec::new());
     for path in paths {
         let is_directory = !file_argument::is_standard_input(path) && path.is_dir();
         let files = if is_directory {
@@ -49,26 +50,48 @@ pub(crate) fn read(paths: &[PathBuf], recursive: bool) -> Result<Vec<EnsembleFil
         };
         for file in files {
             let name = file_argument::display_name(&file);
-            let objects = document::objects(&file_argument::read_text(&file)?)
-                .map_err(|why| Error::new(Kind::Usage, format!("{name}: {why}")))?;
+            let objects =
+                document::objects(&file_argument::read_text(&file)?).unwrap_or_else(|why| {
+                    errors.push(Error::new(Kind::Usage, format!("{name}: {why}")));
+                    Vec::new()
+                });
             for object in objects {
-                if is_directory && document::other_kind(&object).is_some() {
+                if is_directory && document::is_foreign(&object)
+                    || document::MAX_ERRORS <= errors.len()
+                {
                     continue;
                 }
-                let ensemble = document::parse(&object).map_err(|it| it.in_file(&name, &object))?;
                 let place = format!("{name}, line {}", object.line);
+                let ensemble = match document::validate(&name, object) {
+                    Ok(ensemble) => ensemble,
+                    Err(found) => {
+                        errors.extend(found);
+                        continue;
+                    }
+                };
                 let key = (ensemble.name.to_string(), ensemble.namespace.clone());
                 if let Some(first) = places.insert(key, place.clone()) {
                     let text = format!(
                         "{place}: ensemble {} is already declared in {first}",
                         ensemble.name
                     );
-                    return Err(Error::new(Kind::Usage, text)
-                        .hint("remove one of the two, or change its name or namespace"));
+                    errors.push(
+                        Error::new(Kind::Usage, text)
+                            .hint("remove one of the two, or change its name or namespace"),
+                    );
                 }
                 ensembles.push(ensemble);
             }
         }
+    }
+    let join = |first: Error, next: Error| {
+        first.hint(format!(
+            "also {}",
+            [vec![next.message], next.hints].concat().join("; ")
+        ))
+    };
+    if let Some(error) = errors.into_iter().reduce(join) {
+        return Err(error);
     }
     if ensembles.is_empty() {
         return Err(no_ensemble(paths, recursive));

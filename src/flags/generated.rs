@@ -13,6 +13,7 @@ use clap::ValueEnum;
 use clap::builder::PossibleValue;
 
 use crate::ensemble::intent::Ensemble;
+use crate::ensemble::notation::Notation;
 use crate::ensemble::settings;
 use crate::ensemble::settings::definition::Flag;
 use crate::ensemble::settings::definition::Kind;
@@ -27,7 +28,13 @@ impl GeneratedFlags {
     pub(super) fn apply(&self, desired: &mut Ensemble) -> Result<(), String> {
         for Setting { name, flag, .. } in settings::all() {
             if let (Flag::Generated { set, .. }, Some(values)) = (flag, self.0.get(name.flag)) {
-                set(desired, values).map_err(|why| format!("{name}: {why}"))?;
+                set(desired, values).map_err(|why| {
+                    if Notation::is_declarative() {
+                        why
+                    } else {
+                        format!("{name}: {why}")
+                    }
+                })?;
             }
         }
         Ok(())

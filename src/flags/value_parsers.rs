@@ -95,12 +95,8 @@ const MIN_VERSION: Version = Version(3, 8, 0);
 /// Rejects an image whose ZooKeeper release is too old.
 pub(crate) fn check_release(image: &str) -> Result<(), Error> {
     // The tag of a whole release line, `3.7` or `3.7-temurin`, stands for its last release.
-    let tag = image::tag(image).unwrap_or_default();
-    let old = tag.split('-').next().unwrap_or_default();
-    let line = format!("{old}.99")
-        .parse()
-        .ok()
-        .filter(|_| old.starts_with("3."));
+    let old = image::release(image).unwrap_or_default();
+    let line = format!("{old}.99").parse().ok();
     if Version::of_image(image)
         .or(line)
         .is_none_or(|to| MIN_VERSION <= to)

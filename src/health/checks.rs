@@ -4,7 +4,7 @@
 pub(crate) mod admin_server;
 mod adoption;
 pub(crate) mod apply_runs;
-pub(super) mod backups;
+pub(crate) mod backups;
 mod defaults;
 pub(crate) mod disk_forecast;
 mod disruption_budget;
@@ -151,6 +151,7 @@ registry! {
         check(&backups::LATE_BACKUP, Outside, Harmless, Any),
         check(&backups::BACKUP_ACCESS, Planned, Harmless, Any)
             .when(&backups::PRECONDITIONS),
+        check(&backups::REFUSED_HELPER, Outside, Harmless, Any).when(&backups::HELPER_PRECONDITIONS),
         check(&apply_runs::REMOVED_BACKUPS, Planned, Harmless, Any).when(&apply_runs::PRECONDITIONS),
         check(&apply_runs::FAILED_APPLY, Outside, Harmless, Any).when(&apply_runs::PRECONDITIONS),
         check(&drift::STRANGER, Outside, Harmless, Any),
@@ -233,6 +234,7 @@ registry! {
         check(&slow_readers::SLOW_READERS, Latent, Harmless, Any)
             .when(&slow_readers::PRECONDITIONS),
         check(&load::SLOW_DISK, Outside, Harmless, Any)
+            .when(&load::SYNC_PRECONDITIONS)
             .measured(passed_rule_values::syncs),
         check(&load::OLD_SNAPSHOT, Planned, Harmless, Any)
             .measured(passed_rule_values::snapshots),

@@ -20,6 +20,9 @@ pub(crate) const REQUIRE_AUTH_VARIABLE: &str = "ZK_REQUIRE_AUTH";
 /// Tells a pod whose script tests its Secrets from the pods of earlier releases.
 pub(crate) const TEST_SECRETS_VARIABLE: &str = "ZK_TEST_SECRETS";
 
+/// Tells ZooKeeper's scripts where the start script writes `zoo.cfg`.
+pub(crate) const CONFIG_DIRECTORY_VARIABLE: &str = "ZOOCFGDIR";
+
 /// Builds a server's environment. `founders` are the ids in the bootstrap member list.
 pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) -> Vec<EnvVar> {
     let ids: Vec<String> = founders.iter().map(ToString::to_string).collect();
@@ -70,6 +73,18 @@ pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) ->
             "SERVER_JVMFLAGS",
             escape_expansion(&ensemble.jvm_flags),
         ));
+    }
+    if let Some(level) = ensemble.extension().log_level() {
+        variables.push(variable("ZK_LOG_LEVEL", level.to_uppercase()));
+        if security.has_sasl() && level != "debug" {
+            variables.push(variable("ZK_LOGIN_LOG_LEVEL", "INFO".to_owned()));
+        }
+    }
+    if ensemble
+        .kept_config()
+        .is_none_or(|it| !it.without_config_directory.contains(&id))
+    {
+        variables.push(variable(CONFIG_DIRECTORY_VARIABLE, "/data/conf".to_owned()));
     }
     variables
 }

@@ -26,7 +26,6 @@ use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
-use crate::ensemble::intent::pod_template::SERVER;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::security::CLIENT;
 use crate::ensemble::security::CLIENT_PORT;
@@ -108,29 +107,6 @@ pub(super) fn pull_secrets(ensemble: &Ensemble) -> Option<Vec<LocalObjectReferen
     let names = ensemble.image_pull_secrets.iter().cloned();
     let secrets: Vec<_> = names.map(|name| LocalObjectReference { name }).collect();
     Some(secrets).filter(|secrets| !secrets.is_empty())
-}
-
-/// Builds the metadata of a helper pod: the user's labels and annotations, without the labels by
-/// which the plugin and its Services select servers.
-pub(super) fn helper_metadata(ensemble: &Ensemble) -> ObjectMeta {
-    let mut labels = ensemble.labels.clone();
-    labels.extend(ensemble.pod_labels.clone());
-    let own = PodTemplateSpec {
-        metadata: Some(ObjectMeta {
-            labels: Some(labels),
-            annotations: non_empty(ensemble.pod_annotations.clone()),
-            ..ObjectMeta::default()
-        }),
-        spec: None,
-    };
-    let template = match &ensemble.pod_template {
-        Some(more) => pod_overrides::merge(own, SERVER, more),
-        None => own,
-    };
-    let mut metadata = template.metadata.unwrap_or_default();
-    let ours = (labels::MANAGED_BY.to_owned(), labels::MANAGER.to_owned());
-    metadata.labels.get_or_insert_default().extend([ours]);
-    metadata
 }
 
 fn container(ensemble: &Ensemble, role: &ServerParams<'_>) -> Container {

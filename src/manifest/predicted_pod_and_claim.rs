@@ -1,6 +1,7 @@
-//! Builds the pod and the claim that the StatefulSet controller would create.
+//! Builds the pods and claims that controllers would create.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::batch::v1::CronJob;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::PersistentVolumeClaimVolumeSource;
 use k8s_openapi::api::core::v1::Pod;
@@ -11,7 +12,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::OwnerReference;
 use crate::ensemble::intent::labels;
 use crate::manifest::pod::DATA;
 
-/// A placeholder for the UID of a StatefulSet that does not exist yet.
+/// A placeholder for the UID of an owner that does not exist yet.
 const NO_UID: &str = "00000000-0000-0000-0000-000000000000";
 
 /// Builds the claim, or returns `None` if the StatefulSet has no claim template.
@@ -68,4 +69,35 @@ pub fn volume(disk: String) -> Volume {
         }),
         ..Volume::default()
     }
+}
+
+/// Builds the pod of one of a CronJob's Jobs.
+pub(crate) fn job_pod(job: &CronJob) -> Option<Pod> {
+    let template = job
+        .spec
+        .as_ref()?
+        .job_template
+        .spec
+        .as_ref()?
+        .template
+        .clone();
+    let owner = format!("{}-0", job.metadata.name.as_ref()?);
+    let mut metadata = template.metadata.unwrap_or_default();
+    metadata.name = Some(format!("{owner}-0"));
+    metadata.labels.get_or_insert_default().extend(
+        ["job-name", "batch.kubernetes.io/job-name"].map(|key| (key.to_owned(), owner.clone())),
+    );
+    metadata.owner_references = Some(vec![OwnerReference {
+        api_version: "batch/v1".to_owned(),
+        kind: "Job".to_owned(),
+        name: owner,
+        uid: NO_UID.to_owned(),
+        controller: Some(true),
+        block_owner_deletion: None,
+    }]);
+    Some(Pod {
+        metadata,
+        spec: template.spec,
+        status: None,
+    })
 }

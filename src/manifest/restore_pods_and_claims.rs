@@ -15,8 +15,8 @@ use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::security::RESTORE_PORT;
 use crate::manifest;
+use crate::manifest::helper_pods;
 use crate::manifest::pod::DATA;
-use crate::manifest::pod::helper_metadata;
 use crate::manifest::predicted_pod_and_claim;
 
 const FILL_SCRIPT: &str = include_str!("files/fill.sh");
@@ -131,27 +131,29 @@ pub(super) fn helper_pod(
     let disk = ensemble.name.claim(id);
     let server = set.spec?.template.spec?;
     let node_affinity = server.affinity.and_then(|it| it.node_affinity);
-    let container = server.containers.into_iter().next()?;
+    let container = server.containers.first()?.clone();
+    let spec = PodSpec {
+        active_deadline_seconds: Some(DEADLINE_SECS),
+        // The volume must be provisioned where the server can run.
+        affinity: node_affinity.map(|nodes| Affinity {
+            node_affinity: Some(nodes),
+            ..Affinity::default()
+        }),
+
+        restart_policy: Some("Never".to_owned()),
+        termination_grace_period_seconds: Some(1),
+        topology_spread_constraints: None,
+        volumes: Some(vec![predicted_pod_and_claim::volume(disk)]),
+        ..server
+    };
+    let container = helper_container(container, script, env);
+    let template = helper_pods::template(ensemble, spec, container, helper_pods::TRUE);
     Some(Pod {
         metadata: ObjectMeta {
             name: Some(pod_name(&ensemble.name)),
-            ..helper_metadata(ensemble)
+            ..template.metadata?
         },
-        spec: Some(PodSpec {
-            active_deadline_seconds: Some(DEADLINE_SECS),
-            // The volume must be provisioned where the server can run.
-            affinity: node_affinity.map(|nodes| Affinity {
-                node_affinity: Some(nodes),
-                ..Affinity::default()
-            }),
-            containers: vec![helper_container(container, script, env)],
-            init_containers: None,
-            restart_policy: Some("Never".to_owned()),
-            termination_grace_period_seconds: Some(1),
-            topology_spread_constraints: None,
-            volumes: Some(vec![predicted_pod_and_claim::volume(disk)]),
-            ..server
-        }),
+        spec: template.spec,
         status: None,
     })
 }
@@ -217,7 +219,16 @@ mod tests {
         let pod = serde_json::to_value(swap_pod(&ensemble, "uuid")).unwrap();
         let labels = pod["metadata"]["labels"].as_object().unwrap();
         let keys: Vec<&String> = labels.keys().collect();
-        assert_eq!(keys, [labels::MANAGED_BY, "object", "pod", "template"]);
+        assert_eq!(
+            keys,
+            [
+                labels::MANAGED_BY,
+                labels::APPLICATION,
+                "object",
+                "pod",
+                "template"
+            ]
+        );
         assert_eq!(pod["metadata"]["annotations"]["note"], "yes");
         let spec = &pod["spec"];
         assert_eq!(spec["nodeSelector"]["disk"], "yes");

@@ -12,7 +12,6 @@ use k8s_openapi::api::core::v1::Container;
 use k8s_openapi::api::core::v1::EmptyDirVolumeSource;
 use k8s_openapi::api::core::v1::EnvFromSource;
 use k8s_openapi::api::core::v1::PodSpec;
-use k8s_openapi::api::core::v1::PodTemplateSpec;
 use k8s_openapi::api::core::v1::ResourceRequirements;
 use k8s_openapi::api::core::v1::SecretEnvSource;
 use k8s_openapi::api::core::v1::ServiceAccount;
@@ -21,21 +20,23 @@ use k8s_openapi::api::core::v1::VolumeMount;
 use k8s_openapi::api::rbac::v1::PolicyRule;
 use k8s_openapi::apimachinery::pkg::api::resource::Quantity;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
+use serde_json::json;
 
 use crate::ensemble;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
+use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed::backup_schedule::LastBackup;
 use crate::manifest::env_escape::escape_expansion;
+use crate::manifest::helper_pods;
 use crate::manifest::pod::container_security;
-use crate::manifest::pod::helper_metadata;
 use crate::manifest::pod::non_empty;
 use crate::manifest::pod::pod_security;
-use crate::manifest::pod::pull_secrets;
+use crate::manifest::scheduled_backup_record::DECLARED;
+use crate::manifest::scheduled_backup_record::Declared;
 use crate::manifest::scheduled_backup_record::SCHEDULE_KEY;
 use crate::manifest::scheduled_backup_record::ScheduleRecord;
-use crate::manifest::scheduling;
 
 /// The mount path of the backup claim.
 const BACKUP_DIR: &str = "/backups";
@@ -54,6 +55,9 @@ const DEADLINE_SECS: i64 = 6 * 60 * 60;
 /// The memory request and limit, which a namespace's quota may require. The data is streamed, but
 /// concurrent client writes are buffered.
 const MEMORY: [&str; 2] = ["64Mi", "1Gi"];
+
+/// The CPU request, unless the limit is lower.
+const CPU_MILLIS: i128 = 100;
 
 /// The destination of scheduled backups.
 #[derive(Clone, Debug)]
@@ -80,14 +84,8 @@ pub(crate) fn read_last_backup(record: &ConfigMap) -> Option<LastBackup> {
 
 /// Returns whether the pods of a schedule would inherit different settings from these two states.
 pub(crate) fn inherited_settings_differ(before: &Ensemble, after: &Ensemble) -> bool {
-    let inherited = |it: &Ensemble| {
-        (
-            helper_metadata(it),
-            pull_secrets(it),
-            it.placement.node_selector.clone(),
-            scheduling::tolerations(&it.placement),
-        )
-    };
+    let inherited =
+        |it: &Ensemble| helper_pods::template(it, PodSpec::default(), Container::default(), &[]);
     inherited(before) != inherited(after)
 }
 
@@ -104,6 +102,7 @@ pub(crate) struct Schedule<'a> {
     pub(crate) image: &'a str,
     /// The ephemeral storage that a job requests and may use; the cluster's default if not given.
     pub(crate) ephemeral_storage: Option<&'a ensemble::Quantity>,
+    pub(crate) account_annotations: Labels,
     /// Extra flags for `backup`.
     pub(crate) flags: Vec<String>,
 }
@@ -135,7 +134,10 @@ impl Schedule<'_> {
 
     pub(crate) fn service_account(&self) -> ServiceAccount {
         ServiceAccount {
-            metadata: self.metadata(),
+            metadata: ObjectMeta {
+                annotations: non_empty(self.account_annotations.clone()),
+                ..self.metadata()
+            },
             ..ServiceAccount::default()
         }
     }
@@ -143,14 +145,21 @@ impl Schedule<'_> {
     /// Builds the CronJob, which never runs two backups at once. Its pods take their admission and
     /// scheduling settings from the servers' `settings`.
     pub(crate) fn cron_job(&self, settings: &Ensemble) -> CronJob {
-        let pod = PodTemplateSpec {
-            metadata: Some(helper_metadata(settings)),
-            spec: Some(self.pod(settings)),
+        let pod = helper_pods::template(
+            settings,
+            self.pod(settings),
+            self.container(settings),
+            &["kubectl-zk", "--version"],
+        );
+        let declared = Declared {
+            image: self.image.to_owned(),
+            ephemeral_storage: self.ephemeral_storage.map(ToString::to_string),
+            cpu_limit: settings.cpu_limit.clone(),
+            account_annotations: self.account_annotations.clone(),
         };
         let mut metadata = self.metadata();
-        let labels = metadata.labels.get_or_insert_default();
-        labels.extend(settings.labels.clone());
-        metadata.annotations = non_empty(settings.annotations.clone());
+        let annotations = metadata.annotations.insert(settings.annotations.clone());
+        annotations.insert(DECLARED.to_owned(), json!(declared).to_string());
         let job = JobSpec {
             active_deadline_seconds: Some(DEADLINE_SECS),
             backoff_limit: Some(2),
@@ -184,14 +193,9 @@ impl Schedule<'_> {
     }
 
     fn pod(&self, settings: &Ensemble) -> PodSpec {
-        let placement = &settings.placement;
         PodSpec {
-            containers: vec![self.container()],
-            image_pull_secrets: pull_secrets(settings),
-            node_selector: non_empty(placement.node_selector.clone()),
-            tolerations: scheduling::tolerations(placement),
             restart_policy: Some("Never".to_owned()),
-            security_context: Some(pod_security(placement.run_as_user)),
+            security_context: Some(pod_security(settings.placement.run_as_user)),
             service_account_name: Some(self.ensemble.backup_job()),
             volumes: Some(vec![self.volume()]),
             ..PodSpec::default()
@@ -216,7 +220,7 @@ impl Schedule<'_> {
         volume
     }
 
-    fn container(&self) -> Container {
+    fn container(&self, settings: &Ensemble) -> Container {
         let (place, mount) = match self.store {
             Store::Claim(_) => (BACKUP_DIR, BACKUP_DIR),
             Store::Bucket(folder) => (folder.as_str(), TEMP_DIR),
@@ -251,7 +255,7 @@ impl Schedule<'_> {
                     .collect(),
             ),
             env_from: self.secret.map(|it| vec![keys(it)]),
-            resources: Some(resources(self.ephemeral_storage)),
+            resources: Some(resources(settings, self.ephemeral_storage)),
             security_context: Some(container_security()),
             termination_message_policy: Some("FallbackToLogsOnError".to_owned()),
             volume_mounts: Some(vec![VolumeMount {
@@ -264,9 +268,16 @@ impl Schedule<'_> {
     }
 }
 
-fn resources(ephemeral_storage: Option<&ensemble::Quantity>) -> ResourceRequirements {
+fn resources(
+    settings: &Ensemble,
+    ephemeral_storage: Option<&ensemble::Quantity>,
+) -> ResourceRequirements {
     let [request, limit] = MEMORY.map(|size| ("memory".to_owned(), Quantity(size.to_owned())));
-    let cpu = ("cpu".to_owned(), Quantity("100m".to_owned()));
+    let millis = settings
+        .cpu_limit
+        .as_ref()
+        .map_or(CPU_MILLIS, |it| it.millis().min(CPU_MILLIS));
+    let cpu = ("cpu".to_owned(), Quantity(format!("{millis}m")));
     let storage =
         ephemeral_storage.map(|size| ("ephemeral-storage".to_owned(), Quantity(size.to_string())));
     ResourceRequirements {
@@ -274,4 +285,21 @@ fn resources(ephemeral_storage: Option<&ensemble::Quantity>) -> ResourceRequirem
         limits: Some([limit].into_iter().chain(storage).collect()),
         claims: None,
     }
+}
+
+/// Builds the CronJob of a schedule that an ensemble could get. Its image is unknown, so the servers'
+/// stands in.
+pub(crate) fn sample_cron_job(ensemble: &Ensemble, namespace: &str) -> CronJob {
+    let schedule = Schedule {
+        ensemble: &ensemble.name,
+        namespace,
+        cron: "@daily",
+        store: &Store::Claim(VOLUME.to_owned()),
+        secret: None,
+        image: &ensemble.image,
+        ephemeral_storage: None,
+        account_annotations: Labels::new(),
+        flags: Vec::new(),
+    };
+    schedule.cron_job(ensemble)
 }

@@ -32,17 +32,29 @@ pub fn peer(ensemble: &Ensemble, id: ServerId) -> Service {
 /// Builds `zk-election-N`, the convention's second Service, which defines
 /// `ZK_ELECTION_N_SERVICE_PORT`.
 pub fn election(ensemble: &Ensemble, id: ServerId) -> Service {
-    server_service(
+    let mut service = server_service(
         ensemble,
         id,
         ensemble.name.election_service(id),
         &[ELECTION],
-    )
+    );
+    // Some clusters refuse two Services with the same selector. Every server has this label.
+    let selector = service
+        .spec
+        .get_or_insert_default()
+        .selector
+        .get_or_insert_default();
+    selector.insert(labels::MANAGED_BY.to_owned(), labels::MANAGER.to_owned());
+    service
 }
 
 /// Builds `zk-client`, which routes to all ready servers.
 pub fn client(ensemble: &Ensemble) -> Service {
-    let exposure = &ensemble.service;
+    let (exposure, routing) = (&ensemble.service, ensemble.extension().routing());
+    let client_port = |named: NamedPort| ServicePort {
+        node_port: routing.node_ports.get(named.0).map(|it| it.get().into()),
+        ..port(named)
+    };
     let mut service = service(
         ensemble,
         ensemble.name.client_service(),
@@ -60,9 +72,11 @@ pub fn client(ensemble: &Ensemble) -> Service {
                     .client_ports()
                     .iter()
                     .copied()
-                    .map(port)
+                    .map(client_port)
                     .collect(),
             ),
+            external_traffic_policy: routing.external_traffic_policy.clone(),
+            ip_family_policy: routing.ip_family_policy.clone(),
             load_balancer_source_ranges: non_empty(exposure.source_ranges.clone()),
             ..ServiceSpec::default()
         },

@@ -29,6 +29,7 @@ use crate::ui::render;
 use crate::view::check::CheckView;
 use crate::view::preflight::PreflightView;
 use crate::workflow::create::preflight::run_checks;
+use crate::workflow::helper_admission;
 
 /// Examples and required permissions of `check`.
 pub const VERB: VerbSpec = VerbSpec {
@@ -100,7 +101,8 @@ pub(crate) async fn execute(context: &Context<'_>, args: CheckArgs) -> Result<Ex
             args.fails.fails_preflight(&view),
         );
     }
-    let seen = observe(context, &name, Depth::Volumes { always: args.df }).await?;
+    let mut seen = observe(context, &name, Depth::Volumes { always: args.df }).await?;
+    Box::pin(helper_admission::add_to(context, &mut seen)).await;
     let (reviewed, mut health) = (review(&seen), assess(&seen));
     let found = reviewed.iter().filter_map(|it| match &it.outcome {
         Outcome::Found(findings) => Some(findings.clone()),

@@ -18,6 +18,7 @@ use crate::engine::plan_output::print_view;
 use crate::engine::policy_detection::with_updated_policy_mode;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
 use crate::ensemble::Permission;
 use crate::ensemble::diff::Naming;
 use crate::ensemble::intent::network_policy::PolicyDetection;
@@ -201,7 +202,7 @@ async fn diff_file(
     intent.retain(|it| it.field != "founders");
     let mut objects = Vec::new();
     if survey.seen.is_some() && survey.stages.contains(&Stage::Update) {
-        objects = compare(context, &survey.settings(), naming).await?;
+        objects = compare(context, &survey.settings(), naming, None).await?;
         objects.retain(|it| it.state != State::Differs || !it.fields.is_empty());
     }
     // A creation or an unfinished change has no field that shows it.
@@ -246,7 +247,8 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
     let desired = with_updated_policy_mode(context, desired, detection).await?;
     let desired = required_secrets::with_current_users(context, current, desired).await?;
     let naming = naming(&args.output);
-    let mut compared = compare(context, &desired, naming).await?;
+    let unchanged = (desired == *current).then_some(&seen);
+    let mut compared = compare(context, &desired, naming, unchanged).await?;
     if args.disks.replace_disks || seen.is_moving_disks() {
         compared.extend(context.cluster.compare_disks(&desired).await?);
     }
@@ -268,11 +270,12 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
 }
 
 /// Compares by server-side dry run. That needs write permissions, so without them it falls back to
-/// reading the objects.
+/// reading the objects, which cannot foresee admission. `unchanged` is the ensemble if it has these settings.
 async fn compare(
     context: &Context<'_>,
     desired: &Ensemble,
     naming: Naming,
+    unchanged: Option<&Observed>,
 ) -> Result<Vec<Compared>, Fault> {
     let asked =
         context
@@ -294,12 +297,20 @@ async fn compare(
                         NETWORK_POLICIES,
                     )]));
             }
-            Box::pin(
-                context
-                    .cluster
-                    .compare_with(desired, CompareMethod::Reading, naming),
-            )
-            .await
+            let mut all = Box::pin(context.cluster.compare_with(
+                desired,
+                CompareMethod::Reading,
+                naming,
+            ))
+            .await?;
+            for Compared { object, fields, .. } in &mut all {
+                fields.retain(|it| {
+                    it.have == "<none>"
+                        || !unchanged
+                            .is_some_and(|seen| seen.is_rewritten_by_admission(object, &it.field))
+                });
+            }
+            Ok(all)
         }
         asked => asked,
     }

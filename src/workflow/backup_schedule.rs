@@ -44,7 +44,7 @@ pub(crate) async fn keep_working(
         .filter(|it| inherited_settings_differ(it, after))
         .map(|_| {
             "the jobs of the backup schedule keep the earlier pull secrets, tolerations, node \
-             selector, labels and annotations"
+             selector, CPU limit, labels and annotations"
                 .to_owned()
         });
     if let Some(denial) = access.problem() {

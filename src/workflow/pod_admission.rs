@@ -8,6 +8,8 @@ use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::PodTemplateSpec;
 
 use crate::cluster::Fault;
+use crate::cluster::fault::admission;
+use crate::cluster::fault::admission::FAILED_QUOTA;
 use crate::engine::Context;
 use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::Ensemble;
@@ -25,24 +27,6 @@ use crate::plan::quota_room::limits;
 use crate::plan::quota_room::parse_rejection;
 use crate::plan::quota_room::pod_usage;
 use crate::plan::step::Step;
-
-/// Parts of the messages of Kubernetes' validation and built-in admission, which treat the user and
-/// the StatefulSet controller alike.
-const BUILT_IN_REJECTIONS: [&str; 10] = [
-    " is invalid",
-    " per Container",
-    " per Pod",
-    "violates PodSecurity",
-    FAILED_QUOTA,
-    "error looking up service account",
-    "no PriorityClass with name",
-    "pod rejected: RuntimeClass",
-    "pod node label selector",
-    "namespace whitelist",
-];
-
-/// A quota requires a request or limit that the pod lacks.
-const FAILED_QUOTA: &str = "failed quota: ";
 
 /// The pod templates that a change gives to the servers.
 pub(crate) type Templates = BTreeMap<ServerId, Box<PodTemplateSpec>>;
@@ -161,22 +145,14 @@ async fn find_objection(
         usage.extend(requested);
         return check_quotas(context, change, usage, &limits).await;
     }
-    let is_by_policy = message.contains("denied the request") || message.contains("denied request");
-    let is_denial = is_by_policy
-        || match &fault {
-            Fault::Forbidden(denied) => !denied.right.is_named(),
-            other => matches!(other, Fault::Invalid(_)),
-        };
-    let is_built_in = !is_by_policy && BUILT_IN_REJECTIONS.iter().any(|it| message.contains(it));
     // A webhook, policy or proxy may object to the user, and accept the same pod from the controller.
-    let is_rejected =
-        is_denial && (is_built_in || next != present && passes_policies(context, &present).await);
+    let is_rejected = fault.is_rejection()
+        && (admission::is_built_in(&message)
+            || next != present && passes_policies(context, &present).await);
     if !is_rejected {
         return Err(fault);
     }
-    let reason = message
-        .split_once(" is forbidden: ")
-        .map_or(&*message, |it| it.1);
+    let reason = admission::reason(&message);
     Ok(Some(Objection {
         why: format!("Kubernetes would reject the new pod of server {id}: {reason}"),
         hint: if reason.contains(" per Container") || reason.contains(" per Pod") {
@@ -190,7 +166,7 @@ async fn find_objection(
 }
 
 /// Returns whether the pod is admitted or fails only on a quota, which is checked last.
-async fn passes_policies(context: &Context<'_>, pod: &Pod) -> bool {
+pub(super) async fn passes_policies(context: &Context<'_>, pod: &Pod) -> bool {
     let fault = context.cluster.as_admitted(pod).await.err();
     fault.is_none_or(|it| it.is_quota_exceeded() || it.to_string().contains(FAILED_QUOTA))
 }
@@ -209,7 +185,10 @@ fn recreated_servers(steps: &[Step]) -> Vec<ServerId> {
 }
 
 /// Builds the StatefulSet's pod with the next ordinal, whose name is free.
-fn trial_pod(set: Option<&StatefulSet>, template: Option<&PodTemplateSpec>) -> Option<Pod> {
+pub(super) fn trial_pod(
+    set: Option<&StatefulSet>,
+    template: Option<&PodTemplateSpec>,
+) -> Option<Pod> {
     let mut set = set?.clone();
     if let Some(template) = template {
         set.spec.as_mut()?.template = template.clone();

@@ -1,5 +1,6 @@
 //! Ensemble files, and the verbs `apply`, `diff -f` and `export`.
 
+mod admission;
 mod any_two_files;
 mod bad_commits;
 mod chart;
@@ -12,6 +13,7 @@ mod ordering;
 mod shared_paths;
 mod upkeep;
 mod users;
+mod values;
 mod wording;
 mod year;
 

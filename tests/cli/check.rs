@@ -82,6 +82,7 @@ async fn a_healthy_ensemble() {
       ok        a node can be drained
       ok        NetworkPolicies do not block every client
       skipped   no scheduled backup is late: there is no schedule
+      ok        Kubernetes accepts the pods of a backup and a restore
       ok        no other pod has the ensemble's labels
       ok        everything could be seen
 
@@ -126,7 +127,7 @@ async fn a_healthy_ensemble() {
       ok        no policy of the ensemble contradicts those of its namespace
       ok        every server has a readiness probe
 
-    81 ok, 7 unknown, 6 skipped
+    82 ok, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -213,7 +214,7 @@ async fn reports_findings_and_unknown_results() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    44 ok, 1 warning, 1 info, 42 unknown, 6 skipped
+    45 ok, 1 warning, 1 info, 42 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

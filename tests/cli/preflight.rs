@@ -41,12 +41,13 @@ async fn nothing_would_stop_it() {
       ok        the name is free, or the ensemble's own
       ok        Kubernetes accepts a server's pod
       ok        Kubernetes accepts a server's disk
+      ok        Kubernetes accepts the pods of a backup and a restore
       ok        the disks have a StorageClass
       ok        there are nodes for all servers
       ok        no NetworkPolicy keeps the servers from each other
       ok        nothing is unwise about the settings
 
-    8 ok
+    9 ok
     ");
     assert!(world.api.was_dry(), "{}", world.api.changes());
     world.zk("create zk -q").await.succeeded();
@@ -79,7 +80,7 @@ async fn every_obstacle_is_reported() {
                 kubectl describe nodes
       warning   4 servers survive the loss of 1, as 3 would: an even number adds a server that can fail, but no safety
 
-    3 ok, 2 critical, 3 warning
+    4 ok, 2 critical, 3 warning
     ");
 }
 
@@ -145,7 +146,7 @@ async fn servers_that_may_not_reach_each_other() {
       warning   no NetworkPolicy lets the servers reach each other at ports 2888 and 3888, so they would find no quorum: closed
                 add --network-policy=isolated: it lets the servers reach each other
 
-    7 ok, 1 warning
+    8 ok, 1 warning
     ");
     let said = world.zk("check zk --pre --fail-on warning");
     said.await.succeeded();

@@ -4,6 +4,7 @@
 mod adoption;
 mod adoption_advice;
 mod backup;
+mod bad_links;
 mod busy_nodes;
 mod control_plane;
 mod large_data;

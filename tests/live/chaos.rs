@@ -13,6 +13,8 @@
 //! Some rounds turn TLS on or off, or rotate certificates. `VERBS=tlson,rotate,tlsoff` runs only the
 //! rounds of those verbs.
 //!
+//! With `LINKS=bad`, every link loses and delays packets, and each round has a fault of the network.
+//!
 //! A run begins with the adoption of a Helm release. `VERBS=adopt` runs only such rounds.
 
 mod adoption;
@@ -36,6 +38,7 @@ use crate::chaos::faults::drift;
 use crate::chaos::plan::ENABLE_TLS;
 use crate::chaos::plan::Fault;
 use crate::chaos::plan::Kind;
+use crate::chaos::plan::LINK_FAULTS;
 use crate::chaos::plan::Plan;
 use crate::chaos::plan::RECOVERIES;
 use crate::chaos::plan::Verb;
@@ -49,6 +52,7 @@ use crate::harness::ensemble::start_writing;
 use crate::harness::namespace::Namespace;
 use crate::harness::random::Rng;
 use crate::harness::subprocess::Running;
+use crate::harness::testbed;
 
 /// The default for `MINUTES`.
 const MINUTES: u64 = 5;
@@ -88,7 +92,8 @@ fn rounds() {
     let verbs = std::env::var("VERBS").unwrap_or_default();
     let (adoptions, others): (Vec<&str>, Vec<&str>) =
         verbs.split(',').partition(|it| *it == "adopt");
-    if verbs.is_empty() || !adoptions.is_empty() {
+    let has_bad_links = std::env::var("LINKS").is_ok_and(|it| it == "bad");
+    if verbs.is_empty() && !has_bad_links || !adoptions.is_empty() {
         adoption::round(&mut rng.fork());
     }
     if others.is_empty() {
@@ -111,7 +116,11 @@ fn rounds() {
     } else {
         Box::new(kinds_of(&verbs))
     };
-    for (round, kind) in (1..).zip(kinds).take_while(goes_on) {
+    for (round, mut kind) in (1..).zip(kinds).take_while(goes_on) {
+        let _links = has_bad_links.then(|| {
+            kind.1 = rng.pick(&LINK_FAULTS).copied();
+            testbed::bad_links()
+        });
         if kind.0 == Verb::Rotate {
             // A concurrent command may have kept an earlier round from turning TLS on.
             runner.retry_until_healthy(runner.run(ENABLE_TLS), ENABLE_TLS);
@@ -141,6 +150,7 @@ fn change_under_writers(
     let plan = Plan::new(kind, zk.intent().0, rng);
     println!("chaos: {round}: {plan}");
     let both = writers(zk, round);
+    let epoch = zk.epoch();
     let (written, moment) = (
         both.each_ref().map(|(_, it)| it.written.clone()),
         rng.fork(),
@@ -157,6 +167,7 @@ fn change_under_writers(
         println!("chaos: {round}: {took} s, {by}: {}", said.trim());
         statistics.add(&plan, written);
     }
+    statistics.add_elections(&plan, zk.epoch() - epoch);
     statistics.end(&plan, backed_up);
 }
 

@@ -1,5 +1,6 @@
 //! Shared helpers of the live tests: the test bed, namespaces, ensembles, clients and proxies.
 
+pub(crate) mod admission;
 pub(crate) mod api_client;
 pub(crate) mod api_proxy;
 pub(crate) mod clients;

@@ -15,6 +15,7 @@
 #[macro_use]
 extern crate live_test;
 
+mod address_family;
 mod adopt;
 mod applications;
 mod apply;
@@ -24,6 +25,7 @@ mod backup_schedule;
 mod breaking;
 mod chaos;
 mod client_libraries;
+mod company_clusters;
 mod completion;
 mod concurrent_changes;
 mod connection_limit;

@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use crate::harness::admission::MIRROR;
+use crate::harness::admission::Policies;
 use crate::harness::failure_log::DataCheck;
 use crate::harness::namespace::Namespace;
 use crate::harness::s3::KEYS;
@@ -20,14 +22,57 @@ const SMALLER: [(&str, &str); 2] = [
 #[live_test(tier = full, area = docs, minutes = 9)]
 fn the_page_leads_from_nothing_to_a_restored_backup() {
     let namespace = Namespace::new("production");
-    let [application, drill] = ["application", "drill"].map(|it| namespace.beside(it));
+    follow_page(&namespace, &namespace.beside("drill"), "", "");
+}
+
+/// What an owner does later. Each of these commands starts a helper pod or compares rewritten objects.
+const LATER: &str = r#"
+kubectl zk diff -f zk.yaml
+kubectl zk check zk -o wide -n zk-prod | grep -E 'ok +.*pods of a backup and a restore'
+kubectl zk znode set zk /app/greeting later --login app -n zk-prod
+kubectl zk restore zk --from "$BACKUP" --decrypt-with key.txt --yes --confirm zk -n zk-prod
+test "$(kubectl zk znode get zk /app/greeting --login app -n zk-prod)" = hello
+printf '  %s\n' 'image: docker.io/library/zookeeper:3.9.5' 'storageClass: expandable' >>zk.yaml
+kubectl zk apply -f zk.yaml --yes --replace-disks 2>&1 | tee applied >&2
+if grep 'trial is skipped' applied; then exit 1; fi
+kubectl zk diff -f zk.yaml
+kubectl zk diff zk -n zk-prod
+kubectl zk apply -f zk.yaml --yes --scheduled
+"#;
+
+#[live_test(tier = full, area = docs, minutes = 14)]
+fn the_page_works_under_strict_admission() {
+    let namespace = Namespace::new("strict");
+    let drill = namespace.beside("drill");
+    let _policies = [&namespace, &drill].map(Policies::strict);
+    follow_page(
+        &namespace,
+        &drill,
+        "  cpuLimit: 2\n  podLabels: {team: db}\n",
+        LATER,
+    );
+    for (kind, name) in [("statefulset", "zk-server-1"), ("cronjob", "zk-backup")] {
+        let spec = namespace.get(kind, name)["spec"].to_string();
+        assert!(
+            [MIRROR, "arch", "ephemeral-storage"]
+                .iter()
+                .all(|it| spec.contains(it)),
+            "{spec}"
+        );
+    }
+}
+
+/// Adds `fields` to the page's ensemble file, and runs `later` after its commands.
+fn follow_page(namespace: &Namespace, drill: &Namespace, fields: &str, later: &str) {
+    let application = namespace.beside("application");
     let (s3, directory) = (S3::new(), tempfile::tempdir().unwrap());
     let keys = KEYS.map(|(key, it)| format!("{key}={it}\n")).concat();
     let variables = format!("{keys}AWS_ENDPOINT_URL={}\n", s3.plain);
     fs::write(directory.path().join("s3.env"), variables).unwrap();
 
     // Every step can be repeated.
-    let mut script = code_blocks("docs/production.md", "sh").concat().repeat(2);
+    let mut script = code_blocks("docs/production.md", "sh").concat().repeat(2) + later;
+    script = script.replace("  tls: only\n", &format!("  tls: only\n{fields}"));
     let namespaces = [
         ("zk-prod", namespace.name.as_str()),
         ("shop", &application.name),

@@ -14,9 +14,11 @@ use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists;
+use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::manifest::predicted_pod_and_claim;
+use crate::manifest::services;
 
 impl Cluster {
     /// Creates the StatefulSet's pod in a dry run.
@@ -37,6 +39,17 @@ impl Cluster {
             let params = PatchParams::apply(labels::MANAGER).force().dry_run();
             self.api::<NetworkPolicy>()
                 .patch(&name, &params, &Patch::Apply(&policy))
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// Applies the client Service in a dry run, if it asks for a node port or an IP family that the
+    /// cluster may not have.
+    pub(crate) async fn admit_client_service(&self, ensemble: &Ensemble) -> Result<(), Fault> {
+        if !ensemble.extension().routing().is_default() {
+            let params = PatchParams::apply(labels::MANAGER).force().dry_run();
+            self.server_side_apply(&services::client(ensemble), &params)
                 .await?;
         }
         Ok(())

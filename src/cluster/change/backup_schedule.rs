@@ -22,6 +22,7 @@ use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
+use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed::backup_schedule::LastBackup;
 use crate::manifest::scheduled_backup_access;
 use crate::manifest::scheduled_backup_objects::LAST_BACKUP_KEY;
@@ -29,6 +30,7 @@ use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::manifest::scheduled_backup_record::SCHEDULE_KEY;
 use crate::manifest::scheduled_backup_record::ScheduleRecord;
+use crate::manifest::scheduled_backup_record::declared_image;
 use crate::observation::object_facts;
 use crate::rights::Holder;
 use crate::rights::binding_name;
@@ -44,8 +46,16 @@ pub(crate) struct ScheduleObject {
     kind: ApiResource,
     name: String,
     uid: Option<String>,
+    annotations: Labels,
     /// Whether the object belongs to the schedule.
     pub(crate) is_ours: bool,
+}
+
+impl ScheduleObject {
+    /// Returns the annotations if this is the `ServiceAccount`.
+    pub(crate) fn account_annotations(&self) -> Option<&Labels> {
+        (self.kind.kind == "ServiceAccount").then_some(&self.annotations)
+    }
 }
 
 /// Returns the kinds of a schedule's objects in deletion order. The CronJob is last, because it
@@ -87,6 +97,7 @@ impl Cluster {
                     kind,
                     name,
                     uid: about.uid,
+                    annotations: about.annotations.unwrap_or_default(),
                     is_ours,
                 },
             );
@@ -100,10 +111,7 @@ impl Cluster {
         ensemble: &EnsembleName,
     ) -> Result<Option<String>, Fault> {
         let ours = self.schedule_cron_job(&self.namespace, ensemble).await?;
-        Ok(ours.and_then(|job| {
-            let containers = job.spec?.job_template.spec?.template.spec?.containers;
-            containers.into_iter().find(|it| it.name == "backup")?.image
-        }))
+        Ok(ours.as_ref().and_then(declared_image))
     }
 
     fn schedule_object_name(&self, kind: &ApiResource, ensemble: &EnsembleName) -> String {

@@ -2,6 +2,7 @@
 //! construct it, so new settings belong in the opaque type of its `security` field.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::ops::DerefMut;
 
@@ -12,6 +13,7 @@ use serde::Serializer;
 
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::security_settings::SecuritySettings;
+use crate::ensemble::intent::service::Routing;
 use crate::ensemble::server_id::ServerId;
 
 /// The settings that have no public field in `Ensemble`. Each is stored at the top level of
@@ -26,6 +28,10 @@ pub struct IntentExtension {
     pub(super) defaults: RecordedDefaults,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     metrics_disabled: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    log_level: Option<String>,
+    #[serde(skip_serializing_if = "Routing::is_default")]
+    routing: Routing,
     #[serde(skip)]
     pub(super) kept_config: KeptConfig,
 }
@@ -35,6 +41,8 @@ pub struct IntentExtension {
 pub(crate) struct KeptConfig {
     /// The ConfigMap that each server mounts. After a scale, they may be of different releases.
     pub(crate) names: BTreeMap<ServerId, String>,
+    /// The servers whose pod template lacks `ZOOCFGDIR`, which would restart them.
+    pub(crate) without_config_directory: BTreeSet<ServerId>,
     /// The content of one of them, which any other server gets.
     pub(crate) files: BTreeMap<String, String>,
 }
@@ -57,6 +65,23 @@ pub(crate) struct RecordedDefaults {
 }
 
 impl IntentExtension {
+    /// Returns `None` for the default, which is `info`.
+    pub(crate) fn log_level(&self) -> Option<&str> {
+        self.log_level.as_deref()
+    }
+
+    pub(crate) fn set_log_level(&mut self, level: Option<String>) {
+        self.log_level = level.filter(|it| it != "info");
+    }
+
+    pub(crate) fn routing(&self) -> &Routing {
+        &self.routing
+    }
+
+    pub(crate) fn routing_mut(&mut self) -> &mut Routing {
+        &mut self.routing
+    }
+
     /// Returns the value of `--metrics`.
     pub(crate) fn wants_metrics(&self) -> bool {
         !self.metrics_disabled
@@ -122,6 +147,11 @@ mod tests {
             security: IntentExtension {
                 security,
                 metrics_disabled: true,
+                log_level: Some("warn".to_owned()),
+                routing: Routing {
+                    ip_family_policy: Some("SingleStack".to_owned()),
+                    ..Routing::default()
+                },
                 // These are not settings.
                 defaults: RecordedDefaults::default(),
                 kept_config: KeptConfig::default(),

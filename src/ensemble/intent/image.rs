@@ -37,9 +37,35 @@ pub(crate) fn is_incompatible(image: &str) -> bool {
     })
 }
 
-/// Whether the image has no digest, and either no tag or `latest`.
+/// Whether the image has no digest, and either no tag, `latest` or that of a whole release line.
 pub(crate) fn is_unpinned(image: &str) -> bool {
-    matches!(split_reference(image), (_, None | Some("latest"), None))
+    let (_, tag, digest) = split_reference(image);
+    digest.is_none()
+        && (matches!(tag, None | Some("latest"))
+            || release(image).is_some_and(|it| it.matches('.').count() == 1))
+}
+
+/// Returns the release or release line with which the tag begins, such as `3.9`. A company may number
+/// its image itself, so outside the official repository only 3.4 and later 3.x count.
+pub(crate) fn release(image: &str) -> Option<&str> {
+    let numbers = tag(image)?
+        .split(|it: char| it != '.' && !it.is_ascii_digit())
+        .next()?;
+    let mut parts = numbers.split('.').map(|it| it.parse::<u8>().ok());
+    let line = (parts.next()??, parts.next()??);
+    (is_official(image) || matches!(line, (3, 4..))).then_some(numbers)
+}
+
+/// Whether `image` is `original` in another registry or with its digest, as admission policies write it.
+pub(crate) fn is_mirror_of(image: &str, original: &str) -> bool {
+    let [
+        (path, tag, digest),
+        (original_path, original_tag, original_digest),
+    ] = [image, original].map(split_reference);
+    path.rsplit('/').next() == original_path.rsplit('/').next()
+        && tag == original_tag
+        && original_digest.is_none_or(|it| digest == Some(it))
+        && is_incompatible(image) == is_incompatible(original)
 }
 
 /// Whether `image` is the short or fully qualified name of the official image.

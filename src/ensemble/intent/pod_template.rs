@@ -146,6 +146,14 @@ impl PodTemplate {
         labels.into_iter().flat_map(serde_json::Map::keys)
     }
 
+    pub(super) fn annotations(&self) -> impl Iterator<Item = (&String, &str)> {
+        let all = self.0["metadata"]["annotations"]
+            .as_object()
+            .into_iter()
+            .flatten();
+        all.filter_map(|(key, value)| Some((key, value.as_str()?)))
+    }
+
     /// Merges these additions into `template`. `container` is the name of the server container.
     pub fn over(&self, mut template: Value, container: &str) -> Value {
         let mut more = self.0.clone();

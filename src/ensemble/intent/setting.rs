@@ -14,6 +14,7 @@ use crate::ensemble::intent::setting::keys::PREREQUISITES;
 use crate::ensemble::intent::setting::keys::PROVIDER_PREFIXES;
 use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
 use crate::ensemble::notation::Notation;
+use crate::ensemble::security::CLIENT_PORT;
 use crate::ensemble::security::RESERVED_PORTS;
 use crate::ensemble::settings::servers::JVM_FLAGS;
 use strsim::osa_distance;
@@ -68,7 +69,7 @@ pub enum InvalidSetting {
     Misspelt(String, &'static str),
 }
 
-/// Parses and validates `KEY=VALUE` lines.
+/// Parses and validates `KEY=VALUE` lines, and leaves out those that only repeat a fixed value.
 ///
 /// # Errors
 /// Fails on a malformed line, a fixed or misspelt key, an invalid value, or a key with two values.
@@ -78,6 +79,9 @@ pub fn parse<'a>(
     let mut settings = BTreeMap::new();
     for line in lines {
         let (key, value) = parse_line(line)?;
+        if is_enforced(key, value) {
+            continue;
+        }
         check_key(key)?;
         check_whitelist(key, value)?;
         check_value(key, value)?;
@@ -87,6 +91,14 @@ pub fn parse<'a>(
         }
     }
     Ok(settings)
+}
+
+/// Whether the key is fixed at this very value.
+pub(crate) fn is_enforced(key: &str, value: &str) -> bool {
+    key == "clientPort" && value == CLIENT_PORT.to_string()
+        || keys::ENFORCED
+            .iter()
+            .any(|(fixed, values)| *fixed == key && values.contains(&value.trim()))
 }
 
 /// Returns the defaults, overridden by the user's settings.
@@ -151,7 +163,9 @@ pub(crate) fn check_jvm_flags(flags: &str) -> Result<(), InvalidSetting> {
     for flag in flags.split_whitespace() {
         let property = flag.strip_prefix("-Dzookeeper.").unwrap_or_default();
         let (key, value) = property.split_once('=').unwrap_or((property, ""));
-        if let Some((_, instead)) = find_fixed_key(key) {
+        if let Some((_, instead)) = find_fixed_key(key)
+            && !is_enforced(key, value)
+        {
             return Err(InvalidSetting::Fixed {
                 key: format!("zookeeper.{key}"),
                 instead,

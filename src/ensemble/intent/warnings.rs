@@ -6,16 +6,20 @@ use crate::ensemble::Version;
 use crate::ensemble::intent::heap;
 use crate::ensemble::intent::image;
 use crate::ensemble::intent::network_policy::ClientSource;
+use crate::ensemble::intent::pod_template::PodTemplate;
+use crate::ensemble::intent::pod_template::SERVER;
 use crate::ensemble::intent::service::ServiceType;
 use crate::ensemble::intent::setting;
 use crate::ensemble::redact;
 use crate::ensemble::settings::access::ALLOW_FROM;
 use crate::ensemble::settings::access::LOAD_BALANCER_SOURCE_RANGES;
+use crate::ensemble::settings::access::NODE_PORTS;
 use crate::ensemble::settings::servers::CPU;
 use crate::ensemble::settings::servers::CPU_LIMIT;
 use crate::ensemble::settings::servers::DEFAULT_IMAGE;
 use crate::ensemble::settings::servers::EPHEMERAL;
 use crate::ensemble::settings::servers::HEAP;
+use crate::ensemble::settings::servers::LOG_LEVEL;
 
 impl Ensemble {
     pub(crate) fn warnings(&self) -> Vec<String> {
@@ -56,12 +60,10 @@ impl Ensemble {
             ));
         }
         if image::is_incompatible(&self.image) {
-            let official = image::tag(&self.image).map(|tag| image::with_tag(DEFAULT_IMAGE, tag));
             advice.push(format!(
-                "{} is not configured in the way of the official image, and its servers will not \
-                 start: use {}",
-                self.image,
-                official.as_deref().unwrap_or(DEFAULT_IMAGE)
+                "{} is not configured in the way of the official image, and its servers may not \
+                 start: use {DEFAULT_IMAGE}",
+                self.image
             ));
         }
         if image::is_unpinned(&self.image) {
@@ -92,7 +94,59 @@ impl Ensemble {
                  zookeeper.{key}"
             ));
         }
+        if self.extension().log_level() == Some("debug") {
+            advice.push(format!(
+                "with {}, the servers log the hashes of their clients' passwords",
+                LOG_LEVEL.set("debug")
+            ));
+        }
+        advice.extend(self.ineffective_values());
         advice.extend(self.likely_typos());
+        advice
+    }
+
+    /// Returns warnings about values that work in other charts, and do nothing here.
+    fn ineffective_values(&self) -> Vec<String> {
+        let mut advice = Vec::new();
+        for property in ["console.threshold", "root.logger"] {
+            if self.property(property).is_some() && !self.jvm_flags.contains("-Dlogback.") {
+                advice.push(format!(
+                    "zookeeper.{property} has no effect: use {LOG_LEVEL}"
+                ));
+            }
+        }
+        let own = self
+            .pod_annotations
+            .iter()
+            .map(|(key, value)| (key, value.as_str()));
+        for (key, value) in own.chain(self.pod_template.iter().flat_map(PodTemplate::annotations)) {
+            if names_container(key, value) {
+                advice.push(format!(
+                    "the pod annotation {key} names the container {SERVER}, but each server's has \
+                     its own name: remove it, or repeat the key for {SERVER}-server-1, \
+                     {SERVER}-server-2 and so on"
+                ));
+            }
+        }
+        for (name, port) in &self.extension().routing().node_ports {
+            // A dry run does not check the range.
+            if !(30000..=32767).contains(&port.get()) {
+                advice.push(format!(
+                    "most clusters refuse the node port {port}: use 30000 to 32767"
+                ));
+            }
+            if self
+                .security
+                .tls
+                .client_ports()
+                .iter()
+                .all(|it| it.0 != name)
+            {
+                advice.push(format!(
+                    "in this TLS mode, the Service has no port {name} for {NODE_PORTS}"
+                ));
+            }
+        }
         advice
     }
 
@@ -139,6 +193,15 @@ impl Ensemble {
         }
         advice
     }
+}
+
+/// Recognises `ad.datadoghq.com/zookeeper.checks`, `co.elastic.logs.zookeeper/enabled` and
+/// `kubectl.kubernetes.io/default-container: zookeeper`.
+fn names_container(key: &str, value: &str) -> bool {
+    let (prefix, name) = key.split_once('/').unwrap_or_default();
+    [prefix.rsplit('.').next(), name.split('.').next()].contains(&Some(SERVER))
+        && prefix.contains('.')
+        || name.contains("container") && value.split(',').any(|it| it == SERVER)
 }
 
 fn has_comment(value: &str) -> bool {

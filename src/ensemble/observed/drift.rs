@@ -6,6 +6,7 @@ use crate::ensemble::Member;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::intent::image;
 use crate::ensemble::intent::labels;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
@@ -104,9 +105,36 @@ impl Observed {
         };
         let other = self.members.values().filter_map(|member| {
             let image = member.workload.as_ref()?.image.clone()?;
-            (image != ensemble.image).then_some((member.id, image))
+            // Admission owns no field, whereas a person or a controller does.
+            let is_rewritten = image::is_mirror_of(&image, &ensemble.image)
+                && self.image_edit(member.id).is_none();
+            (image != ensemble.image && !is_rewritten).then_some((member.id, image))
         });
         other.collect()
+    }
+
+    pub(crate) fn image_edit(&self, id: ServerId) -> Option<&ExternalEdit> {
+        self.foreign
+            .iter()
+            .find(|it| it.server == Some(id) && it.field.rsplit('.').next() == Some("image"))
+    }
+
+    /// Whether admission explains that this field of an object differs from the stored intent.
+    pub(crate) fn is_rewritten_by_admission(&self, object: &str, field: &str) -> bool {
+        let Some(id) = self
+            .members
+            .keys()
+            .find(|id| object == format!("statefulset.apps/{}", self.name.stateful_set(**id)))
+        else {
+            return false;
+        };
+        let mut parts = field
+            .strip_prefix("spec.template.spec.")
+            .unwrap_or_default()
+            .split(['.', '[']);
+        !self.updating
+            && !self.has_template_drift(*id)
+            && parts.any(|it| ["image", "resources", "tolerations"].contains(&it))
     }
 
     /// Whether a server's pod template was edited externally. A restart would roll out the edit.

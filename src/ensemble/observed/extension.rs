@@ -12,6 +12,7 @@ use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::data_comparison::Comparison;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
+use crate::ensemble::observed::helper_trials::HelperTrials;
 use crate::ensemble::observed::incident::Incident;
 use crate::ensemble::observed::inheritance::Inheritance;
 use crate::ensemble::observed::known_or_hidden::Fact;
@@ -46,6 +47,8 @@ pub struct ObservedExtension {
     pub(crate) room: Option<Result<Room, String>>,
     /// How the tree of each serving follower and observer compares with the leader's.
     pub(crate) data: BTreeMap<ServerId, Comparison>,
+    /// The servers that are behind the leader and do not catch up. Only reports have this.
+    pub(crate) stalled_learners: BTreeSet<ServerId>,
     /// All metrics of the servers that reported them. Observed only by `check`.
     pub(crate) metrics: BTreeMap<ServerId, ServerMetrics>,
     /// What each server logged in the last hour, or `None` if its log could not be read. Observed
@@ -53,6 +56,8 @@ pub struct ObservedExtension {
     pub(crate) incidents: BTreeMap<ServerId, Option<Vec<Incident>>>,
     /// Observed only by `check`, and only if the jobs of a backup schedule need Secrets.
     pub(crate) schedule_access: Option<ScheduleAccess>,
+    /// Observed only by `check`.
+    pub(crate) helper_trials: Option<HelperTrials>,
     /// Observed only by `check`, and only if it could open a session.
     pub(crate) hard_quotas: Option<HardQuotas>,
     /// What a finished adoption by or of this ensemble has left. Observed only for reports.

@@ -17,6 +17,7 @@ pub(crate) struct Launch {
     pub(crate) other_flags: [String; 2],
     /// The references to ConfigMaps and Secrets that may give Java further flags, as JSON.
     pub(crate) references: BTreeSet<String>,
+    pub(crate) has_config_directory: bool,
     pub(crate) heap_mebibytes: Option<u32>,
     pub(crate) security: ServerSecurity,
 }

@@ -1,5 +1,7 @@
 //! The settings that decide who reaches the servers: TLS, logins, the Service and the NetworkPolicy.
 
+use std::collections::BTreeSet;
+
 use serde_json::json;
 
 use crate::ensemble::intent::Ensemble;
@@ -10,6 +12,9 @@ use crate::ensemble::intent::network_policy::parse_cidr;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::service::ServiceType;
 use crate::ensemble::notation::Name;
+use crate::ensemble::notation::Notation;
+use crate::ensemble::security::CLIENT;
+use crate::ensemble::security::TLS_CLIENT;
 use crate::ensemble::settings::definition::Effect;
 use crate::ensemble::settings::definition::Effect::Harmless;
 use crate::ensemble::settings::definition::Effect::TakesAway;
@@ -21,6 +26,7 @@ use crate::ensemble::settings::definition::Reset;
 use crate::ensemble::settings::definition::Secrecy;
 use crate::ensemble::settings::definition::Setting;
 use crate::ensemble::settings::definition::loses;
+use crate::ensemble::settings::definition::one_of;
 
 pub(crate) const TLS: Name = Name::with_equals("tls");
 pub(crate) const TLS_SECRET: Name = Name::of("tls-secret");
@@ -29,6 +35,8 @@ pub(crate) const SASL: Name = Name::with_equals("sasl");
 pub(crate) const REQUIRE_AUTH: Name = Name::of("require-auth");
 pub(crate) const SERVICE_TYPE: Name = Name::of("service-type");
 pub(crate) const LOAD_BALANCER_SOURCE_RANGES: Name = Name::plural("load-balancer-source-range");
+pub(crate) const NODE_PORTS: Name = Name::plural("node-port");
+const EXTERNAL_TRAFFIC_POLICY: Name = Name::of("external-traffic-policy");
 pub(crate) const NETWORK_POLICY: Name = Name::with_equals("network-policy");
 pub(crate) const ALLOW_FROM: Name = Name::of("allow-from");
 pub(crate) const METRICS: Name = Name::with_equals("metrics");
@@ -144,6 +152,78 @@ pub(super) const SETTINGS: &[Setting] = &[
         },
     },
     Setting {
+        name: NODE_PORTS,
+        kind: Kind::Map,
+        flag: Flag::Generated {
+            help: "Fixed node port for the port client or client-tls (can be repeated)",
+            heading: "Network options",
+            value_name: "NAME=PORT",
+            set: set_node_ports,
+        },
+        value: |it| {
+            let ports = it.extension().routing().node_ports.iter();
+            ports.map(|(name, port)| (name, port.to_string())).collect()
+        },
+        reset: Reset::To("Kubernetes' choice", |it| {
+            it.extension_mut().routing_mut().node_ports.clear();
+        }),
+        secrecy: Secrecy::Public,
+        effect: |old, new| {
+            let [old, new] = [old, new].map(|it| &it.extension().routing().node_ports);
+            TakesAway.when(old != new)
+        },
+    },
+    Setting {
+        name: EXTERNAL_TRAFFIC_POLICY,
+        kind: Kind::Text,
+        flag: Flag::Generated {
+            help: "Cluster, or Local to keep external clients' addresses [default: Cluster]",
+            heading: "Network options",
+            value_name: "POLICY",
+            set: |it, values| {
+                let policy = one_of(&["Cluster", "Local"], values)?;
+                it.extension_mut().routing_mut().external_traffic_policy =
+                    Some(policy).filter(|it| it != "Cluster");
+                Ok(())
+            },
+        },
+        value: |it| json!(it.extension().routing().external_traffic_policy),
+        reset: Reset::To("Cluster", |it| {
+            it.extension_mut().routing_mut().external_traffic_policy = None;
+        }),
+        secrecy: Secrecy::Public,
+        effect: |old, new| {
+            let [old, new] = [old, new].map(|it| &it.extension().routing().external_traffic_policy);
+            TakesAway.when(old != new)
+        },
+    },
+    Setting {
+        name: Name::of("ip-family-policy"),
+        kind: Kind::Text,
+        flag: Flag::Generated {
+            help: "SingleStack, PreferDualStack or RequireDualStack, for the client Service",
+            heading: "Network options",
+            value_name: "POLICY",
+            set: |it, values| {
+                let policy = one_of(
+                    &["SingleStack", "PreferDualStack", "RequireDualStack"],
+                    values,
+                )?;
+                it.extension_mut().routing_mut().ip_family_policy = Some(policy);
+                Ok(())
+            },
+        },
+        value: |it| json!(it.extension().routing().ip_family_policy),
+        reset: Reset::To("The Service keeps its families", |it| {
+            it.extension_mut().routing_mut().ip_family_policy = None;
+        }),
+        secrecy: Secrecy::Public,
+        effect: |old, new| {
+            let [old, new] = [old, new].map(|it| &it.extension().routing().ip_family_policy);
+            TakesAway.when(old != new)
+        },
+    },
+    Setting {
         name: NETWORK_POLICY,
         kind: Kind::Text,
         flag: Flag::InStruct,
@@ -199,6 +279,62 @@ pub(super) const SETTINGS: &[Setting] = &[
         },
     },
 ];
+
+/// Applies `NAME=PORT` and `NAME-`.
+fn set_node_ports(ensemble: &mut Ensemble, values: &[String]) -> Result<(), String> {
+    let ports = &mut ensemble.extension_mut().routing_mut().node_ports;
+    let names = [CLIENT.0, TLS_CLIENT.0];
+    for value in values {
+        match (value.split_once('='), value.strip_suffix('-')) {
+            (Some((name, "")), _) | (None, Some(name)) if names.contains(&name) => {
+                ports.remove(name);
+            }
+            (Some((name, port)), _) if names.contains(&name) => {
+                let port = port
+                    .parse()
+                    .map_err(|_| "expected a port, usually from 30000 to 32767")?;
+                ports.insert(name.to_owned(), port);
+            }
+            _ => {
+                return Err(format!(
+                    "name the port {}, as in {}",
+                    names.join(" or "),
+                    NODE_PORTS.set_entry(CLIENT.0, 30181)
+                ));
+            }
+        }
+    }
+    if ports.values().collect::<BTreeSet<_>>().len() < ports.len() {
+        return Err("the two ports must differ".to_owned());
+    }
+    Ok(())
+}
+
+/// Refuses the fields that Kubernetes allows only on an exposed Service.
+pub(crate) fn check_routing(ensemble: &Ensemble) -> Result<(), String> {
+    let routing = ensemble.extension().routing();
+    let stated = [
+        (!routing.node_ports.is_empty()).then_some(NODE_PORTS),
+        routing
+            .external_traffic_policy
+            .as_ref()
+            .map(|_| EXTERNAL_TRAFFIC_POLICY),
+    ];
+    let names: Vec<String> = stated.iter().flatten().map(ToString::to_string).collect();
+    if names.is_empty() || ensemble.service.kind != ServiceType::ClusterIp {
+        return Ok(());
+    }
+    let removal = if Notation::is_declarative() {
+        "remove that"
+    } else {
+        "reset that with --unset"
+    };
+    Err(format!(
+        "a ClusterIP Service cannot have {}: {removal}, or use {}",
+        names.join(" or "),
+        SERVICE_TYPE.set("NodePort")
+    ))
+}
 
 /// Returns `wider` if `new` admits a client that `old` does not. An empty list admits every client.
 fn compare_sources(old: &[ClientSource], new: &[ClientSource], wider: Effect) -> Effect {

@@ -95,3 +95,15 @@ pub(super) fn loses<I: IntoIterator<Item: PartialEq>>(old: I, new: I) -> bool {
     let kept = Vec::from_iter(new);
     old.into_iter().any(|it| !kept.contains(&it))
 }
+
+/// Returns the choice that the last value names, in any case.
+pub(super) fn one_of(choices: &[&str], values: &[String]) -> Result<String, String> {
+    let found = choices.iter().find(|it| {
+        values
+            .last()
+            .is_some_and(|value| it.eq_ignore_ascii_case(value))
+    });
+    found
+        .map(ToString::to_string)
+        .ok_or_else(|| format!("expected one of {}", choices.join(", ")))
+}

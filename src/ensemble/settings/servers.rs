@@ -15,6 +15,7 @@ use crate::ensemble::settings::definition::Reset;
 use crate::ensemble::settings::definition::Secrecy;
 use crate::ensemble::settings::definition::Setting;
 use crate::ensemble::settings::definition::loses;
+use crate::ensemble::settings::definition::one_of;
 
 pub(crate) const REPLICAS: Name = Name::of("replicas");
 pub(crate) const OBSERVERS: Name = Name::of("observers");
@@ -27,6 +28,7 @@ pub(crate) const CPU_LIMIT: Name = Name::of("cpu-limit");
 pub(crate) const MEMORY: Name = Name::of("memory");
 pub(crate) const HEAP: Name = Name::of("heap");
 pub(crate) const JVM_FLAGS: Name = Name::with_equals("jvm-flags");
+pub(crate) const LOG_LEVEL: Name = Name::of("log-level");
 pub(crate) const CONFIG: Name = Name::of("config");
 
 /// The default image. The name includes the registry because CRI-O rejects short names.
@@ -163,6 +165,24 @@ pub(super) const SETTINGS: &[Setting] = &[
             let [old, new] = [old, new].map(|it| it.jvm_flags.split_whitespace());
             TakesAway.when(loses(old, new))
         },
+    },
+    Setting {
+        name: LOG_LEVEL,
+        kind: Kind::Text,
+        flag: Flag::Generated {
+            help: "Log level of the servers: error, warn, info or debug [default: info]",
+            heading: "Pod options",
+            value_name: "LEVEL",
+            set: |it, values| {
+                let level = one_of(&["error", "warn", "info", "debug"], values)?;
+                it.extension_mut().set_log_level(Some(level));
+                Ok(())
+            },
+        },
+        value: |it| json!(it.extension().log_level()),
+        reset: Reset::To("info", |it| it.extension_mut().set_log_level(None)),
+        secrecy: Secrecy::Public,
+        effect: |_, _| Harmless,
     },
     Setting {
         name: CONFIG,

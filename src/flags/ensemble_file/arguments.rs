@@ -13,6 +13,8 @@ use clap::error::ErrorKind;
 use serde_json::Value;
 use serde_json::json;
 
+use crate::ensemble::intent::voter_count::InvalidSize;
+use crate::ensemble::notation::Name;
 use crate::ensemble::notation::camel_case;
 use crate::ensemble::settings;
 use crate::error::Error;
@@ -21,6 +23,7 @@ use crate::flags::create::EnsembleFlags;
 use crate::flags::ensemble_file::problem::Problem;
 use crate::flags::ensemble_file::spec::BackupSpec;
 use crate::flags::ensemble_file::spec::Spec;
+use crate::manifest::scheduled_backup_record::ACCOUNT_ANNOTATIONS;
 use crate::ui::format::spelling::nearest;
 
 /// The flags of `create` that describe an ensemble.
@@ -30,8 +33,12 @@ pub(super) fn command() -> Command {
 
 pub(super) fn field_of(flag: &Arg) -> String {
     let long = flag.get_long().unwrap_or_default();
-    let setting = settings::all().find(|it| it.name.flag == long);
-    setting.map_or_else(|| camel_case(long), |it| it.name.field())
+    let mut names = settings::all()
+        .map(|it| it.name)
+        .chain([ACCOUNT_ANNOTATIONS]);
+    names
+        .find(|it| it.flag == long)
+        .map_or_else(|| camel_case(long), Name::field)
 }
 
 pub(super) fn choices(flag: &Arg) -> Vec<String> {
@@ -101,8 +108,12 @@ pub(super) fn parse_fields(
 }
 
 fn invalid_value(error: &clap::Error, flag: &Arg, value: &str) -> Problem {
-    if let Some(why) = error.source() {
-        return Problem::new(why);
+    match error.source() {
+        Some(why) if why.is::<InvalidSize>() && value == "0" => return Problem::new(why).hint(
+            "a file cannot stop an ensemble; `scale` with --replicas 0 prints the commands that do",
+        ),
+        Some(why) => return Problem::new(why),
+        None => {}
     }
     let choices = choices(flag);
     let problem = Problem::new(format!("expected one of {}", choices.join(", ")));
@@ -151,6 +162,10 @@ impl BackupSpec {
         {
             match (flag, value.parse::<u32>()) {
                 ("encrypt-to", _) => encrypt_to.push(value.to_owned()),
+                _ if flag == ACCOUNT_ANNOTATIONS.flag => {
+                    let (key, value) = value.split_once('=').unwrap_or_default();
+                    fields[ACCOUNT_ANNOTATIONS.field()][key] = value.into();
+                }
                 ("keep" | "keep-days", Ok(number)) => fields[camel_case(flag)] = number.into(),
                 _ => fields[camel_case(flag)] = value.into(),
             }

@@ -13,6 +13,7 @@ use crate::ensemble::declaration::Declaration;
 use crate::ensemble::intent::harmful_settings;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::notation::Notation;
+use crate::ensemble::settings;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::settings::servers::JVM_FLAGS;
@@ -79,12 +80,24 @@ impl Spec {
     }
 }
 
-/// Refuses a harmful setting, unless the ensemble already has it.
+/// Refuses a harmful or misplaced setting, unless the ensemble already has it.
 pub(crate) fn check_new_settings(
     current: Option<&Ensemble>,
     desired: &Ensemble,
 ) -> Result<(), Error> {
     let new = Ensemble::new(desired.name.clone());
+    let is_new = |key: &String| {
+        desired.config.contains_key(key) && !current.unwrap_or(&new).config.contains_key(key)
+    };
+    if let Some(field) = settings::all().map(|it| it.name.field()).find(is_new) {
+        let text = format!(
+            "spec.config.{field} of ensemble {} is not a setting of ZooKeeper",
+            desired.name
+        );
+        return Err(Error::new(Kind::Usage, text).hint(format!(
+            "correct its indentation, so that it becomes spec.{field}"
+        )));
+    }
     harmful_settings::check(current.unwrap_or(&new), desired).map_err(|why| {
         Error::new(Kind::Usage, why).hint(format!(
             "remove it from spec.config or spec.jvmFlags of ensemble {}",
@@ -132,14 +145,6 @@ fn certificate(client: &ClientCertificateSpec) -> Result<(String, u32), Problem>
 }
 
 fn backup(backup: &BackupSpec) -> Result<Vec<String>, Problem> {
-    if backup.to.is_none() || matches!(backup.schedule.as_deref(), None | Some("none")) {
-        return Err(
-            Problem::new("backups need a schedule and a destination").hint(
-                "write backup: {schedule: \"@daily\", to: pvc/CLAIM}, or leave out backup to have \
-                 none",
-            ),
-        );
-    }
     if let Some(index) = backup
         .encrypt_to
         .iter()
@@ -155,7 +160,19 @@ fn backup(backup: &BackupSpec) -> Result<Vec<String>, Problem> {
                 .under("encryptTo"),
         );
     }
-    let (given, _) = arguments::parse_fields(&json!(backup), &ScheduleFlags::command())?;
+    // The fields that are there come first, so that a missing one hides none of their mistakes.
+    let mut present = backup.clone();
+    present.schedule.take_if(|it| it == "none");
+    let flags = ScheduleFlags::command().mut_args(|it| it.required(false));
+    let (given, _) = arguments::parse_fields(&json!(present), &flags)?;
+    if present.to.is_none() || present.schedule.is_none() {
+        return Err(
+            Problem::new("backups need a schedule and a destination").hint(
+                "write backup: {schedule: \"@daily\", to: pvc/CLAIM}, or leave out backup to have \
+                 none",
+            ),
+        );
+    }
     backup_schedule::parse(&given).map_err(arguments::problem)?;
     Ok(given)
 }

@@ -5,6 +5,7 @@ use serde_json::json;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::error::Error;
 use crate::flags::ensemble_file::node::Content;
 use crate::flags::ensemble_file::node::Node;
 use crate::flags::ensemble_file::problem::Problem;
@@ -18,6 +19,9 @@ use crate::view::API_VERSION;
 
 /// The maximum number of entries of a map or list that are tried as the cause of a problem.
 const MAX_SUSPECTS: usize = 100;
+
+/// The number of errors after which the rest of the input is not checked.
+pub(super) const MAX_ERRORS: usize = 30;
 
 /// A valid document.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,29 +60,96 @@ fn json_stream_as_list(text: &str) -> Option<String> {
 }
 
 /// Returns the kind of an object that is clearly not meant for the plugin.
-pub(super) fn other_kind(object: &Node) -> Option<&str> {
+fn other_kind(object: &Node) -> Option<&str> {
     let (version, kind) = (object.string("apiVersion")?, object.string("kind")?);
     (!version.starts_with("kubectl-zk") && !kind.eq_ignore_ascii_case(KIND)).then_some(kind)
 }
 
-pub(super) fn parse(object: &Node) -> Result<EnsembleFile, Problem> {
+/// Whether a document in a directory belongs to another tool, such as Prometheus or Kustomize.
+pub(super) fn is_foreign(object: &Node) -> bool {
+    let may_be_ours = matches!(object.content, Content::Scalar(..))
+        || ["apiVersion", "metadata", "spec"]
+            .iter()
+            .any(|it| object.get(it).is_some())
+        || object
+            .string("kind")
+            .is_some_and(|it| it.eq_ignore_ascii_case(KIND));
+    other_kind(object).is_some() || !may_be_ours
+}
+
+/// Returns the ensemble, or its errors in the order of their lines. Each validation ends at its first
+/// problem, so it is repeated without the field that has it.
+pub(super) fn validate(file: &str, mut object: Node) -> Result<EnsembleFile, Vec<Error>> {
+    let mut found: Vec<(u64, Vec<String>, Problem)> = Vec::new();
+    while found.len() < MAX_ERRORS {
+        let problem = match parse(&object) {
+            Ok(ensemble) if found.is_empty() => return Ok(ensemble),
+            Ok(_) => break,
+            Err(problem) => problem,
+        };
+        let (line, field) = problem.locate(&object);
+        let can_go_on = check_header(&object).is_ok() && object.remove(&problem.path);
+
+        if !found
+            .iter()
+            .any(|(_, removed, _)| follows_from(&field, removed))
+        {
+            found.push((line, field, problem));
+        }
+        if !can_go_on {
+            break;
+        }
+    }
+    found.sort_by_key(|(line, ..)| *line);
+    let errors = found.into_iter().map(|(line, field, problem)| {
+        let field = field.concat().replacen('.', ": ", 1);
+        problem.at(&format!("{file}, line {line}{field}"))
+    });
+    Err(errors.collect())
+}
+
+/// Whether a problem of `field` may be only the result of removing another.
+fn follows_from(field: &[String], removed: &[String]) -> bool {
+    let dependents: &[&str] = match removed.concat().as_str() {
+        ".spec.memory" | ".spec.heap" => &[".heap", ".jvmFlags"],
+        ".spec.serviceType" => &[
+            ".nodePorts",
+            ".externalTrafficPolicy",
+            ".loadBalancerSourceRanges",
+        ],
+        ".spec.tls" => &[
+            ".tlsNames",
+            ".tlsSecret",
+            ".requireAuth",
+            ".clientCertificates",
+        ],
+        _ => &[],
+    };
+    removed.starts_with(field)
+        || field
+            .get(1)
+            .is_some_and(|it| dependents.contains(&it.as_str()))
+}
+
+fn parse(object: &Node) -> Result<EnsembleFile, Problem> {
     check_header(object)?;
     let fields = shape::conform("", object, &schema::SHAPE)?;
     let Document { metadata, spec, .. } = serde_json::from_value(fields).map_err(Problem::new)?;
-    let name = metadata
-        .name
-        .parse::<EnsembleName>()
-        .map_err(|why| Problem::new(why).under("name").under("metadata"))?;
+    // The name is checked last, because no validation can go on without it.
+    let name = metadata.name.parse::<EnsembleName>();
     let namespace = value_parsers::namespace(&metadata.namespace)
         .map_err(|why| Problem::new(why).under("namespace").under("metadata"))?;
-    let base = Ensemble::recommended(name.clone());
+    let base = Ensemble::recommended(
+        name.clone()
+            .unwrap_or_else(|_| EnsembleName::third_party("zk")),
+    );
     if let Err(mut problem) = spec.declare(base.clone()) {
         problem.path = cause(&json!(spec), &base, &problem);
         return Err(problem.under("spec"));
     }
     let namespace = Some(namespace).filter(|it| !it.is_empty());
     Ok(EnsembleFile {
-        name,
+        name: name.map_err(|why| Problem::new(why).under("name").under("metadata"))?,
         namespace,
         spec,
     })

@@ -14,6 +14,8 @@ use crate::manifest::yaml_input;
 pub(super) struct Node {
     /// For the value of a field, this is the line of its key.
     pub(super) line: u64,
+    /// The position of an item in its list, as it was written.
+    pub(super) index: usize,
     pub(super) content: Content,
 }
 
@@ -66,13 +68,21 @@ impl Node {
                 let text = text.unwrap_or_else(|| value.to_string());
                 Content::Scalar(value, text)
             }
-            Parsed::List(items) => {
-                Content::List(items.into_iter().map(|it| Self::new(it, source)).collect())
-            }
+            Parsed::List(items) => Content::List(
+                items
+                    .into_iter()
+                    .enumerate()
+                    .map(|(index, it)| Self {
+                        index,
+                        ..Self::new(it, source)
+                    })
+                    .collect(),
+            ),
             Parsed::Map(fields) => Content::Map(fields.into_iter().map(field).collect()),
         };
         Self {
             line: parsed.referenced.line(),
+            index: 0,
             content,
         }
     }
@@ -84,6 +94,25 @@ impl Node {
             Content::List(items) => items.get(key.parse::<usize>().ok()?),
             Content::Map(fields) => fields.iter().find(|it| it.0 == key).map(|it| &it.1),
         }
+    }
+
+    /// Removes the innermost node on this path that exists. Returns false if there is none.
+    pub(super) fn remove(&mut self, path: &[String]) -> bool {
+        let Some((key, rest)) = path
+            .split_first()
+            .filter(|(key, _)| self.get(key).is_some())
+        else {
+            return false;
+        };
+        match &mut self.content {
+            Content::Scalar(..) => {}
+            Content::List(items) => {
+                let mut positions = 0_usize..;
+                items.retain_mut(|it| positions.next() != key.parse().ok() || it.remove(rest));
+            }
+            Content::Map(fields) => fields.retain_mut(|(name, it)| name != key || it.remove(rest)),
+        }
+        true
     }
 
     pub(super) fn string(&self, key: &str) -> Option<&str> {

@@ -38,18 +38,18 @@ impl Problem {
         self
     }
 
-    /// Names the file, the line and the field. A missing field has the line of its parent.
-    pub(super) fn in_file(self, file: &str, document: &Node) -> Error {
+    /// Returns the line, and the parts of the field's name. A missing field has the line of its parent.
+    pub(super) fn locate(&self, document: &Node) -> (u64, Vec<String>) {
         let (mut node, mut parts) = (document, Vec::new());
         for key in &self.path {
+            let child = node.get(key).unwrap_or(node);
             parts.push(match node.content {
-                Content::List(_) => format!("[{key}]"),
+                Content::List(_) => format!("[{}]", child.index),
                 _ => format!(".{:.320}", key.split(SEPARATORS).next().unwrap_or_default()),
             });
-            node = node.get(key).unwrap_or(node);
+            node = child;
         }
-        let field = parts.concat().replacen('.', ": ", 1);
-        self.at(&format!("{file}, line {}{field}", node.line))
+        (node.line, parts)
     }
 
     /// Names the field of a `spec` that has no file.
@@ -59,7 +59,7 @@ impl Problem {
         problem.at(&field)
     }
 
-    fn at(self, place: &str) -> Error {
+    pub(super) fn at(self, place: &str) -> Error {
         let error = Error::new(Kind::Usage, format!("{place}: {}", self.message));
         Error {
             hints: self.hints,

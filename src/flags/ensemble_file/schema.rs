@@ -11,12 +11,15 @@ use serde_json::json;
 use crate::ensemble::settings;
 use crate::ensemble::settings::definition::Kind;
 use crate::flags::ensemble_file::arguments;
+use crate::flags::ensemble_file::kubernetes_forms;
 use crate::flags::ensemble_file::spec::Document;
 use crate::flags::ensemble_file::spec::KIND;
 use crate::view::API_VERSION;
 
 /// The keyword in [`SHAPE`] for the form of a value, such as `SIZE`.
 pub(super) const PLACEHOLDER: &str = "placeholder";
+
+const BOOLEAN: &str = "^(true|false)$";
 
 /// The schema of the Rust types, in which every field has one type.
 pub(super) static SHAPE: LazyLock<Value> = LazyLock::new(|| {
@@ -51,10 +54,17 @@ pub fn ensemble_file_schema() -> Value {
     fields["apiVersion"] = json!({"const": API_VERSION});
     fields["kind"] = json!({"const": KIND});
     let spec = &mut fields["spec"]["properties"];
-    spec["monitoring"]["type"] = json!(["object", "boolean", "null"]);
+    spec["monitoring"]["type"] = json!(["object", "boolean", "string", "null"]);
+    spec["monitoring"]["pattern"] = BOOLEAN.into();
+    for list in kubernetes_forms::LISTS {
+        let mut object = kubernetes_forms::shape(list);
+        widen(&mut object);
+        spec[list]["items"] = json!({"anyOf": [spec[list]["items"], object]});
+    }
     for name in ["tls", "networkPolicy"] {
         if let Some(choices) = spec[name]["enum"].as_array_mut() {
-            choices.extend([json!(true), json!(false)]);
+            choices.retain(|it| it != "true" && it != "false");
+            choices.extend([json!(true), json!(false), json!("true"), json!("false")]);
         }
     }
     schema
@@ -98,10 +108,19 @@ fn describe(field: &mut Value, flag: &Arg) {
     }
 }
 
-/// Admits what the reader converts: any scalar for a string, and null for an optional field.
+/// Admits what the reader converts: any scalar for a string, a quoted number or Boolean,
+/// and null for an optional field.
 fn widen(shape: &mut Value) {
     let types = match type_of(shape) {
         "string" => json!(["string", "number", "boolean"]),
+        "integer" => {
+            shape["pattern"] = "^[0-9]+$".into();
+            json!(["integer", "string"])
+        }
+        "boolean" => {
+            shape["pattern"] = BOOLEAN.into();
+            json!(["boolean", "string"])
+        }
         other => json!([other]),
     };
     let required = shape["required"].as_array().cloned().unwrap_or_default();

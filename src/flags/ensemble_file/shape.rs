@@ -10,6 +10,7 @@ use serde_json::json;
 
 use crate::ensemble::intent::setting;
 use crate::ensemble::suggestion::command;
+use crate::flags::ensemble_file::kubernetes_forms;
 use crate::flags::ensemble_file::node::Content;
 use crate::flags::ensemble_file::node::Node;
 use crate::flags::ensemble_file::problem::Problem;
@@ -18,7 +19,11 @@ use crate::flags::ensemble_file::schema;
 use crate::ui::format::spelling::nearest;
 
 /// Field names of other charts, operators and pods, separated by spaces, and what to write in their place.
-const OTHER_NAMES: [(&str, &str); 10] = [
+const OTHER_NAMES: [(&str, &str); 11] = [
+    (
+        "tolerationSeconds",
+        "remove it; a toleration cannot have a time limit here",
+    ),
     ("replicaCount size servers", "did you mean spec.replicas?"),
     ("resources", "use spec.cpu, spec.cpuLimit and spec.memory"),
     (
@@ -46,10 +51,30 @@ const OTHER_NAMES: [(&str, &str); 10] = [
     ),
 ];
 
+/// The fields that charts leave empty to get the default.
+const MAY_BE_EMPTY: [&str; 4] = [
+    "storageClass",
+    "priorityClass",
+    "externalTrafficPolicy",
+    "ipFamilyPolicy",
+];
+
 /// Returns the value of the field `name` in the type that `shape` asks for. Null stands for an omitted field.
 pub(super) fn conform(name: &str, node: &Node, shape: &Value) -> Result<Value, Problem> {
-    match (schema::type_of(shape), &node.content) {
+    let (kind, unquoted) = (schema::type_of(shape), unquoted(node));
+    let is_typed = kind != "string" || name == "tls";
+    match (
+        kind,
+        unquoted
+            .as_ref()
+            .filter(|_| is_typed)
+            .unwrap_or(&node.content),
+    ) {
         (_, Content::Scalar(Value::Null, _)) => Ok(Value::Null),
+
+        (_, Content::Scalar(_, text)) if MAY_BE_EMPTY.contains(&name) && text.is_empty() => {
+            Ok(Value::Null)
+        }
         ("string", Content::Scalar(value, text)) => Ok(scalar_as_string(name, value, text).into()),
         ("boolean", Content::Scalar(value @ Value::Bool(_), _)) => Ok(value.clone()),
         ("integer", Content::Scalar(value, _))
@@ -57,17 +82,13 @@ pub(super) fn conform(name: &str, node: &Node, shape: &Value) -> Result<Value, P
         {
             Ok(value.clone())
         }
-        ("array", Content::List(items)) => {
-            let item = |node: &Node| match conform("", node, &shape["items"])? {
-                Value::Null => Err(Problem::new("the item is empty").hint("remove it")),
-                value => Ok(value),
-            };
-            items
-                .iter()
-                .enumerate()
-                .map(|(index, it)| item(it).map_err(|it| it.under(index)))
-                .collect()
-        }
+        ("array", Content::List(items)) => items
+            .iter()
+            .enumerate()
+            .map(|(index, it)| {
+                conform_item(name, it, &shape["items"]).map_err(|it| it.under(index))
+            })
+            .collect(),
         ("object", Content::Scalar(Value::Bool(is_on), _)) if name == "monitoring" => {
             Ok(is_on.then(|| json!({})).into())
         }
@@ -87,6 +108,26 @@ pub(super) fn conform(name: &str, node: &Node, shape: &Value) -> Result<Value, P
         }
         ("object", Content::Map(_)) => Ok(node.to_value()),
         _ => Err(wrong_type(name, node, shape)),
+    }
+}
+
+/// Returns the number or Boolean that a template has put in quotes.
+fn unquoted(node: &Node) -> Option<Content> {
+    let Content::Scalar(Value::String(text), _) = &node.content else {
+        return None;
+    };
+    let value: Value = text.to_lowercase().parse().ok()?;
+    (value.is_boolean() || value.is_u64()).then(|| Content::Scalar(value, text.clone()))
+}
+
+fn conform_item(list: &str, item: &Node, shape: &Value) -> Result<Value, Problem> {
+    match &item.content {
+        _ if item.is_null() => Err(Problem::new("the item is empty").hint("remove it")),
+        Content::Map(fields) if kubernetes_forms::LISTS.contains(&list) => {
+            let item = conform_object(fields, &kubernetes_forms::shape(list))?;
+            kubernetes_forms::to_text(&item).map(Value::from)
+        }
+        _ => conform("", item, shape),
     }
 }
 
@@ -174,8 +215,8 @@ fn wrong_type(name: &str, node: &Node, shape: &Value) -> Problem {
             "a whole number",
             "one that is negative, fractional or too large",
         ),
-        ("integer", found) => ("a whole number without quotes", found),
-        ("boolean", found) => ("true or false without quotes", found),
+        ("integer", found) => ("a whole number", found),
+        ("boolean", found) => ("true or false", found),
         ("array", found) => ("a list", found),
         ("object", found) => ("a map", found),
         (_, found) => ("a string", found),
@@ -193,7 +234,7 @@ fn wrong_type(name: &str, node: &Node, shape: &Value) -> Problem {
 fn example(name: &str, shape: &Value) -> String {
     match (schema::type_of(shape), schema_fields(shape).next()) {
         ("integer", _) => "NUMBER".to_owned(),
-        ("boolean", _) => "true".to_owned(),
+        ("boolean", _) => "true|false".to_owned(),
         ("array", _) => format!("[{}]", example(name, &shape["items"])),
         ("object", Some((key, field))) => format!("{{{key}: {}}}", example(key, field)),
         ("object", None) => "{KEY: VALUE}".to_owned(),

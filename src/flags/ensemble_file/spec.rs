@@ -107,6 +107,8 @@ pub(crate) struct BackupSpec {
     pub(crate) s3_secret: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) ephemeral_storage: Option<String>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) service_account_annotations: BTreeMap<String, String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) timeout: Option<String>,
 }

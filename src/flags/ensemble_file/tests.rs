@@ -289,11 +289,11 @@ fn wrong_names_and_types() {
         "users:\n- name: a\n- name: b\n  path: /b",
         "users: [app]",
         "users: [{paths: [/a]}]",
-        "replicas: '3'",
+        "replicas: three",
         "replicas: 2.5",
         "tls: {enabled: true}",
         "tlsNames: a",
-        "tolerations: [{key: a}]",
+        "tolerations: [[a]]",
         "config: [a=b]",
         "config:\n  autopurge: {purgeInterval: 1}",
         "serviceType: nodeport",
@@ -311,11 +311,11 @@ fn wrong_names_and_types() {
     zk.yaml, line 8: spec.users[1].path: unknown field | did you mean paths?
     zk.yaml, line 5: spec.users[0]: expected a map, but found a string | write - {name: NAME}
     zk.yaml, line 5: spec.users[0].name: this field is required | add name: NAME
-    zk.yaml, line 5: spec.replicas: expected a whole number without quotes, but found a string | write replicas: NUMBER
+    zk.yaml, line 5: spec.replicas: expected a whole number, but found a string | write replicas: NUMBER
     zk.yaml, line 5: spec.replicas: expected a whole number, but found one that is negative, fractional or too large | write replicas: NUMBER
     zk.yaml, line 5: spec.tls: expected a string, but found a map | write tls: both|only|off
     zk.yaml, line 5: spec.tlsNames: expected a list, but found a string | write tlsNames: [HOST]
-    zk.yaml, line 5: spec.tolerations[0]: expected a string, but found a map | write - KEY=VALUE:EFFECT
+    zk.yaml, line 5: spec.tolerations[0]: expected a string, but found a list | write - KEY=VALUE:EFFECT
     zk.yaml, line 5: spec.config: expected a map, but found a list | write config: {KEY: VALUE}
     zk.yaml, line 6: spec.config.autopurge: expected a string, but found a map | write the whole key with its dots, and the whole value in quotes, as in a.b: "c,d"
     zk.yaml, line 5: spec.serviceType: expected one of ClusterIP, NodePort, LoadBalancer | did you mean NodePort?

@@ -5,6 +5,8 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::DAY;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
+use crate::ensemble::observed::helper_trials::HelperTrials;
+use crate::ensemble::observed::helper_trials::PodTrial;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
@@ -88,6 +90,51 @@ fn backup_access(seen: &Observed) -> Vec<Case> {
         })
     };
     schedule_access(seen).and_then(case).into_iter().collect()
+}
+
+pub(crate) const REFUSED_HELPER: Rule = Rule {
+    id: "refused-helper",
+    severity: Severity::Warning,
+    fine: "Kubernetes accepts the pods of a backup and a restore",
+    sees: &[],
+    check: refused_helper,
+};
+
+pub(super) const HELPER_PRECONDITIONS: Preconditions = Preconditions {
+    applies: |_, seen| helper_trials(seen).is_some(),
+    unknown_reason: |_, seen| helper_trials(seen)?.unknown_reason(),
+};
+
+fn helper_trials(seen: &Observed) -> Option<&HelperTrials> {
+    seen.extension()?.helper_trials.as_ref()
+}
+
+fn refused_helper(seen: &Observed) -> Vec<Case> {
+    let Some(trials) = helper_trials(seen) else {
+        return Vec::new();
+    };
+    let is_running = matches!(seen.backups, Fact::Known(Some(runs)) if runs.active);
+    let backup = trials.backup_problem().map(Case::new).map(|case| {
+        match (&trials.backup, &trials.schedule_flags) {
+            (_, None) => case.with_severity(Severity::Info),
+            // The running backup may be what takes the room.
+            (PodTrial::NoRoom(_), _) if is_running => case.with_severity(Severity::Info),
+            (PodTrial::NoRoom(_), _) => case.with_fix(in_namespace(
+                seen,
+                &command!("kubectl describe resourcequota"),
+            )),
+            (_, Some(flags)) => case.with_fix(in_namespace(
+                seen,
+                &command!("kubectl zk backup {}", seen.name).args(flags),
+            )),
+        }
+    });
+    trials
+        .restore_problem()
+        .map(Case::new)
+        .into_iter()
+        .chain(backup)
+        .collect()
 }
 
 /// Whether the last Job of a CronJob has failed or exceeded `max_seconds`, or the next never began.
@@ -191,6 +238,23 @@ mod tests {
         assert_eq!(
             of(suspended),
             ["late-backup: scheduled backups are suspended: none are made [-]"]
+        );
+    }
+
+    #[test]
+    fn a_full_quota_stops_a_backup_but_no_restore() {
+        let mut seen = fixture::ensemble(3, 3);
+        let full = PodTrial::NoRoom("exceeded quota".to_owned());
+        seen.extension_mut().helper_trials = Some(HelperTrials {
+            restore: full.clone(),
+            backup: full,
+            schedule_flags: None,
+        });
+        assert_eq!(
+            finding_lines(&REFUSED_HELPER, &seen),
+            [
+                "refused-helper: no scheduled backup can start until its pod fits: exceeded quota [-]"
+            ]
         );
     }
 }

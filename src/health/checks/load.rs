@@ -22,6 +22,7 @@ use crate::health::mean_latency;
 use crate::health::mean_latency::SLOW_FSYNC_MS;
 use crate::health::resource_limits::raise_memory_command;
 use crate::health::rule::Case;
+use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 use crate::health::running;
@@ -79,6 +80,20 @@ pub(crate) const SLOW_DISK: Rule = Rule {
     fine: "the disks synced recent writes fast",
     sees: &[Source::Answers, Source::Latencies],
     check: slow_disk,
+};
+
+/// ZooKeeper 3.10 reports the quantiles of writes in `mntr`, but not those of syncs.
+pub(super) const SYNC_PRECONDITIONS: Preconditions = Preconditions {
+    applies: |_, _| true,
+    unknown_reason: |_, seen| {
+        let has_mean = |member: &Member| {
+            seen.metrics_of(member.id)
+                .is_some_and(|it| it.sync_latency.is_some())
+        };
+        let (member, _) =
+            monitored(seen).find(|(member, it)| it.slow_sync.is_none() && !has_mean(member))?;
+        Some(format!("server {} did not report it", member.id))
+    },
 };
 
 fn slow_disk(seen: &Observed) -> Vec<Case> {

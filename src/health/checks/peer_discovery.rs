@@ -8,6 +8,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::service_address_drift::is_same_host;
 use crate::ensemble::suggestion::command;
 use crate::health::checks::required_objects::active_members;
 use crate::health::checks::required_objects::is_settled;
@@ -56,8 +57,11 @@ fn stale_addresses(seen: &Observed) -> Vec<Case> {
 fn stale_servers(seen: &Observed, written: &BTreeMap<ServerId, String>) -> Vec<ServerId> {
     let listed = |id: ServerId| Some(&seen.committed()?.servers.get(&id)?.host);
     let differs = |member: &Member| {
-        let address = member.address.as_ref();
-        address.is_some() && listed(member.id) == address && written.get(&member.id) != address
+        let is_own = |host: Option<&String>| {
+            host.zip(member.address.as_ref())
+                .is_some_and(|(host, own)| is_same_host(host, own))
+        };
+        is_own(listed(member.id)) && !is_own(written.get(&member.id))
     };
     active_members(seen)
         .filter(|it| differs(it))
@@ -96,6 +100,7 @@ fn service_links(seen: &Observed) -> Vec<Case> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ensemble::observed::Probe;
     use crate::ensemble::observed::fixture;
     use crate::health::assess;
     use crate::health::checks::tests::finding_lines;
@@ -133,6 +138,21 @@ mod tests {
         assert_eq!(assess(&seen).summary.verdict, Verdict::Degraded);
         seen.addresses = Fact::Unknown;
         assert!(finding_lines(&STALE_ADDRESSES, &seen).is_empty());
+    }
+
+    #[test]
+    fn java_and_kubernetes_spell_an_ipv6_address_differently() {
+        let mut seen = settled();
+        for member in seen.members.values_mut() {
+            member.address = Some("fd77::1".to_owned());
+            if let Probe::Answered(answer) = &mut member.probe
+                && let Some(config) = &mut answer.config
+            {
+                config.servers.get_mut(&id(1)).unwrap().host = "fd77:0:0:0:0:0:0:1".to_owned();
+            }
+        }
+        let stale = |written: &str| stale_servers(&seen, &[(id(1), written.to_owned())].into());
+        assert_eq!([stale("fd77::9"), stale("fd77::1")], [vec![id(1)], vec![]]);
     }
 
     #[test]

@@ -161,12 +161,23 @@ pub(super) const UNSYNCED: Rule = Rule {
     check: unsynced,
 };
 
-/// Reports followers that the leader does not count as in sync.
+/// Reports followers that the leader does not count as in sync, or soon will not.
 fn unsynced(seen: &Observed) -> Vec<Case> {
-    let Err(why @ Unverified::Unsynced { .. }) = seen.verify() else {
-        return Vec::new();
+    if let Err(why @ Unverified::Unsynced { .. }) = seen.verify() {
+        return vec![Case::new(why.to_string())];
+    }
+    let stalled = seen
+        .extension()
+        .into_iter()
+        .flat_map(|it| &it.stalled_learners);
+    let case = |id: &ServerId| {
+        Case::new(format!(
+            "server {id} is behind the leader and applies no transactions, so its clients read old \
+             data: check its network and its disk"
+        ))
+        .about([*id])
     };
-    vec![Case::new(why.to_string())]
+    stalled.map(case).collect()
 }
 
 pub(super) const MIXED_VERSIONS: Rule = Rule {

@@ -72,7 +72,12 @@ fn loose_image(seen: &Observed) -> Vec<Case> {
             "the image {image} can be another release tomorrow, and a server that restarts would run it"
         );
         let runs = seen.serving().filter_map(|(_, answer)| answer.version);
-        Case::new(what).with_fix(update_to(seen, runs.max()))
+        let case = Case::new(what).with_fix(update_to(seen, runs.max()));
+        // The tag of a release line brings only patch releases.
+        match image::release(image) {
+            Some(_) => case.with_severity(Severity::Info),
+            None => case,
+        }
     };
     let mut run = seen
         .members

@@ -6,7 +6,6 @@ use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::apps::v1::StatefulSetSpec;
 use k8s_openapi::api::core::v1::Container;
 use k8s_openapi::api::core::v1::PodSpec;
-use k8s_openapi::api::core::v1::PodTemplateSpec;
 use k8s_openapi::api::core::v1::ResourceRequirements;
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::core::v1::ServiceSpec;
@@ -18,7 +17,7 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::security::CLIENT;
 use crate::manifest::adoption::servers::adoption_server;
-use crate::manifest::pod::helper_metadata;
+use crate::manifest::helper_pods;
 use crate::manifest::services;
 
 /// The label of these objects. Its value tells one attempt from another.
@@ -72,8 +71,16 @@ pub(crate) fn image_puller(ensemble: &Ensemble, attempt: &str) -> StatefulSet {
         }),
         ..Container::default()
     };
-    let mut metadata = helper_metadata(ensemble);
-    metadata
+    let container = pod.containers.first().map(idle).unwrap_or_default();
+    let spec = PodSpec {
+        volumes: None,
+        termination_grace_period_seconds: Some(1),
+        ..pod
+    };
+    let mut template = helper_pods::template(ensemble, spec, container, helper_pods::TRUE);
+    template
+        .metadata
+        .get_or_insert_default()
         .labels
         .get_or_insert_default()
         .extend(trial_labels(attempt));
@@ -87,16 +94,7 @@ pub(crate) fn image_puller(ensemble: &Ensemble, attempt: &str) -> StatefulSet {
             replicas: Some(1),
             service_name: Some(ensemble.name.adoption()),
             selector: labels::matching(trial_labels(attempt)),
-            template: PodTemplateSpec {
-                metadata: Some(metadata),
-                spec: Some(PodSpec {
-                    containers: pod.containers.iter().take(1).map(idle).collect(),
-                    init_containers: None,
-                    volumes: None,
-                    termination_grace_period_seconds: Some(1),
-                    ..pod
-                }),
-            },
+            template,
             ..StatefulSetSpec::default()
         }),
         status: None,

@@ -21,7 +21,11 @@
   <logger name="org.apache.zookeeper.server.NettyServerCnxn" level="WARN"/>
   <logger name="org.apache.zookeeper.server.command.FourLetterCommands" level="WARN"/>
 
-  <root level="INFO">
+  <!-- The audit log, and the SASL logins that the plugin looks for, do not depend on the log level. -->
+  <logger name="org.apache.zookeeper.audit.Slf4jAuditLogger" level="INFO"/>
+  <logger name="org.apache.zookeeper.server.ZooKeeperServer" level="${ZK_LOGIN_LOG_LEVEL:-INHERITED}"/>
+
+  <root level="${ZK_LOG_LEVEL:-INFO}">
     <appender-ref ref="CONSOLE"/>
   </root>
 </configuration>

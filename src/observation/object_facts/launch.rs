@@ -5,6 +5,7 @@ use serde_json::json;
 
 use crate::ensemble::intent::jvm_flags::is_for_java;
 use crate::ensemble::observed::launch::Launch;
+use crate::manifest::environment::CONFIG_DIRECTORY_VARIABLE;
 use crate::observation::object_facts::container_ports_and_failures::server;
 use crate::observation::object_facts::server_detection;
 
@@ -33,6 +34,7 @@ pub(crate) fn launch(spec: &PodSpec) -> Option<Launch> {
             ["JVMFLAGS", "_JAVA_OPTIONS"],
         ]
         .map(|names| names.map(value).join(" ")),
+        has_config_directory: !value(CONFIG_DIRECTORY_VARIABLE).is_empty(),
         heap_mebibytes: value("ZK_SERVER_HEAP").parse().ok(),
         security: server_detection::security(container),
     })

@@ -77,6 +77,22 @@ pub(crate) fn warnings(found: &Inspection, ensemble: &Ensemble) -> Vec<String> {
                 .to_owned(),
         );
     }
+    if let Some(name) = adoption.source.headless_service()
+        && let Some(service) = found
+            .objects
+            .services
+            .iter()
+            .find(|it| it.metadata.name.as_deref() == Some(name))
+        && 1 < service
+            .spec
+            .iter()
+            .flat_map(|it| it.ip_families.iter().flatten())
+            .count()
+    {
+        all.push(format!(
+            "the pod names of Service {name} will resolve only in the cluster's primary IP family"
+        ));
+    }
     all.extend(ensemble.warnings());
     all
 }
@@ -205,4 +221,23 @@ fn client_effects(found: &Inspection, adoption: &Adoption) -> Vec<String> {
     .chain(old_libraries)
     .chain(dead_addresses)
     .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_pods_of_a_dual_stack_source_keep_one_family() {
+        let mut found = Inspection::chart(3);
+        let ensemble = Ensemble::new("zk".parse().unwrap()).with_adoption(found.record());
+        assert_eq!(warnings(&found, &ensemble), [""; 0]);
+        found.objects.services[1].spec.as_mut().unwrap().ip_families =
+            Some(vec!["IPv4".to_owned(), "IPv6".to_owned()]);
+        assert!(
+            warnings(&found, &ensemble)
+                .concat()
+                .contains("primary IP family")
+        );
+    }
 }

@@ -271,6 +271,7 @@ impl SourceDefaults {
                 && has_prefix(key, &["enforce.auth.", "sessionRequire"]);
             if is_taken_as_flag
                 || key == "clientPort"
+                || setting::is_enforced(key, value)
                 || has_prefix(key, LAYOUT_KEYS)
                 || defaults
                     .iter()

@@ -123,6 +123,10 @@ pub(super) struct ScheduleArgs {
     /// [default: the cluster's default]
     #[arg(long, value_name = "SIZE", requires = "to", value_parser = quantity::storage)]
     pub(super) ephemeral_storage: Option<Quantity>,
+    /// Annotation of the backup jobs' service account, such as their cloud identity (can be repeated)
+    #[arg(long, value_name = "KEY=VALUE", requires = "to", value_parser = backup_schedule::account_annotation)]
+    pub(super) service_account_annotation: Vec<(String, String)>,
+
     /// Only show which backups would be written and deleted. With --schedule, print its objects,
     /// which server has the API server check first
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]

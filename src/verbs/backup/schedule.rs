@@ -1,5 +1,6 @@
 //! `backup --schedule`: creates, updates or deletes the CronJob that takes backups.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
@@ -24,6 +25,8 @@ use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
 use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
+use crate::manifest::scheduled_backup_record::ACCOUNT_ANNOTATIONS;
+use crate::manifest::scheduled_backup_record::Declared;
 use crate::manifest::scheduled_backup_record::encrypts;
 use crate::manifest::scheduled_backup_record::schedule_flags;
 use crate::ui::Format;
@@ -37,6 +40,7 @@ use crate::workflow::backup_schedule::job_image::RELEASE_IMAGE;
 use crate::workflow::backup_schedule::objects::documents;
 use crate::workflow::backup_schedule::preflight::require_dependencies;
 use crate::workflow::backup_schedule::preflight::schedule_objects;
+use crate::workflow::helper_admission;
 
 /// How long a dry run waits for the cluster, which is optional.
 const DRY_RUN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -95,6 +99,7 @@ pub(super) fn print(ui: &Ui, args: &LegacyScheduleArgs, namespace: &str) -> Resu
         secret: None,
         image: &args.image,
         ephemeral_storage: None,
+        account_annotations: BTreeMap::new(),
         flags: retention_flags(args.keep, None),
     };
     let format = args.output.as_ref().unwrap_or(&Format::Yaml);
@@ -153,6 +158,10 @@ async fn apply_schedule(
     }
     require_dependencies(context, schedule).await?;
     schedule_objects(context, name).await?;
+    Box::pin(helper_admission::check_schedule(
+        context, schedule, &settings,
+    ))
+    .await?;
     if dry_run == DryRun::Server {
         context.cluster.check_schedule(&documents).await?;
         context.print_api_warnings();
@@ -236,6 +245,15 @@ async fn check_omitted_flags(
         ));
         context.confirm("Stop encrypting the scheduled backups?", "changed")?;
     }
+    let declared = job.as_ref().and_then(Declared::read).unwrap_or_default();
+    for (key, value) in declared.account_annotations {
+        if !schedule.account_annotations.contains_key(&key) {
+            context.ui.warning(&format!(
+                "the jobs may lose their cloud identity; to keep it, add {}",
+                ACCOUNT_ANNOTATIONS.set_entry(&key, value)
+            ));
+        }
+    }
     let retention = dropped("--keep");
     if args.keep.flag().is_none() && !retention.is_empty() {
         context.ui.warning(&format!(
@@ -305,6 +323,7 @@ fn complete_flags(args: &BackupArgs, at: &str, store: &Store) -> Result<Schedule
         image: args.schedule.image.clone(),
         s3_secret: args.schedule.s3_secret.clone(),
         ephemeral_storage: args.schedule.ephemeral_storage.clone(),
+        service_account_annotation: args.schedule.service_account_annotation.clone(),
         keep: args.keep.count,
         keep_days: args.keep.days,
         compression: method.map(|it| it.get_name().to_owned()),

@@ -99,7 +99,7 @@ pub(super) async fn wait(
             }
             Err(fault) => return Err(fault.into()),
         };
-        if goal == Goal::Healthy && next.0 {
+        if goal != Goal::Quorum && next.0 {
             observation_for_reports::add_details(
                 context,
                 &mut seen,

@@ -32,7 +32,7 @@ pub(crate) fn model(target: &AlertTarget<'_>) -> Value {
     ] {
         let position = json!({"x": 0, "y": y, "w": row.len() * PANEL_WIDTH, "h": 1});
         panels
-            .push(json!({"type": "row", "title": title, "collapsed": false, "gridPos": position}));
+            .push(json!({"type": "row", "title": title, "collapsed": false, "panels": [], "gridPos": position}));
         for (column, mut panel) in row.into_iter().enumerate() {
             panel["gridPos"] =
                 json!({"x": column * PANEL_WIDTH, "y": y + 1, "w": PANEL_WIDTH, "h": height});
@@ -51,6 +51,7 @@ pub(crate) fn model(target: &AlertTarget<'_>) -> Value {
         "title": format!("ZooKeeper {namespace}/{name}"),
         "tags": ["zookeeper", "kubectl-zk"],
         "schemaVersion": 39,
+        "annotations": {"list": []},
         "graphTooltip": 1,
         "refresh": "30s",
         "time": {"from": "now-3h", "to": "now"},

@@ -72,7 +72,9 @@ pub(super) async fn find(
     repairs
         .missing
         .retain(|it| !is_policy(it) || policy(current) == policy(desired));
-    if current.service != desired.service {
+    if current.service != desired.service
+        || current.extension().routing() != desired.extension().routing()
+    {
         repairs
             .missing
             .remove(&format!("service/{}", seen.name.client_service()));

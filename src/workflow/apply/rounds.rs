@@ -20,6 +20,7 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
+use crate::flags::dry_run::DryRun;
 use crate::flags::ensemble_file::EnsembleFile;
 use crate::plan::apply::Stage;
 use crate::plan::apply::grown_disks::Shrinking;
@@ -32,6 +33,7 @@ use crate::workflow::apply::options::ApplyFlags;
 use crate::workflow::apply::outcome;
 use crate::workflow::apply::preflight;
 use crate::workflow::apply::revert;
+use crate::workflow::apply::schedule;
 use crate::workflow::apply::survey::Mode;
 use crate::workflow::apply::survey::Survey;
 
@@ -347,6 +349,9 @@ impl Run<'_> {
         preflight::warn_of_connected_users(context, survey).await;
         preflight::check_losses(context, survey).await?;
         Box::pin(preflight::check_stages(context, flags, survey)).await?;
+        if !survey.schedule.changes.is_empty() && flags.dry_run != DryRun::Client {
+            Box::pin(schedule::check_admission(context, &survey.declaration)).await?;
+        }
         if !flags.is_dry_run() && self.confirmed.as_ref() != Some(&survey.stages) {
             preflight::confirm(context, survey, &risks)
                 .inspect_err(|_| self.is_cancelled = context.ui.stderr_is_terminal())?;

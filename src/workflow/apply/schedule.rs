@@ -15,6 +15,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::declaration::Declaration;
+use crate::ensemble::observed::helper_trials::HELPER_REMEDY;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -22,6 +23,8 @@ use crate::flags::backup_schedule;
 use crate::flags::backup_schedule::ScheduleFlags;
 use crate::flags::value_parsers;
 use crate::manifest::scheduled_backup_access::secrets_to_save;
+use crate::manifest::scheduled_backup_record::Declared;
+use crate::manifest::scheduled_backup_record::declared_image;
 use crate::manifest::scheduled_backup_record::encrypts;
 use crate::manifest::scheduled_backup_record::inherited_settings_checksum;
 use crate::manifest::scheduled_backup_record::schedule_flags;
@@ -30,6 +33,7 @@ use crate::workflow::backup_schedule::job_image::RELEASE_IMAGE;
 use crate::workflow::backup_schedule::objects::documents;
 use crate::workflow::backup_schedule::preflight::require_dependencies;
 use crate::workflow::backup_schedule::preflight::schedule_objects;
+use crate::workflow::helper_admission;
 
 /// The environment variable with the image of a schedule that declares none.
 const IMAGE_VARIABLE: &str = "KUBECTL_ZK_IMAGE";
@@ -57,6 +61,7 @@ pub(crate) async fn changes(
     context: &Context<'_>,
     seen: Option<&Observed>,
     declaration: &Declaration,
+    is_applied: bool,
 ) -> Result<ScheduleChanges, Error> {
     let (cluster, ensemble) = (context.cluster, &declaration.ensemble);
     let name = &ensemble.name;
@@ -93,8 +98,24 @@ pub(crate) async fn changes(
         let inherited = recorded
             .cloned()
             .or_else(|| inherited_settings_checksum(job, ensemble));
-        if inherited != inherited_settings_checksum(&schedule.cron_job(ensemble), ensemble) {
+        let needs_cpu_limit = match Declared::read(job) {
+            Some(declared) => declared.cpu_limit != ensemble.cpu_limit,
+            // The schedule of an earlier release gets it with the next change of the file.
+            None => !is_applied && ensemble.cpu_limit.is_some(),
+        };
+        if inherited != inherited_settings_checksum(&schedule.cron_job(ensemble), ensemble)
+            || needs_cpu_limit
+        {
             details.push("the jobs take the ensemble's new settings".to_owned());
+        }
+        if let Some(present) = objects.iter().find_map(|it| it.account_annotations())
+            && details.is_empty()
+            && schedule
+                .account_annotations
+                .iter()
+                .any(|(key, it)| present.get(key) != Some(it))
+        {
+            details.push("the service account lacks an annotation".to_owned());
         }
         if objects.len() < OBJECT_COUNT {
             details.push("one of the schedule's objects is missing".to_owned());
@@ -117,6 +138,24 @@ pub(crate) async fn changes(
     require_dependencies(context, &schedule).await?;
     found.changes.push(needed);
     Ok(found)
+}
+
+/// Refuses a new or changed `spec.backup` whose Jobs would get no pod. What a schedule only inherits
+/// must not block the rest of a file, which may be the cure for an outage.
+pub(super) async fn check_admission(
+    context: &Context<'_>,
+    declaration: &Declaration,
+) -> Result<(), Error> {
+    let (ensemble, Some(arguments)) = (&declaration.ensemble, &declaration.backup) else {
+        return Ok(());
+    };
+    let job = cron_job(context, &ensemble.name, true).await?;
+    let (flags, image) = resolve(arguments, job.as_ref())?;
+    if only_inherits(job.as_ref(), &flags) {
+        return Ok(());
+    }
+    let schedule = flags.to_schedule(&ensemble.name, &context.cluster.namespace, &image);
+    helper_admission::check_schedule(context, &schedule, ensemble).await
 }
 
 pub(crate) async fn apply(
@@ -191,6 +230,7 @@ async fn write(
     let job = cron_job(context, name, true).await?;
     let (flags, image) = resolve(arguments, job.as_ref())?;
     let schedule = flags.to_schedule(name, &cluster.namespace, &image);
+
     let registered = cluster
         .registered_secret_names(&cluster.namespace, name)
         .await?;
@@ -198,6 +238,19 @@ async fn write(
     if let Some(job) = objects.last_mut() {
         job["metadata"]["annotations"][INHERITED] =
             inherited_settings_checksum(&schedule.cron_job(ensemble), ensemble).into();
+    }
+    if only_inherits(job.as_ref(), &flags)
+        && let Err(error) = Box::pin(helper_admission::check_schedule(
+            context, &schedule, ensemble,
+        ))
+        .await
+    {
+        context.ui.warning(&format!(
+            "CronJob {} stays as it is: {error}; {HELPER_REMEDY}",
+            name.backup_job()
+        ));
+        objects.pop();
+        return Ok(cluster.apply_schedule(&objects).await?);
     }
     cluster.apply_schedule(&objects).await?;
     context.print_api_warnings();
@@ -247,12 +300,7 @@ fn resolve(arguments: &[String], job: Option<&CronJob>) -> Result<(ScheduleFlags
     };
     let running = earlier.as_ref().and_then(|it| it.image.as_deref());
     // Another version of the plugin alone is no reason to change the schedule.
-    let with_running = ScheduleFlags {
-        image: running.map(str::to_owned),
-        ..flags.clone()
-    };
-    let release =
-        RELEASE_IMAGE.filter(|_| job.is_none_or(|it| flag_difference(it, &with_running).is_some()));
+    let release = RELEASE_IMAGE.filter(|_| !only_inherits(job, &flags));
     let image = match (JobImage::new(given, release), running) {
         (Some(image), Some(running)) => image.replacing(running),
         (Some(image), None) => image,
@@ -270,6 +318,17 @@ fn resolve(arguments: &[String], job: Option<&CronJob>) -> Result<(ScheduleFlags
     value_parsers::check_image(&image)?;
     flags.image = Some(image.clone());
     Ok((flags, image))
+}
+
+/// Whether the schedule exists with these flags, apart from the image that a chart gives it.
+fn only_inherits(job: Option<&CronJob>, declared: &ScheduleFlags) -> bool {
+    job.is_some_and(|job| {
+        let with_running = ScheduleFlags {
+            image: declared_image(job),
+            ..declared.clone()
+        };
+        flag_difference(job, &with_running).is_none()
+    })
 }
 
 fn warn_of_risks(context: &Context<'_>, job: &CronJob, declared: &ScheduleFlags) {

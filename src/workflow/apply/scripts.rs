@@ -13,6 +13,7 @@ use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::extension::KeptConfig;
+use crate::ensemble::observed::launch::Launch;
 use crate::ensemble::server_id::ServerId;
 use crate::manifest::config_maps;
 
@@ -39,7 +40,16 @@ pub(super) async fn to_keep(
     else {
         return Ok(None);
     };
-    let kept = KeptConfig { names, files };
+    let without_config_directory = names
+        .keys()
+        .copied()
+        .filter(|id| launch(seen, *id).is_some_and(|it| !it.has_config_directory))
+        .collect();
+    let kept = KeptConfig {
+        names,
+        without_config_directory,
+        files,
+    };
     let trial = desired.with_kept_config(Some(&kept));
     // The name is a hash of the content, so this detects an edit.
     if config_maps::config(&trial).metadata.name.as_ref() != Some(&first) {
@@ -61,7 +71,7 @@ pub(super) async fn to_keep(
         let stays = match (set.and_then(|it| it.template.as_ref()), revision) {
             // An interrupted update has deleted the StatefulSet, so there is no template to compare.
             _ if set.is_some_and(|it| it.state == State::Missing) => {
-                *name == first && suits_current_templates(seen, &kept)
+                *name == first && suits_current_templates(seen, &kept, desired)
             }
             (None, _) => true,
             // Reverting a failed file returns to the template that this pod still runs.
@@ -80,24 +90,29 @@ pub(super) async fn to_keep(
     Ok(earlier.is_empty().then_some(kept))
 }
 
+fn launch(seen: &Observed, id: ServerId) -> Option<&Launch> {
+    let launches = &seen.extension()?.launches.by_object;
+    [seen.name.pod(id), seen.name.stateful_set(id)]
+        .iter()
+        .find_map(|it| launches.get(it))
+}
+
 /// Returns the ConfigMap of each server that has the `zoo.cfg` of `new`.
 fn running_configs(seen: &Observed, new: &ConfigMap) -> BTreeMap<ServerId, String> {
     let config = |id: &ServerId| {
         let launches = &seen.extension()?.launches;
-        let objects = [seen.name.pod(*id), seen.name.stateful_set(*id)];
-        let name = &objects
-            .iter()
-            .find_map(|it| launches.by_object.get(it))?
-            .config_map;
+        let name = &launch(seen, *id)?.config_map;
         (launches.configs.get(name)? == new.data.as_ref()?.get("zoo.cfg")?)
             .then(|| (*id, name.clone()))
     };
     seen.members.keys().filter_map(config).collect()
 }
 
-/// Whether the scripts read the address file and test the Secrets, as today's templates expect.
-fn suits_current_templates(seen: &Observed, kept: &KeptConfig) -> bool {
-    kept.files.values().any(|it| it.contains("ZK_ADDRESSES"))
+/// Whether the scripts read the variables and test the Secrets, as today's templates expect.
+fn suits_current_templates(seen: &Observed, kept: &KeptConfig, desired: &Ensemble) -> bool {
+    let reads = |variable: &str| kept.files.values().any(|it| it.contains(variable));
+    reads("ZK_ADDRESSES")
+        && (reads("ZK_LOG_LEVEL") || desired.extension().log_level().is_none())
         && !seen.has_earlier_tls_script()
         && !seen.expands_passwords()
 }

@@ -149,8 +149,7 @@ impl Survey {
         let stored = observed.and_then(Observed::applied_record);
         let (mut declaration, mut record) =
             Box::pin(desired::resolve(context, file, current.as_ref(), stored)).await?;
-        let (mut held, mut repairs, mut has_unused_claims) =
-            (Held::new(), Repairs::default(), false);
+        let (mut held, mut repairs, mut has_unused_claims) = <(Held, Repairs, bool)>::default();
         if let Some((seen, current)) = observed.zip(current.as_ref()) {
             has_unused_claims = current.storage != declaration.ensemble.storage
                 && !unused_claims::find(context, seen).await?.is_empty();
@@ -175,11 +174,9 @@ impl Survey {
             }
             repairs = Box::pin(repairs::find(context, seen, &declaration.ensemble)).await?;
         }
-        record.history.failed_update.take_if(|_| !mode.is_repeated);
-        record
-            .history
-            .failed_file
-            .take_if(|it| !mode.is_repeated && *it == record.file);
+        if !mode.is_repeated {
+            record.history.try_again(&record.file);
+        }
         record.history.held = held.keys().cloned().collect();
         let is_applied = stored.is_some_and(|it| it.file == record.file && it.pending.is_none());
         check_new_settings(current.as_ref(), &declaration.ensemble)?;
@@ -198,7 +195,12 @@ impl Survey {
                 &declaration,
                 stored
             )),
-            Box::pin(schedule::changes(context, observed, &declaration)),
+            Box::pin(schedule::changes(
+                context,
+                observed,
+                &declaration,
+                is_applied
+            )),
             Box::pin(monitoring::changes(context, observed, &declaration, stored)),
         )?;
         weakenings.extend(backup_risk(&schedule, &file.spec));
@@ -216,12 +218,8 @@ impl Survey {
             && stages.contains(&Stage::Update)
             && !stages.contains(&Stage::Create)
         {
-            kept = Box::pin(scripts::to_keep(
-                context,
-                seen,
-                &at_size_of(current, &desired),
-            ))
-            .await?;
+            let settings = at_size_of(current, &desired);
+            kept = Box::pin(scripts::to_keep(context, seen, &settings)).await?;
         }
         declaration.ensemble = desired.with_kept_config(kept.as_ref());
         Ok(Self {

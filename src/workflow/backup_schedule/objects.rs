@@ -67,6 +67,11 @@ pub(crate) fn documents(
         documents.extend([to_document(&role)?, to_document(&binding)?]);
     }
     documents.push(to_document(&job)?);
+    for document in &mut documents {
+        for (key, value) in &settings.labels {
+            document["metadata"]["labels"][key] = value.as_str().into();
+        }
+    }
     Ok(documents)
 }
 

@@ -3,10 +3,12 @@
 use crate::cluster::change::backup_schedule::ScheduleObject;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
 use crate::manifest::scheduled_backup_objects::Schedule;
+use crate::manifest::scheduled_backup_record::ACCOUNT_ANNOTATIONS;
 
 /// Fails if the claim or the Secret of the jobs is missing.
 pub(crate) async fn require_dependencies(
@@ -34,5 +36,13 @@ pub(crate) async fn schedule_objects(
     let text = format!(
         "nothing was changed: {other} exists, and belongs to no schedule of ensemble {name}"
     );
-    Err(Error::new(Kind::Refused, text))
+    let error = Error::new(Kind::Refused, text);
+    if other.account_annotations().is_none() {
+        return Err(error);
+    }
+    let delete = command!("kubectl delete serviceaccount {}", name.backup_job()).purpose(format!(
+        "if it is meant for these backups, copy its annotations to {ACCOUNT_ANNOTATIONS}, and \
+ then delete it"
+    ));
+    Err(error.hint(context.in_namespace(&delete)))
 }

@@ -17,6 +17,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::observed::helper_trials::PodTrial;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
 use crate::ensemble::settings::access::NETWORK_POLICY;
@@ -24,6 +25,8 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::create::EnsembleFlags;
+use crate::health::checks::backups::REFUSED_HELPER;
+use crate::health::rule::Rule;
 use crate::manifest;
 use crate::plan::create::scheduling;
 use crate::plan::create::start_resume_or_refuse::effective_ensemble;
@@ -40,6 +43,7 @@ use crate::workflow::create::reserve_name::check_create_conflict;
 use crate::workflow::create::reserve_name::exists;
 use crate::workflow::create::reserve_name::plan_creation;
 use crate::workflow::create::retained_settings;
+use crate::workflow::helper_admission;
 
 /// The number of concurrent access reviews.
 const CONCURRENT_REVIEWS: usize = 8;
@@ -93,6 +97,14 @@ pub(crate) async fn run_checks(
     );
     let mut checks = vec![rights, before.name(hidden).await];
     checks.extend(before.admission().await);
+    if let Err(fault) = Box::pin(context.cluster.admit_client_service(before.ensemble)).await {
+        checks.push(check_result(
+            "service",
+            "Kubernetes accepts the client Service",
+            Err(fault),
+        ));
+    }
+    checks.extend(Box::pin(before.helper_pods()).await);
     checks.extend([class, nodes, network]);
     checks.extend(before.settings());
     let namespace = &context.cluster.namespace;
@@ -176,6 +188,29 @@ impl PreflightChecks<'_> {
             return vec![pod, disk, critical_result("quota", error)];
         }
         vec![pod, disk]
+    }
+
+    /// Only warns, because `create` needs neither pod, and there may never be a schedule.
+    async fn helper_pods(&self) -> Vec<CheckedView> {
+        let Rule { id, fine, .. } = REFUSED_HELPER;
+        let row = |result: CheckResult, text: String| CheckedView::before(id, result, text, None);
+        let mut trials = helper_admission::try_both(self.context, self.ensemble, None).await;
+        if matches!(trials.backup, PodTrial::Admitted) && !self.found.is_some_and(exists) {
+            trials.backup =
+                helper_admission::room_beside_new_servers(self.context, self.ensemble).await;
+        }
+        match (
+            [trials.restore_problem(), trials.backup_problem()],
+            trials.unknown_reason(),
+        ) {
+            ([None, None], None) => vec![check_result(id, fine, Ok(()))],
+            ([None, None], Some(why)) => vec![row(CheckResult::Unknown, format!("{fine}: {why}"))],
+            (problems, _) => problems
+                .into_iter()
+                .zip([CheckResult::Warning, CheckResult::Info])
+                .filter_map(|(problem, result)| Some(row(result, problem?)))
+                .collect(),
+        }
     }
 
     fn has_no_new_disks(&self) -> Option<&'static str> {

@@ -81,6 +81,9 @@ pub(crate) async fn reserve<'a>(
         let name = &desired.name;
         let announced = found.existing.change.as_ref();
         let exists = exists(&found);
+        if !exists {
+            Box::pin(context.cluster.admit_client_service(ensemble)).await?;
+        }
         if options.dry_run != DryRun::None {
             let made = if exists {
                 Vec::new()

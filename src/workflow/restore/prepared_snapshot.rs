@@ -20,6 +20,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::service::Exposure;
+use crate::ensemble::intent::service::Routing;
 use crate::ensemble::intent::variable_defaults;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -172,6 +173,7 @@ impl PreparedSnapshot {
                 "once that Secret has a certificate for this ensemble: {update}"
             ));
         }
+        *security.routing_mut() = Routing::default();
         Ok(Ensemble {
             name: name.clone(),
             image: variable_defaults::image_from_backup(&known.image).to_owned(),

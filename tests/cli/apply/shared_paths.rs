@@ -131,3 +131,17 @@ async fn the_night_finishes_the_share_of_a_killed_run() {
     apply(&world, &spec, NIGHT).await.succeeded();
     assert!(acl(&world, "/app/late").contains("sasl:new"));
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_later_failure_leaves_no_share_to_repeat() {
+    let world = with_claim(&format!("sasl: true, users: [{OLD}]")).await;
+    let spec = format!("sasl: true, users: [{OLD}, {NEW}], {BACKUP}");
+    world
+        .api
+        .fault(Trigger::Always("patch cronjobs"), ApiFault::Forbidden);
+    apply(&world, &spec, "--yes").await.failed();
+    world.api.reset();
+    create_as_old(&world, "/app/private");
+    apply(&world, &spec, NIGHT).await.succeeded();
+    assert_eq!(acl(&world, "/app/private"), "sasl:old:rw");
+}

@@ -135,7 +135,8 @@ fn every_reader_opens_what_age_encrypted() {
     let (scratch, _) = keys();
     let (code, said) = scratch.run(
         r#"age -e -i key original >b.age; age -e -a -i key original >armored; zip -q b.zip b.age
-        for it in b.age armored b.zip -; do zk backup verify $it --decrypt-with key <b.age; done
+        (printf '\n \r\n'; cat armored) >padded
+        for it in b.age armored padded b.zip -; do zk backup verify $it --decrypt-with key <b.age; done
         zk backup show b.age --tree --decrypt-with wrong --decrypt-with key | cmp - <(zk backup show original --tree)
         zk backup diff b.age armored --decrypt-with - <key
         zk backup diff original b.age --decrypt-with <(cat key)

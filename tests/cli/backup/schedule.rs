@@ -22,6 +22,8 @@ fn prints_the_cron_job() {
     apiVersion: batch/v1
     kind: CronJob
     metadata:
+      annotations:
+        kubectl-zk/declared: "{\"image\":\"kubectl-zk:0.1.0\"}"
       labels:
         app.kubernetes.io/managed-by: kubectl-zk
       name: zk-backup
@@ -36,6 +38,7 @@ fn prints_the_cron_job() {
             metadata:
               labels:
                 app.kubernetes.io/managed-by: kubectl-zk
+                app.kubernetes.io/name: kubectl-zk
             spec:
               containers:
               - command:
@@ -49,7 +52,25 @@ fn prints_the_cron_job() {
                 - --record
                 - --keep=7
                 image: kubectl-zk:0.1.0
+                livenessProbe:
+                  exec:
+                    command:
+                    - kubectl-zk
+                    - --version
+                  failureThreshold: 10000
+                  initialDelaySeconds: 600
+                  periodSeconds: 600
+                  timeoutSeconds: 10
                 name: backup
+                readinessProbe:
+                  exec:
+                    command:
+                    - kubectl-zk
+                    - --version
+                  failureThreshold: 10000
+                  initialDelaySeconds: 86400
+                  periodSeconds: 86400
+                  timeoutSeconds: 10
                 resources:
                   limits:
                     memory: 1Gi
@@ -187,7 +208,8 @@ async fn its_jobs_are_admitted_and_scheduled_as_the_servers_are() {
     assert_eq!(job["metadata"]["labels"]["team"], "a");
     assert_eq!(job["metadata"]["annotations"]["owner"], "b");
     let pod = &job["spec"]["jobTemplate"]["spec"]["template"];
-    let labels = json!({"app.kubernetes.io/managed-by": "kubectl-zk", "sidecar.istio.io/inject": "false", "team": "a"});
+    let labels = json!({"app.kubernetes.io/managed-by": "kubectl-zk", "app.kubernetes.io/name": "kubectl-zk",
+        "sidecar.istio.io/inject": "false", "team": "a"});
     assert_eq!(pod["metadata"]["labels"], labels);
     assert_eq!(
         pod["metadata"]["annotations"]["linkerd.io/inject"],

@@ -17,14 +17,14 @@ async fn groups_that_passed_take_one_line_each() {
     Members             9 ok
     Servers             13 ok
     Disks and changes   22 ok
-    Kubernetes          14 ok, 1 skipped
+    Kubernetes          15 ok, 1 skipped
     Made by hand        3 skipped
 
     Capacity and settings
 
     Load and surroundings
 
-    81 ok, 7 unknown, 6 skipped; -o wide lists them all
+    82 ok, 7 unknown, 6 skipped; -o wide lists them all
     ");
     // A group that did not pass entirely is listed in full.
     let wide = world.zk("check zk -o wide").await.stdout;

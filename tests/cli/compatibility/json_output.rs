@@ -167,7 +167,10 @@ fn breaks(path: &str, old: &Schema<'_>, new: &Schema<'_>) -> Vec<String> {
     let lost = &allowed(&old, &["const", "enum"]) - &allowed(&new, &["const", "enum"]);
     let mut found: Vec<String> = lost.iter().map(|it| format!("{path}: lost {it}")).collect();
     let types = allowed(&old, &["type"]);
-    if !types.is_empty() && types != allowed(&new, &["type"]) {
+    let current = allowed(&new, &["type"]);
+    // The ensemble file is an input, so it may accept more types.
+    let is_widened = path.starts_with("ensemble.spec.") && types.is_subset(&current);
+    if !types.is_empty() && types != current && !is_widened {
         found.push(format!("{path}: changed type"));
     }
     for old in &old {

@@ -155,6 +155,11 @@ async fn apply_keeps_the_released_scripts_until_the_pods_change() {
     let old = &objects[objects.find("zk-config-").unwrap()..][..new.len()];
     let rename = |object: &mut Value| {
         *object = serde_json::from_str(&object.to_string().replace(&new, old)).unwrap();
+        if let Some(Value::Array(variables)) =
+            object.pointer_mut("/spec/template/spec/containers/0/env")
+        {
+            variables.retain(|it| it["name"] != "ZOOCFGDIR");
+        }
     };
     rename(&mut config);
     config["data"] = recorded("ConfigMap", old)["data"].take();

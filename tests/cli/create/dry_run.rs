@@ -46,7 +46,7 @@ async fn risky_flags_cause_warnings() {
     let world = World::default();
     let line = "create zk --dry-run=client -o name --image bitnami/zookeeper:3.9.3 --jvm-flags=-XX:MaxRAMPercentage=50";
     insta::assert_snapshot!(world.zk(line).await.succeeded().stderr, @r"
-    Warning: bitnami/zookeeper:3.9.3 is not configured in the way of the official image, and its servers will not start: use docker.io/library/zookeeper:3.9.3
+    Warning: bitnami/zookeeper:3.9.3 is not configured in the way of the official image, and its servers may not start: use docker.io/library/zookeeper:3.9.7
     Warning: -XX:MaxRAMPercentage=50 has no effect: the servers are started with -Xmx614m; use --heap
     hint: no NetworkPolicy is printed; to close the quorum ports, add --network-policy=isolated if other policies select the pods, and --network-policy=open otherwise
     hint: each pod requests 250m of CPU; if a LimitRange or quota forbids that, add --cpu 0

@@ -1,11 +1,11 @@
-//! Admission control for the pods and claims that a client creates.
+//! Admission control for the objects that a client creates or applies.
 
 use serde_json::Value;
 
 use crate::fake::faults::status;
 use crate::fake::objects::Store;
 
-/// Changes a new pod or claim, or returns the reason for forbidding it.
+/// Changes an object, or returns the reason for forbidding it.
 pub(crate) type Admission = fn(&mut Value) -> Option<&'static str>;
 
 impl Store {

@@ -163,6 +163,10 @@ impl Store {
         if let Some(stale) = precondition_error(&asked.body["metadata"], self.objects.get(&key)) {
             return stale;
         }
+        let body = match self.admit(&key.0, asked.body.clone()) {
+            Ok(body) => body,
+            Err(response) => return response,
+        };
         let last = if asked.is_dry_run() {
             self.applied.get(&key).cloned()
         } else {
@@ -170,11 +174,11 @@ impl Store {
                 .insert(key.clone(), without_preconditions(&asked.body))
         };
         let Some(before) = self.objects.get(&key).cloned() else {
-            return (201, self.keep(asked, &key, &asked.body));
+            return (201, self.keep(asked, &key, &body));
         };
         let mut after = before.clone();
         take_away(&mut after, &last.unwrap_or_default(), &asked.body);
-        merge(&mut after, &asked.body);
+        merge(&mut after, &body);
         if let Some(conflict) = keep_foreign_fields(asked, &before, &mut after) {
             return conflict;
         }

@@ -76,6 +76,8 @@ fn of_create() {
           --pod-template <FILE>         File with a partial Kubernetes pod template to add to the pods,
                                         or - for standard input
           --service-account <NAME>      ServiceAccount of the pods; stored in the pod template
+          --log-level <LEVEL>           Log level of the servers: error, warn, info or debug [default:
+                                        info]
 
     JVM options:
           --heap <SIZE>        JVM heap size [default: 60 % of the memory]
@@ -97,6 +99,12 @@ fn of_create() {
           --allow-from <SOURCE>
               Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace,
               NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)
+          --node-port <NAME=PORT>
+              Fixed node port for the port client or client-tls (can be repeated)
+          --external-traffic-policy <POLICY>
+              Cluster, or Local to keep external clients' addresses [default: Cluster]
+          --ip-family-policy <POLICY>
+              SingleStack, PreferDualStack or RequireDualStack, for the client Service
           --metrics[=<BOOL>]
               Serve Prometheus metrics; without them, the servers are faster [default: true] [possible
               values: true, false]

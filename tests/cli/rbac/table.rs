@@ -22,11 +22,15 @@ use crate::security::refusal;
 /// recreate a failed pod at once.
 const FOR_MORE: [&str; 2] = ["get nodes", "delete pods"];
 
-/// Two more matter only to `check`: the identity and the policies,
+/// Three more matter only to `check`: the dry runs of pods, and the identity and the policies,
 /// which `status` reads too. A read-only Role need not grant them. `monitoring` lists the
 /// Prometheus objects of all namespaces.
 fn is_for_more(verb: &str, right: &str) -> bool {
-    let of_check = ["get secrets", "list networkpolicies.networking.k8s.io"];
+    let of_check = [
+        "get secrets",
+        "list networkpolicies.networking.k8s.io",
+        "create pods",
+    ];
     FOR_MORE.contains(&right)
         || verb == "check" && of_check.contains(&right)
         || verb == "status" && right == "list networkpolicies.networking.k8s.io"

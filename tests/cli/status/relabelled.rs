@@ -29,7 +29,7 @@ async fn objects_that_somebody_relabelled() {
     3        follower   serving   zk-server-3-0   node-3   0     1         3.7ms     3d1h
 
     warning: the label app.kubernetes.io/instance of 15 of its objects was set to app: what selects by labels does not find them
-      kubectl label --overwrite statefulset/zk-server-1 statefulset/zk-server-2 statefulset/zk-server-3 service/zk-client service/zk-election-1 service/zk-election-2 service/zk-election-3 service/zk-peer-1 service/zk-peer-2 service/zk-peer-3 configmap/zk configmap/zk-addresses configmap/zk-config-b1d779b473 configmap/zk-founded poddisruptionbudget/zk networkpolicy/zk app.kubernetes.io/instance=zk -n default
+      kubectl label --overwrite statefulset/zk-server-1 statefulset/zk-server-2 statefulset/zk-server-3 service/zk-client service/zk-election-1 service/zk-election-2 service/zk-election-3 service/zk-peer-1 service/zk-peer-2 service/zk-peer-3 configmap/zk configmap/zk-addresses configmap/zk-config-2991f0e8df configmap/zk-founded poddisruptionbudget/zk networkpolicy/zk app.kubernetes.io/instance=zk -n default
     ");
     insta::assert_snapshot!(world.zk("status").await.succeeded().stdout, @r"
     NAME   VERDICT    READY   LEADER   VERSION   AGE
@@ -41,7 +41,7 @@ async fn objects_that_somebody_relabelled() {
     "#);
     insta::assert_snapshot!(world.zk("delete zk --yes").await.failed().stderr, @r"
     error: cannot delete ensemble zk: StatefulSet zk-server-1 exists, but is labelled app.kubernetes.io/instance=app: someone relabelled its objects
-    hint: to restore the labels: kubectl label --overwrite statefulset/zk-server-1 statefulset/zk-server-2 statefulset/zk-server-3 service/zk-client service/zk-election-1 service/zk-election-2 service/zk-election-3 service/zk-peer-1 service/zk-peer-2 service/zk-peer-3 configmap/zk configmap/zk-addresses configmap/zk-config-b1d779b473 configmap/zk-founded poddisruptionbudget/zk networkpolicy/zk app.kubernetes.io/instance=zk -n default
+    hint: to restore the labels: kubectl label --overwrite statefulset/zk-server-1 statefulset/zk-server-2 statefulset/zk-server-3 service/zk-client service/zk-election-1 service/zk-election-2 service/zk-election-3 service/zk-peer-1 service/zk-peer-2 service/zk-peer-3 configmap/zk configmap/zk-addresses configmap/zk-config-2991f0e8df configmap/zk-founded poddisruptionbudget/zk networkpolicy/zk app.kubernetes.io/instance=zk -n default
     ");
 }
 

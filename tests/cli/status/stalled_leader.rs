@@ -41,3 +41,26 @@ async fn a_busy_or_saturated_leader_is_not_reported_as_stalled() {
         assert_eq!(opened, sessions, "{writes:?}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_follower_that_stays_behind_is_not_healthy() {
+    for (first, later, verdict) in [
+        ("0x100000001", "0x100000001", "degraded"),
+        ("0x0", "0x0", "degraded"),
+        ("0x100000001", "0x100000002", "healthy"),
+    ] {
+        let world = World::with_zk().await;
+        let set_zxid = |zxid| world.servers.change("zk-server-1-0", |it| it.zxid = zxid);
+        set_zxid(first);
+        let (status, ()) = tokio::join!(world.zk("status zk"), async {
+            tokio::time::sleep(std::time::Duration::from_millis(900)).await;
+            set_zxid(later);
+        });
+        assert!(status.stdout.starts_with(verdict), "{status}");
+        assert_eq!(
+            status.stdout.contains("3 of 3"),
+            verdict == "healthy",
+            "{status}"
+        );
+    }
+}

@@ -229,7 +229,13 @@ async fn a_follower_far_behind() {
     world
         .servers
         .change("zk-server-2-0", |server| server.zxid = "0x100001000");
-    insta::assert_snapshot!(shown(&world).await, @r"
+    let (text, ()) = tokio::join!(shown(&world), async {
+        tokio::time::sleep(std::time::Duration::from_secs(1)).await;
+        for pod in ["zk-server-1-0", "zk-server-3-0"] {
+            world.servers.change(pod, |it| it.zxid = "0x100000800");
+        }
+    });
+    insta::assert_snapshot!(text, @r"
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
 
     SERVER   ROLE       STATE     POD             NODE     LAG    CLIENTS   LATENCY   AGE

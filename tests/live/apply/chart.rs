@@ -3,8 +3,11 @@
 use std::fs;
 use std::time::Instant;
 
+use serde_json::Value;
+use serde_json::json;
 use tempfile::TempDir;
 
+use crate::harness::admission::Policies;
 use crate::harness::failure_log::DataCheck;
 use crate::harness::namespace::Namespace;
 use crate::harness::s3::KEYS;
@@ -227,4 +230,72 @@ fn bad_releases(helm: &str) {
         writers.lap(mistake);
     }
     writers.stop("after five bad releases");
+}
+
+#[live_test(tier = full, area = apply, minutes = 3)]
+fn the_jobs_are_admitted_where_the_servers_are() {
+    let user = Checkout::new("chart-strict", "3");
+    let _policies = Policies::strict(&user.namespace);
+    user.run("rm -r parent/templates; release install commonLabels.team=db commonLabels.name=a spec.cpuLimit=2")
+        .ok();
+    user.run("kubectl create job night --from=cronjob/shop-zk-apply && await_job job/night")
+        .ok();
+    assert_eq!(
+        user.run("kubectl get pods,sts,svc,jobs,cronjobs,roles -l '!team' -o name")
+            .ok(),
+        ""
+    );
+}
+
+#[live_test(tier = full, area = apply, minutes = 1)]
+fn global_values_change_the_ensemble_only_if_the_release_opts_in() {
+    for helm in ["3", "4"] {
+        let user = Checkout::new("chart-global", helm);
+        let spec = json!({"image": "docker.io/library/zookeeper:3.9.7", "cpuLimit": "50m",
+            "podTemplate": {"metadata": {"labels": {"team": "db"}}},
+            "tolerations": ["a=b:NoSchedule", {"key": "c", "value": true}]});
+        let values = json!({
+            "global": {"imageRegistry": "mirror.example", "imagePullSecrets": ["a", {"name": "b"}]},
+            "image": {"repository": "example.com/zk", "tag": "1"},
+            "job": {"timeout": "1m\n          - --force"},
+            "spec": spec,
+        });
+        user.write("values.json", values.to_string());
+        let render = |uses_global: bool| {
+            let [mut job, map] = ["job", "configmap"].map(|it| {
+                let line = format!(
+                    "helm template shop $CHART -f values.json --set image.useGlobal={uses_global} \
+                     -s templates/{it}.yaml | kubectl create --dry-run=server -o json -f -"
+                );
+                serde_json::from_str::<Value>(&user.run(&line).ok()).unwrap()
+            });
+            assert_eq!(job["spec"]["template"]["metadata"]["labels"]["team"], "db");
+            let mut file: Value =
+                serde_saphyr::from_str(map["data"]["ensemble.yaml"].as_str().unwrap()).unwrap();
+            (job["spec"]["template"]["spec"].take(), file["spec"].take())
+        };
+        let (pod, file) = render(false);
+        let container = &pod["containers"][0];
+        assert_eq!(file, spec);
+        assert_eq!(container["image"], "example.com/zk:1");
+        assert_eq!(container["resources"]["limits"]["cpu"], "100m");
+        assert!(
+            !container["command"]
+                .as_array()
+                .unwrap()
+                .contains(&json!("--force"))
+        );
+        assert_eq!(
+            pod["imagePullSecrets"],
+            json!([{"name": "a"}, {"name": "b"}])
+        );
+        assert_eq!(
+            pod["tolerations"],
+            json!([{"key": "a", "operator": "Equal", "value": "b", "effect": "NoSchedule"}, {"key": "c", "value": "true"}])
+        );
+        let (pod, file) = render(true);
+        assert_eq!(pod["containers"][0]["image"], "mirror.example/zk:1");
+        assert_eq!(file["image"], "mirror.example/library/zookeeper:3.9.7");
+        assert_eq!(file["imagePullSecrets"], json!(["a", "b"]));
+    }
 }

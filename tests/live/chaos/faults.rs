@@ -19,6 +19,8 @@ impl Fault {
             Self::Frozen => frozen(zk, rng),
             Self::Partition => node("partition", "heal", rng),
             Self::Crash => node("crash", "boot", rng),
+            Self::Lossy | Self::OneWay => link(self, rng),
+            Self::ApiCut => cut_api(zk, rng),
             Self::Nothing | Self::Killed | Self::Together | Self::Drift => {}
         }
     }
@@ -85,6 +87,28 @@ fn node(fault: &str, revert: &str, rng: &mut Rng) {
     let broken = testbed::fault(&node, fault, revert);
     rng.sleep_between(5, 20);
     drop(broken);
+}
+
+#[track_caller]
+fn link(fault: Fault, rng: &mut Rng) {
+    let mut nodes = testbed::NODES;
+    nodes.sort_by_cached_key(|_| rng.below(u64::MAX));
+    let _broken = match (fault, rng.below(2)) {
+        (Fault::Lossy, _) => testbed::bad_link(nodes[0], "10", "100+80"),
+        (_, 0) => testbed::one_way_partition(nodes[0], &nodes[1..2]),
+        _ => testbed::one_way_partition(nodes[0], &nodes[1..]),
+    };
+    rng.sleep_between(5, 20);
+}
+
+#[track_caller]
+fn cut_api(zk: &Ensemble<'_>, rng: &mut Rng) {
+    let cut = testbed::api_cut();
+    rng.sleep_between(0, 15);
+    drop(cut);
+    await_until("the API server is reachable", || {
+        zk.namespace.kubectl(&["get", "pods"]).code == Some(0)
+    });
 }
 
 /// Recreates a server's Service with another address, and its pod so that it learns the address.

@@ -44,13 +44,19 @@ pub(crate) enum Fault {
     Partition,
     /// A node crashes.
     Crash,
+    /// A node's link loses many packets, and delays the others unevenly.
+    Lossy,
+    /// A node receives nothing from one or both of the others.
+    OneWay,
+    /// The plugin's connections to the API server stall and are then closed.
+    ApiCut,
 }
 
 /// A round's verb, and its fault unless that is random.
 pub(crate) type Kind = (Verb, Option<Fault>);
 
 /// The faults of `scale` rounds, in rotation.
-const SCALE_FAULTS: [Fault; 9] = [
+const SCALE_FAULTS: [Fault; 12] = [
     Fault::Nothing,
     Fault::Killed,
     Fault::Pods,
@@ -60,6 +66,9 @@ const SCALE_FAULTS: [Fault; 9] = [
     Fault::Drift,
     Fault::Partition,
     Fault::Crash,
+    Fault::Lossy,
+    Fault::OneWay,
+    Fault::ApiCut,
 ];
 
 /// The verbs between `scale` rounds, in rotation. The general ones run with TLS and without.
@@ -80,7 +89,7 @@ const OTHER_VERBS: [Verb; 10] = [
 pub(crate) const ENABLE_TLS: &str = "update zk --tls=both";
 
 /// The faults to choose from at random.
-pub(super) const ANY: [Fault; 7] = [
+pub(super) const ANY: [Fault; 10] = [
     Fault::Nothing,
     Fault::Killed,
     Fault::Pods,
@@ -88,7 +97,13 @@ pub(super) const ANY: [Fault; 7] = [
     Fault::Frozen,
     Fault::Partition,
     Fault::Crash,
+    Fault::Lossy,
+    Fault::OneWay,
+    Fault::ApiCut,
 ];
+
+/// The only faults of a run with `LINKS=bad`.
+pub(super) const LINK_FAULTS: [Fault; 3] = [Fault::Lossy, Fault::OneWay, Fault::ApiCut];
 
 /// The verbs that start the ensemble again from one disk.
 pub(crate) const RECOVERIES: [Verb; 2] = [Verb::Restore, Verb::Repair];

@@ -42,6 +42,8 @@ struct Sort {
     rounds: u32,
     /// The longest time without an acknowledgement, in seconds.
     stall: f64,
+    /// This includes the elections that a restart of the leader needs.
+    elections: u64,
 }
 
 impl Statistics {
@@ -50,6 +52,10 @@ impl Statistics {
         let sort = self.sorts.entry(plan.sort()).or_default();
         sort.stall = sort.stall.max(stall(&written.journal(), 0));
         self.written.push(written);
+    }
+
+    pub(crate) fn add_elections(&mut self, plan: &Plan, count: u64) {
+        self.sorts.entry(plan.sort()).or_default().elections += count;
     }
 
     /// Adds the acknowledged znodes in the backup that a round has restored.
@@ -103,13 +109,23 @@ impl Statistics {
 
     /// Prints the summary.
     pub(crate) fn print(&self, seed: u64) {
-        for (name, Sort { rounds, stall }) in &self.sorts {
+        for (
+            name,
+            Sort {
+                rounds,
+                stall,
+                elections,
+            },
+        ) in &self.sorts
+        {
             match self.recoveries.get(name) {
                 Some(Recoveries { expected, lost, .. }) => println!(
                     "chaos: {name}: {rounds} rounds, {lost} lost of {expected} acknowledged writes that the backup or the \
                      surviving disks had"
                 ),
-                None => println!("chaos: {name}: {rounds} rounds, longest stall {stall:.2} s"),
+                None => println!(
+                    "chaos: {name}: {rounds} rounds, {elections} elections, longest stall {stall:.2} s"
+                ),
             }
         }
         let recoveries: u32 = self.recoveries.values().map(|it| it.rounds).sum();

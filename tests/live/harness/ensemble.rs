@@ -291,7 +291,13 @@ impl Written {
     fn writer(&self, mode: &str, addresses: &BTreeSet<String>) -> Command {
         let servers: Vec<String> = addresses
             .iter()
-            .map(|address| format!("{address}:2181"))
+            .map(|address| {
+                if address.contains(':') {
+                    format!("[{address}]:2181")
+                } else {
+                    format!("{address}:2181")
+                }
+            })
             .collect();
         let mut writer = testbed::writer();
         writer.args([mode, "--servers", &servers.join(","), "--path", &self.path]);

@@ -23,7 +23,13 @@ pub(crate) const KEYS: [(&str, &str); 3] = [
 ];
 
 /// The control plane's address, for which the API server's certificate is good.
-const HOST: &str = "10.99.0.1";
+fn host() -> &'static str {
+    if testbed::is_ipv6() {
+        "[fd00:99::1]"
+    } else {
+        "10.99.0.1"
+    }
+}
 
 /// A server with the bucket `backups`, at two ports: with TLS and without.
 pub(crate) struct S3 {
@@ -39,11 +45,12 @@ impl S3 {
         static STARTED: AtomicU32 = AtomicU32::new(0);
         let number = STARTED.fetch_add(1, Ordering::Relaxed);
         let port = 20_000 + (std::process::id() + number) % 5000 * 2;
+        let host = host();
         let mut s3 = Self {
             folder: tempfile::tempdir().unwrap(),
             servers: Vec::new(),
-            plain: format!("http://{HOST}:{port}"),
-            secure: format!("https://{HOST}:{}", port + 1),
+            plain: format!("http://{host}:{port}"),
+            secure: format!("https://{host}:{}", port + 1),
         };
         std::fs::create_dir(s3.path("")).unwrap();
         let [cert, key] = ["apiserver.crt", "apiserver.key"].map(testbed::pki);
@@ -53,15 +60,19 @@ impl S3 {
     }
 
     fn serve(&mut self, port: u32, flags: &[&str]) {
+        let host = host();
         let mut server = killed_after("1800", &testbed::inside(&testbed::s3()));
         server.args(["--access", KEYS[0].1, "--secret", KEYS[1].1, "--quiet"]);
-        server.arg(format!("--port={HOST}:{port}")).args(flags);
+        server.arg(format!("--port={host}:{port}")).args(flags);
         server.arg("posix").arg(self.folder.path());
         server.stdout(Stdio::null());
         self.servers.push(Running::start(server));
         await_until("the server of S3 listens", || {
             let mut knock = testbed::inside("bash");
-            knock.args(["-c", &format!(": </dev/tcp/{HOST}/{port}")]);
+            knock.args([
+                "-c",
+                &format!(": </dev/tcp/{}/{port}", host.trim_matches(['[', ']'])),
+            ]);
             run(knock, None).code == Some(0)
         });
     }

@@ -14,6 +14,8 @@ use crate::harness::subprocess::run;
 
 const TESTBED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/testbed/testbed");
 
+pub(crate) const NODES: [&str; 3] = ["n1", "n2", "n3"];
+
 static BED: LazyLock<Bed> = LazyLock::new(Bed::find);
 static IMAGE: LazyLock<()> = LazyLock::new(make_image);
 static CLIENTS: LazyLock<(PathBuf, String)> = LazyLock::new(load_clients);
@@ -201,6 +203,39 @@ pub(crate) fn slow_link(node: &str, rate: &str) -> Fault {
         &add.split(' ').collect::<Vec<_>>(),
         &remove.split(' ').collect::<Vec<_>>(),
     )
+}
+
+/// Loses and delays a node's packets in each direction, until the result is dropped.
+pub(crate) fn bad_link(node: &str, percent: &str, milliseconds: &str) -> Fault {
+    broken(
+        &["node", "degrade", node, percent, milliseconds],
+        &["node", "mend", node],
+    )
+}
+
+/// Between any two nodes, 1 % of the packets are lost, and the rest take 30 ± 10 ms each way.
+pub(crate) fn bad_links() -> [Fault; 3] {
+    NODES.map(|node| bad_link(node, "0.5", "15+5"))
+}
+
+/// Makes a node drop what the `others` send to it, until the result is dropped.
+pub(crate) fn one_way_partition(node: &str, others: &[&str]) -> Fault {
+    broken(
+        &[&["node", "block", node], others].concat(),
+        &["node", "unblock", node],
+    )
+}
+
+/// Stalls the host's connections to the API server, and closes them when the result is dropped.
+pub(crate) fn api_cut() -> Fault {
+    broken(
+        &["daemon", "freeze", "addons"],
+        &["daemon", "kill", "addons"],
+    )
+}
+
+pub(crate) fn is_ipv6() -> bool {
+    Path::new(kubeconfig()).with_file_name("ipv6").exists()
 }
 
 /// Freezes a node's `kubelet` or `containerd`.

@@ -63,6 +63,20 @@ pub(crate) const FIXED: &[(&str, &str)] = &[
     ),
 ];
 
+/// The spellings of the value that a fixed key has anyway.
+pub(super) const ENFORCED: &[(&str, &[&str])] = &[
+    ("dataDir", &["/data"]),
+    ("dataLogDir", &["/data"]),
+    ("db.autocreate", &["false"]),
+    ("electionPortBindRetry", &["0"]),
+    ("forceSync", &["yes", "true"]),
+    ("quorumListenOnAllIPs", &["true"]),
+    ("reconfigEnabled", &["true"]),
+    ("snapshot.trust.empty", &["false"]),
+    ("skipACL", &["no", "false"]),
+    ("standaloneEnabled", &["false"]),
+];
+
 /// Settings of a new ensemble that a user may change.
 pub(crate) const DEFAULTS: &[(&str, &str)] = &[
     (

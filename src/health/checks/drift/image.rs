@@ -45,9 +45,7 @@ fn image_differs(seen: &Observed) -> Vec<Case> {
 }
 
 fn set_by_clause(seen: &Observed, ids: &[ServerId]) -> String {
-    let images = seen.foreign.iter();
-    let mut images = images.filter(|it| it.field.rsplit('.').next() == Some("image"));
-    let field = images.find(|it| it.server.is_some_and(|id| ids.contains(&id)));
+    let field = ids.iter().find_map(|id| seen.image_edit(*id));
     field.map_or_else(String::new, |it| format!(" set by {},", it.by))
 }
 

@@ -5,6 +5,7 @@ use super::*;
 use crate::ensemble::Zxid;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::fixture;
 use crate::ensemble::observed::server_metrics::Latency;
 use crate::ensemble::observed::server_metrics::Total;
@@ -37,6 +38,27 @@ fn disks() {
     let with = |took| findings_with(&SLOW_DISK, |it, _| it.slow_sync = Some(took));
     assert_eq!(with(99), "");
     assert!(with(100).starts_with("slow-disk: the disk of server 1 took 100 ms"));
+}
+
+#[test]
+fn disks_without_a_measurement_are_unknown() {
+    let outcome = |slow_sync| {
+        let mut seen = fixture::ensemble(1, 1);
+        if let Probe::Answered(answer) = &mut seen.members.values_mut().next().unwrap().probe {
+            answer.monitor = Some(Monitor {
+                slow_write: Some(1),
+                slow_sync,
+                ..Monitor::default()
+            });
+        }
+        review(&seen)
+            .into_iter()
+            .find(|it| it.rule.id == SLOW_DISK.id)
+            .unwrap()
+            .outcome
+    };
+    assert_eq!(outcome(Some(1)), Outcome::Fine);
+    assert!(matches!(outcome(None), Outcome::Unknown(_)));
 }
 
 #[test]

@@ -321,8 +321,25 @@ impl Run<'_> {
         let Some(begun) = self.begin(survey, seen, pending).await? else {
             return Ok(false);
         };
+        let mut history = begun.history.clone();
+        history.pending_users.clear();
+        history.pending_shares.clear();
         if survey.upkeep().next().is_some() {
-            Box::pin(self.keep_up(survey)).await?;
+            Box::pin(self.change_users(survey)).await?;
+            if let Err(error) = Box::pin(self.keep_up(survey)).await {
+                // The next run must not repeat these changes, because a person may revert one.
+                let record = AppliedRecord {
+                    history,
+                    ..begun.clone()
+                };
+                drop(
+                    context
+                        .cluster
+                        .write_applied_record(&seen.name, Some(&begun), &record)
+                        .await,
+                );
+                return Err(error);
+            }
         } else if begun.history.last_success.is_none() {
             Box::pin(monitoring::apply(
                 context,
@@ -332,10 +349,7 @@ impl Run<'_> {
             ))
             .await?;
         }
-        let mut history = begun.history.clone();
         history.finish_release();
-        history.pending_users.clear();
-        history.pending_shares.clear();
         let record = AppliedRecord {
             history,
             client_certificates: declaration.client_certificates.keys().cloned().collect(),
@@ -350,21 +364,25 @@ impl Run<'_> {
             == Written::Done)
     }
 
-    /// Each part runs even without changes of its own, because an earlier one may have caused some.
-    async fn keep_up(&mut self, survey: &Survey) -> Result<(), Error> {
-        let (context, declaration, timeout) =
-            (self.context, &survey.declaration, self.flags.timeout);
+    async fn change_users(&mut self, survey: &Survey) -> Result<(), Error> {
         Box::pin(users::apply(
-            context,
-            declaration,
+            self.context,
+            &survey.declaration,
             &survey.users,
             &survey.weakenings,
             &survey.shares,
-            timeout,
+            self.flags.timeout,
         ))
         .await?;
         self.new_users.clear();
         self.done.extend_from_slice(&survey.users);
+        Ok(())
+    }
+
+    /// Each part runs even without changes of its own, because an earlier one may have caused some.
+    async fn keep_up(&mut self, survey: &Survey) -> Result<(), Error> {
+        let (context, declaration, timeout) =
+            (self.context, &survey.declaration, self.flags.timeout);
         Box::pin(certificates::apply(
             context,
             declaration,

@@ -1,0 +1,167 @@
+//! Tries the pods of a backup and a restore against admission, before an emergency needs them.
+
+use k8s_openapi::api::batch::v1::CronJob;
+use k8s_openapi::api::core::v1::Pod;
+
+use crate::cluster::Fault;
+use crate::cluster::fault::admission;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::observed::helper_trials::HELPER_REMEDY;
+use crate::ensemble::observed::helper_trials::HelperTrials;
+use crate::ensemble::observed::helper_trials::PodTrial;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::manifest;
+use crate::manifest::predicted_pod_and_claim::job_pod;
+use crate::manifest::restore_pods_and_claims::swap_pod;
+use crate::manifest::scheduled_backup_objects::Schedule;
+use crate::manifest::scheduled_backup_objects::sample_cron_job;
+use crate::manifest::scheduled_backup_record::schedule_flags;
+use crate::plan::quota_room::Usage;
+use crate::plan::quota_room::limits;
+use crate::plan::quota_room::pod_usage;
+use crate::plan::quota_room::shortfall_of_new;
+use crate::workflow::pod_admission::passes_policies;
+use crate::workflow::pod_admission::trial_pod;
+
+/// Tries the pods of an existing ensemble, with its schedule if it has one.
+pub(crate) async fn add_to(context: &Context<'_>, seen: &mut Observed) {
+    let Some(ensemble) = seen.ensemble() else {
+        return;
+    };
+    let job = context
+        .cluster
+        .schedule_cron_job(&seen.namespace, &seen.name)
+        .await;
+    let mut trials = try_both(
+        context,
+        ensemble,
+        job.as_ref().ok().and_then(Option::as_ref),
+    )
+    .await;
+    if let Err(fault) = job
+        && seen.has_backup_schedule()
+    {
+        trials.backup = unknown(&fault);
+    }
+    seen.extension_mut().helper_trials = Some(trials);
+}
+
+pub(crate) async fn try_both(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    job: Option<&CronJob>,
+) -> HelperTrials {
+    let sample = sample_cron_job(ensemble, &context.cluster.namespace);
+    let restore = async {
+        match swap_pod(ensemble, "").filter(|_| !ensemble.is_ephemeral()) {
+            Some(pod) => result(context.cluster.as_admitted(&pod).await.err()),
+            None => PodTrial::Admitted,
+        }
+    };
+    let (restore, backup) = futures::join!(
+        Box::pin(restore),
+        Box::pin(try_backup(context, ensemble, job.unwrap_or(&sample)))
+    );
+    HelperTrials {
+        restore,
+        backup,
+        schedule_flags: job.and_then(schedule_flags),
+    }
+}
+
+/// A dry run cannot count the quota of servers that do not exist yet.
+pub(crate) async fn room_beside_new_servers(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+) -> PodTrial {
+    let quotas = context.cluster.list_all().await.unwrap_or_default();
+    let sets = manifest::build(ensemble).stateful_sets;
+    let backup = job_pod(&sample_cron_job(ensemble, &context.cluster.namespace));
+    let pods = sets
+        .iter()
+        .filter_map(|it| trial_pod(Some(it), None))
+        .chain(backup);
+    let usage: Vec<Usage> = pods.map(|it| pod_usage(&it)).collect();
+    shortfall_of_new(&limits(quotas), &usage).map_or(PodTrial::Admitted, PodTrial::NoRoom)
+}
+
+/// Refuses a schedule whose Jobs would never get a pod.
+pub(crate) async fn check_schedule(
+    context: &Context<'_>,
+    schedule: &Schedule<'_>,
+    ensemble: &Ensemble,
+) -> Result<(), Error> {
+    match try_backup(context, ensemble, &schedule.cron_job(ensemble)).await {
+        PodTrial::Admitted => {}
+        PodTrial::NoRoom(why) => context
+            .ui
+            .warning(&format!("no backup can start until its pod fits: {why}")),
+        PodTrial::Unknown(why) => context.ui.warning(&format!(
+            "the check of the backup's pod against admission is skipped: {why}"
+        )),
+        PodTrial::Rejected(why) => {
+            let text =
+                format!("Kubernetes would reject the pods of the new backup schedule: {why}");
+            return Err(Error::new(Kind::Refused, text).hint(HELPER_REMEDY));
+        }
+    }
+    Ok(())
+}
+
+async fn try_backup(context: &Context<'_>, ensemble: &Ensemble, job: &CronJob) -> PodTrial {
+    let server: Pod =
+        trial_pod(manifest::build(ensemble).stateful_sets.first(), None).unwrap_or_default();
+    let mut pod = job_pod(job).unwrap_or_default();
+    let mut fault = context.cluster.as_admitted(&pod).await.err();
+    // A schedule that is not yet stored has no account, so that of the servers stands in.
+    if job.metadata.uid.is_none()
+        && fault
+            .as_ref()
+            .is_some_and(|it| it.to_string().contains(admission::MISSING_ACCOUNT))
+    {
+        pod.spec.get_or_insert_default().service_account_name = server
+            .spec
+            .as_ref()
+            .and_then(|it| it.service_account_name.clone());
+        fault = context.cluster.as_admitted(&pod).await.err();
+    }
+    match result(fault) {
+        PodTrial::Rejected(why)
+            if job.metadata.uid.is_none() && why.contains(admission::MISSING_ACCOUNT) =>
+        {
+            PodTrial::Unknown(why)
+        }
+        // A policy may object to the user, and accept the same pod from the Job controller.
+        PodTrial::Rejected(why)
+            if !admission::is_built_in(&why) && !passes_policies(context, &server).await =>
+        {
+            PodTrial::Unknown(why)
+        }
+        trial => trial,
+    }
+}
+
+fn result(fault: Option<Fault>) -> PodTrial {
+    // The name is checked after admission.
+    let Some(fault) = fault.filter(|it| !it.is_already_exists()) else {
+        return PodTrial::Admitted;
+    };
+    let why = admission::reason(&fault.to_string()).to_owned();
+    if fault.is_quota_exceeded() {
+        PodTrial::NoRoom(why)
+    } else if fault.is_rejection() {
+        PodTrial::Rejected(why)
+    } else {
+        unknown(&fault)
+    }
+}
+
+fn unknown(fault: &Fault) -> PodTrial {
+    PodTrial::Unknown(match fault {
+        Fault::Forbidden(denied) => format!("no pod could be tried ({})", denied.right),
+        other => other.to_string(),
+    })
+}
