@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2016,SC2154
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154
 # Takes samples and prints rows. A series is a named list of samples, which lasts until the end of its part.
 
 log() { printf 'bench: %s\n' "$*" >&2; }
@@ -101,4 +101,17 @@ await_writes() {
         ((SECONDS < deadline)) || die "the ensemble does not acknowledge writes"
         sleep 0.1
     done
+}
+
+# slow_link MILLISECONDS: sets `slow` to the flag that adds this time to each round trip to the API server. The processes in
+# `pids` end with the part.
+slow_link() {
+    local server output port
+    server=$(kubectl config view --minify --output 'jsonpath={.clusters[0].cluster.server}')
+    [[ $server == https://127.0.0.1:* ]] || die "$server is not the test bed's API server"
+    exec {output}< <(exec timeout 3600 hack/bench/delay.py "${server##*:}" "$1")
+    pids=($!)
+    trap 'kill "${pids[@]}" 2>/dev/null || :' EXIT
+    read -r -u "$output" port
+    slow=--server=https://127.0.0.1:$port
 }

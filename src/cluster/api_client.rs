@@ -16,6 +16,7 @@ pub(crate) mod plugin_policy;
 pub mod proxy;
 pub mod request_retry;
 pub mod settings;
+mod spare_connections;
 pub mod token_refresh;
 pub mod warnings;
 pub(crate) mod x509_v1_client_tls;

@@ -4,6 +4,7 @@
 mod fixture;
 mod hints;
 mod output;
+mod round_trips;
 mod spellings;
 
 use kubectl_zk::cli::Cli;

@@ -33,6 +33,7 @@ pub(crate) mod second_context;
 pub(crate) mod server;
 pub(crate) mod server_responses;
 pub(crate) mod session;
+mod slow_link;
 pub(crate) mod storage;
 pub(crate) mod tls;
 pub(crate) mod trace;
@@ -61,13 +62,19 @@ use crate::fake::ensemble::FakeServers;
 pub(crate) struct World {
     pub(crate) api: Api,
     pub(crate) servers: FakeServers,
+    /// The time that the plugin waits for every response.
+    pub(crate) round_trip: Option<std::time::Duration>,
 }
 
 impl Default for World {
     fn default() -> Self {
         let (api, zoo) = (Api::default(), FakeServers::default());
         api.store(|store| store.controllers.zoo = zoo.clone());
-        Self { api, servers: zoo }
+        Self {
+            api,
+            servers: zoo,
+            round_trip: None,
+        }
     }
 }
 
@@ -177,6 +184,9 @@ impl World {
             warnings,
         };
         let zoo = self.servers.clone();
+        if let Some(round_trip) = self.round_trip {
+            return slow_link::cluster(connected, zoo, round_trip);
+        }
         Cluster::with_dialer(
             connected,
             Arc::new(move |_| -> Arc<dyn Dial> { Arc::new(zoo.clone()) }),

@@ -38,16 +38,10 @@ part_znode_rm() {
 # Both sides reach the API server through delay.py. Listing one znode at a time would take over eight minutes, so the
 # baseline is extrapolated from a sample.
 part_znode_ls() {
-    local round server output port slow count microseconds sample=200
+    local round output port slow count microseconds sample=200
     need_ensemble
     client fill /listed 10000 50
-    server=$(kubectl config view --minify --output 'jsonpath={.clusters[0].cluster.server}')
-    [[ $server == https://127.0.0.1:* ]] || die "$server is not the test bed's API server"
-    exec {output}< <(exec timeout 300 hack/bench/delay.py "${server##*:}" 50)
-    pids=($!)
-    trap 'kill "${pids[@]}" 2>/dev/null || :' EXIT
-    read -r -u "$output" port
-    slow=--server=https://127.0.0.1:$port
+    slow_link 50
     count=$(zk znode ls bench /listed -R "$slow" | wc --lines)
     ((count >= 10000)) || die "ls -R printed only $count znodes"
     for ((round = 0; round < rounds; round++)); do timed ls zk znode ls bench /listed -R "$slow"; done

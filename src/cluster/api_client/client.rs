@@ -37,6 +37,7 @@ use crate::cluster::api_client::proxy;
 use crate::cluster::api_client::request_retry::REQUEST_TIMEOUT;
 use crate::cluster::api_client::request_retry::Sender;
 use crate::cluster::api_client::settings::Settings;
+use crate::cluster::api_client::spare_connections::SpareConnections;
 use crate::cluster::api_client::token_refresh::Login;
 use crate::cluster::api_client::token_refresh::login;
 use crate::cluster::api_client::warnings::Warnings;
@@ -109,7 +110,7 @@ fn client(settings: &Settings, warnings: Warnings, login: Option<Login>) -> Resu
     install_crypto();
     let config = kube_config(settings)?;
     let sender = Sender {
-        transport: transport(&config)?,
+        transport: transport(&config, true)?,
         server: host_and_port(&settings.server).into(),
         deadline: match settings.request_timeout {
             None => Some(REQUEST_TIMEOUT),
@@ -141,11 +142,11 @@ pub(crate) fn client_for(
     let is_plain = server.scheme_str() == Some("http");
     config.root_cert = authority.or(is_plain.then(Vec::new));
     config.proxy_url = proxy::choose(server, &Chosen::default(), env)?;
-    transport(&config)
+    transport(&config, false)
 }
 
 /// Builds the connection pool: TCP with `TCP_NODELAY`, an optional proxy, then TLS.
-fn transport(config: &Config) -> Result<Client, Fault> {
+fn transport(config: &Config, keeps_spares: bool) -> Result<Client, Fault> {
     let mut http = HttpConnector::new();
     http.enforce_http(false);
     http.set_nodelay(true);
@@ -154,21 +155,33 @@ fn transport(config: &Config) -> Result<Client, Fault> {
     let namespace = config.default_namespace.clone();
     let Some(proxy) = config.proxy_url.clone() else {
         let https = x509_v1_client_tls::connector(config, http)?;
-        return Ok(Client::new(builder().build(https), namespace));
+        return Ok(Client::new(
+            builder().build(SpareConnections::new(https, keeps_spares)),
+            namespace,
+        ));
     };
     Ok(match proxy.scheme_str() {
         Some("socks5") => {
             let https = x509_v1_client_tls::connector(config, socks(proxy, http))?;
-            Client::new(builder().build(https), namespace)
+            Client::new(
+                builder().build(SpareConnections::new(https, keeps_spares)),
+                namespace,
+            )
         }
         Some("https") => {
             let http = x509_v1_client_tls::connector(config, http)?;
             let https = x509_v1_client_tls::connector(config, tunnel(proxy, http))?;
-            Client::new(builder().build(https), namespace)
+            Client::new(
+                builder().build(SpareConnections::new(https, keeps_spares)),
+                namespace,
+            )
         }
         _ => {
             let https = x509_v1_client_tls::connector(config, tunnel(proxy, http))?;
-            Client::new(builder().build(https), namespace)
+            Client::new(
+                builder().build(SpareConnections::new(https, keeps_spares)),
+                namespace,
+            )
         }
     })
 }

@@ -61,8 +61,8 @@ impl Scope {
         list_summaries(&self.api(client), &self.labelled(&convention)).await
     }
 
-    /// Lists all other kinds, sequentially over one connection. A missing permission is recorded,
-    /// not returned as an error.
+    /// Lists all other kinds, in as many round trips as the probes beside it take. A missing permission
+    /// is recorded, not returned as an error.
     pub(crate) async fn list_except_pods(&self, client: &Client) -> Result<ObjectLists, Fault> {
         let ours = self.labelled(&format!("{}={}", labels::MANAGED_BY, labels::MANAGER));
         let mut listed = ObjectLists::default();
@@ -89,17 +89,13 @@ impl Scope {
             (None, Some(selector)) => self.params().labels(selector),
             (None, None) => self.params(),
         };
-        listed.services = unless_forbidden(
-            missing,
-            "services",
-            list_summaries(&self.api(client), &services).await,
-        )?
-        .unwrap_or_default();
-        listed.budgets = unless_forbidden(
-            missing,
-            "poddisruptionbudgets.policy",
-            list_summaries(&self.api(client), &ours).await,
-        )?;
+        let apis = (self.api(client), self.api(client));
+        let (services, budgets) = futures::join!(
+            list_summaries(&apis.0, &services),
+            list_summaries(&apis.1, &ours)
+        );
+        listed.services = unless_forbidden(missing, "services", services)?.unwrap_or_default();
+        listed.budgets = unless_forbidden(missing, "poddisruptionbudgets.policy", budgets)?;
         Ok(listed)
     }
 

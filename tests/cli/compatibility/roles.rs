@@ -344,7 +344,7 @@ fn add_load(world: &World) {
 }
 
 /// The fake member list has fixed addresses, so the Service moves back once it is reconfigured.
-fn move_service(World { api, servers }: World) {
+fn move_service(World { api, servers, .. }: World) {
     let move_to = move |address: &str| {
         let change = |it: &mut Value| it["spec"]["clusterIP"] = address.into();
         api.store(|store| store.change("services", "zk-peer-3", change));
@@ -414,7 +414,7 @@ impl Role {
     }
 
     fn cluster(self, world: &World, namespace: Option<String>) -> Cluster {
-        let World { api, servers } = world.clone();
+        let World { api, servers, .. } = world.clone();
         let namespace = namespace.unwrap_or("default".to_owned());
         let service = tower::service_fn(move |request| self.serve(api.clone(), request));
         let connected = Connected {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
+use std::time::Duration;
 
 use clap::Command;
 use kubectl_zk::error::Exit;
@@ -143,10 +144,29 @@ impl Fixture {
         self.execute(line)
     }
 
+    /// Returns how much longer a command takes if every round trip does, in round trips.
+    pub(super) fn round_trips(&self, line: &str) -> u128 {
+        let _clock = self.runtime.enter();
+        let [fast, slow] = [20, 30].map(|millis| {
+            let world = World {
+                round_trip: Some(Duration::from_millis(millis)),
+                ..self.world.clone()
+            };
+            let began = tokio::time::Instant::now();
+            self.execute_in(&world, line).succeeded();
+            began.elapsed().as_millis()
+        });
+        (slow - fast) / 10
+    }
+
     fn execute(&self, line: &str) -> Outcome {
+        self.execute_in(&self.world, line)
+    }
+
+    fn execute_in(&self, world: &World, line: &str) -> Outcome {
         let line = line.replace("NAME", "zk").replace("PATH", "/app");
         let line = line.replace("DIR", self.directory.path().to_str().unwrap());
-        self.runtime.block_on(self.world.zk(&line))
+        self.runtime.block_on(world.zk(&line))
     }
 
     /// Returns the output of a command that must succeed.

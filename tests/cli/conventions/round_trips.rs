@@ -1,0 +1,43 @@
+//! The sequential round trips of each command that only reads. From a laptop, each costs 20 to 100 ms.
+//! Before you accept a higher number, try to send the new request beside an existing one.
+
+use crate::conventions::fixture::Effect;
+use crate::conventions::fixture::run_cases;
+
+#[test]
+fn reading_commands_keep_their_number() {
+    let mut rows = Vec::new();
+    run_cases(|zk, case| {
+        if case.effect == Effect::Reads
+            && let count @ 1.. = zk.round_trips(&case.line)
+        {
+            rows.push(format!("{}: {count}", case.line));
+        }
+        Ok(())
+    });
+    insta::assert_snapshot!(rows.join("\n"), @r"
+    tls status NAME: 17
+    user list NAME: 14
+    status NAME: 7
+    check NAME: 26
+    logs NAME: 2
+    top NAME: 7
+    connection-string NAME --chroot PATH: 1
+    exec NAME ruok: 3
+    report NAME -o /dev/null: 44
+    export NAME: 8
+    diff NAME: 49
+    monitoring NAME: 3
+    backup diff DIR/zk.tgz NAME: 12
+    znode ls NAME PATH: 9
+    znode tree NAME PATH: 10
+    znode get NAME PATH: 6
+    znode stat NAME PATH: 7
+    znode find NAME PATH --older-than 7d: 12
+    znode du NAME PATH: 14
+    znode acl get NAME PATH: 8
+    znode acl audit NAME PATH: 16
+    znode quota get NAME PATH: 15
+    version: 1
+    ");
+}
