@@ -59,7 +59,12 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> Exit {
         }
     };
     match runtime {
-        Ok(runtime) => runtime.block_on(cli.run(&ui, reach)),
+        Ok(runtime) => {
+            let exit = runtime.block_on(cli.run(&ui, reach));
+            // A spare connection may still wait for DNS.
+            runtime.shutdown_background();
+            exit
+        }
         Err(error) => report_error(
             &ui,
             &Error::new(Kind::Internal, "cannot start").caused_by(error),

@@ -114,12 +114,8 @@ pub(crate) fn summarize(seen: &Observed) -> Summary {
     let in_sync = InSync::of(seen, (unseen_leader && !lost).then_some(least));
     let known = !untold && (led || verdict != Verdict::Unknown);
     let survives = known && led && verdict != Verdict::NoQuorum && in_sync.is_certain();
-    let has_stalled = seen
-        .extension()
-        .is_some_and(|it| !it.stalled_learners.is_empty());
     let more = match weights {
         Some(weights) => weights.survive(&seen.voters_in_sync()),
-        None if has_stalled => Some(in_sync.number().saturating_sub(quorum(voters))),
         None => in_sync.number().checked_sub(quorum(voters)),
     };
     Summary {

@@ -11,10 +11,15 @@ use std::task::Context;
 use std::task::Poll;
 use std::time::Duration;
 
+use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use http::Uri;
+use hyper_util::rt::TokioIo;
+use tokio::io::AsyncRead;
+use tokio::io::AsyncReadExt as _;
 use tokio::task::JoinHandle;
 use tokio::time::Instant;
+use tokio::time::sleep;
 use tokio::time::timeout;
 use tower::Service;
 use tower::ServiceExt as _;
@@ -25,7 +30,7 @@ const NEARBY: Duration = Duration::from_millis(30);
 /// Enough for the port-forwards to five servers, and one request beside them.
 const SPARES: usize = 6;
 
-/// Nothing notices if the server closes a spare connection, so an older one is not used.
+/// A spare connection is closed after this time, well before a server would close it.
 const MAX_AGE: Duration = Duration::from_secs(3);
 
 type Spare<C> = (Instant, JoinHandle<Option<<C as Service<Uri>>::Response>>);
@@ -41,6 +46,7 @@ pub(super) struct SpareConnections<C: Service<Uri>> {
 impl<C> SpareConnections<C>
 where
     C: Service<Uri, Response: Send, Future: Send, Error: Send> + Clone + Send + Sync + 'static,
+    TokioIo<C::Response>: AsyncRead + Unpin,
 {
     pub(super) fn new(connector: C, is_enabled: bool) -> Self {
         Self {
@@ -55,7 +61,11 @@ where
         if let Some((_, opening)) = spare {
             self.replenish(&server);
             if let Ok(Some(connection)) = opening.await {
-                return Ok(connection);
+                // An open connection has nothing to read before the first request.
+                let mut connection = TokioIo::new(connection);
+                if connection.read_u8().now_or_never().is_none() {
+                    return Ok(connection.into_inner());
+                }
             }
         }
         let mut opening = pin!(self.connector.clone().oneshot(server.clone()));
@@ -68,17 +78,19 @@ where
 
     fn replenish(&self, server: &Uri) {
         self.fresh_spares().resize_with(self.count, || {
-            let opening = timeout(MAX_AGE, self.connector.clone().oneshot(server.clone()));
-            (
-                Instant::now(),
-                tokio::spawn(async { opening.await.ok()?.ok() }),
-            )
+            let opening = self.connector.clone().oneshot(server.clone());
+            (Instant::now(), tokio::spawn(opening.map(Result::ok)))
         });
+        let pool = self.clone();
+        tokio::spawn(sleep(MAX_AGE).map(move |()| drop(pool.fresh_spares())));
     }
 
     fn fresh_spares(&self) -> MutexGuard<'_, VecDeque<Spare<C>>> {
         let mut spares = self.spares.lock().unwrap_or_else(PoisonError::into_inner);
-        spares.retain(|(began, _)| began.elapsed() < MAX_AGE);
+        let expired = spares.partition_point(|(began, _)| MAX_AGE <= began.elapsed());
+        for (_, opening) in spares.drain(..expired) {
+            opening.abort();
+        }
         spares
     }
 }
@@ -86,6 +98,7 @@ where
 impl<C> Service<Uri> for SpareConnections<C>
 where
     C: Service<Uri, Response: Send, Future: Send, Error: Send> + Clone + Send + Sync + 'static,
+    TokioIo<C::Response>: AsyncRead + Unpin,
 {
     type Response = C::Response;
     type Error = C::Error;
@@ -102,42 +115,51 @@ where
 
 #[cfg(test)]
 mod tests {
-    use std::sync::atomic::AtomicUsize;
-    use std::sync::atomic::Ordering;
-
-    use tokio::time::sleep;
+    use tokio::io::DuplexStream;
 
     use super::*;
 
-    /// Connects twice. Returns the second connection's number and the milliseconds that it took.
-    async fn second(handshake: u64, pause: u64, failing: usize) -> (usize, u128) {
-        let opened = Arc::new(AtomicUsize::new(1));
+    /// Returns the milliseconds that a second connection takes after a pause. `meanwhile` gets the
+    /// server's ends of all connections so far.
+    async fn second(handshake: u64, pause: u64, meanwhile: fn(&mut Vec<DuplexStream>)) -> u128 {
+        let accepted = Arc::new(Mutex::new(Vec::new()));
+        let server = accepted.clone();
         let connector = tower::service_fn(move |_: Uri| {
-            let number = opened.fetch_add(1, Ordering::Relaxed);
-            async move {
-                sleep(Duration::from_millis(handshake)).await;
-                (number != failing).then_some(number).ok_or(())
-            }
+            let (near, far) = tokio::io::duplex(1);
+            server.lock().unwrap().push(far);
+            sleep(Duration::from_millis(handshake)).map(|()| Ok::<_, ()>(TokioIo::new(near)))
         });
         let mut spares = SpareConnections::new(connector, true);
         spares.call(Uri::default()).await.unwrap();
         sleep(Duration::from_millis(pause)).await;
+        meanwhile(&mut accepted.lock().unwrap());
         let began = Instant::now();
-        (
-            spares.call(Uri::default()).await.unwrap(),
-            began.elapsed().as_millis(),
-        )
+        spares.call(Uri::default()).await.unwrap();
+        began.elapsed().as_millis()
     }
 
     #[tokio::test(start_paused = true)]
     async fn only_a_distant_server_gets_spare_connections() {
-        assert_eq!(second(200, 100, 0).await, (2, 0));
-        assert_eq!(second(10, 100, 0).await, (2, 10));
+        assert_eq!(
+            second(200, 100, |it| assert_eq!(it.len(), 1 + SPARES)).await,
+            0
+        );
+        assert_eq!(second(10, 100, |it| assert_eq!(it.len(), 1)).await, 10);
     }
 
     #[tokio::test(start_paused = true)]
-    async fn an_old_or_failed_spare_is_replaced() {
-        assert_eq!(second(200, 3000, 0).await, (2 + SPARES, 200));
-        assert_eq!(second(200, 100, 2).await, (2 + SPARES, 200));
+    async fn a_spare_that_the_server_has_closed_is_not_used() {
+        assert_eq!(second(200, 100, Vec::clear).await, 200);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn old_spares_are_closed() {
+        let assert_closed = |all: &mut Vec<DuplexStream>| {
+            assert!(
+                all.iter_mut()
+                    .all(|it| it.read_u8().now_or_never().is_some())
+            );
+        };
+        assert_eq!(second(200, 3000, assert_closed).await, 200);
     }
 }

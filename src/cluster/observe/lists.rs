@@ -91,8 +91,8 @@ impl Scope {
         };
         let apis = (self.api(client), self.api(client));
         let (services, budgets) = futures::join!(
-            list_summaries(&apis.0, &services),
-            list_summaries(&apis.1, &ours)
+            Box::pin(list_summaries(&apis.0, &services)),
+            Box::pin(list_summaries(&apis.1, &ours))
         );
         listed.services = unless_forbidden(missing, "services", services)?.unwrap_or_default();
         listed.budgets = unless_forbidden(missing, "poddisruptionbudgets.policy", budgets)?;

@@ -214,16 +214,7 @@ impl Observed {
             return BTreeSet::new();
         };
         let serves = |id: &ServerId| self.response_of(*id).is_some_and(ProbeResponse::votes);
-        let keeps_up = |id: &ServerId| {
-            self.extension()
-                .is_none_or(|it| !it.stalled_learners.contains(id))
-        };
-        config
-            .voters()
-            .map(|(id, _)| id)
-            .filter(serves)
-            .filter(keeps_up)
-            .collect()
+        config.voters().map(|(id, _)| id).filter(serves).collect()
     }
 
     /// Returns the number of transactions by which a server trails the leader. Counters of
