@@ -51,6 +51,13 @@ fn the_page_works_under_strict_admission() {
         "  cpuLimit: 2\n  podLabels: {team: db}\n",
         LATER,
     );
+    let twin = [
+        "expose",
+        "service/zk-client",
+        "--name=twin",
+        "--dry-run=server",
+    ];
+    namespace.kubectl(&twin).stderr_contains("same selector");
     for (kind, name) in [("statefulset", "zk-server-1"), ("cronjob", "zk-backup")] {
         let spec = namespace.get(kind, name)["spec"].to_string();
         assert!(

@@ -53,7 +53,7 @@ impl<'a> Policies<'a> {
             ];
             policies.add(
                 "Validating",
-                resource,
+                (&namespace.name, resource),
                 (group, resource),
                 json!({"validations": rules.map(|it| json!({"expression": it}))}),
                 json!({}),
@@ -100,7 +100,17 @@ impl<'a> Policies<'a> {
             "validations": [{"expression": rule, "message": message}],
         });
         let binding = json!({"paramRef": {"selector": {}, "parameterNotFoundAction": "Allow"}});
-        self.add("Validating", &kind.to_lowercase(), target, policy, binding);
+        // The API server stops watching a kind with the last policy that names it, and never resumes.
+        // So a copy for a namespace that does not exist stays.
+        for namespace in ["nowhere", &self.0.name] {
+            self.add(
+                "Validating",
+                (namespace, &kind.to_lowercase()),
+                target,
+                policy.clone(),
+                binding.clone(),
+            );
+        }
     }
 
     fn rewrite(&self, group: &str, resource: &str, path: &str) {
@@ -128,18 +138,23 @@ impl<'a> Policies<'a> {
         let mutations =
             patches.map(|it| json!({"patchType": "JSONPatch", "jsonPatch": {"expression": it}}));
         let policy = json!({"mutations": mutations, "reinvocationPolicy": "Never"});
-        self.add("Mutating", resource, (group, resource), policy, json!({}));
+        self.add(
+            "Mutating",
+            (&self.0.name, resource),
+            (group, resource),
+            policy,
+            json!({}),
+        );
     }
 
     fn add(
         &self,
         kind: &str,
-        suffix: &str,
+        (namespace, suffix): (&str, &str),
         (group, resource): (&str, &str),
         mut policy: Value,
         mut binding: Value,
     ) {
-        let namespace = &self.0.name;
         let metadata =
             json!({"name": format!("{namespace}-{suffix}"), "labels": {"test": namespace}});
         let operations: &[&str] = if resource == "pods" {
@@ -159,8 +174,13 @@ impl<'a> Policies<'a> {
             let kind = format!("{kind}AdmissionPolicy{end}");
             json!({"apiVersion": API, "kind": kind, "metadata": metadata, "spec": spec})
         });
+        let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
         self.0
-            .apply(&json!({"apiVersion": "v1", "kind": "List", "items": items}));
+            .kubectl_with(
+                &["apply", "--server-side", "-f", "-"],
+                Some(&list.to_string()),
+            )
+            .ok();
     }
 }
 
