@@ -1,7 +1,6 @@
 //! Creates, changes and removes the backup schedule that an ensemble file declares.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 use k8s_openapi::api::batch::v1::CronJob;
 
@@ -151,25 +150,27 @@ pub(super) async fn check_admission(
     };
     let job = cron_job(context, &ensemble.name, true).await?;
     let (flags, image) = resolve(arguments, job.as_ref())?;
-    if only_inherits(job.as_ref(), &flags) {
+    if only_inherits(job.as_ref(), &backup_schedule::parse(arguments)?) {
         return Ok(());
     }
     let schedule = flags.to_schedule(&ensemble.name, &context.cluster.namespace, &image);
     helper_admission::check_schedule(context, &schedule, ensemble).await
 }
 
+/// Returns false if admission keeps the CronJob from being changed.
 pub(crate) async fn apply(
     context: &Context<'_>,
     declaration: &Declaration,
     changes: &[Change],
-    _timeout: Duration,
-) -> Result<(), Error> {
+) -> Result<bool, Error> {
     if changes.is_empty() {
-        return Ok(());
+        return Ok(true);
     }
     let (cluster, ensemble) = (context.cluster, &declaration.ensemble);
     if let Some(arguments) = &declaration.backup {
-        Box::pin(write(context, ensemble, arguments)).await?;
+        if !Box::pin(write(context, ensemble, arguments)).await? {
+            return Ok(false);
+        }
     } else {
         let objects = cluster.existing_schedule_objects(&ensemble.name).await?;
         for object in objects.iter().filter(|it| it.is_ours) {
@@ -182,7 +183,7 @@ pub(crate) async fn apply(
     }
     // An update earlier in this command may have found the schedule outdated.
     context.ui.withdraw_final_warning();
-    Ok(())
+    Ok(true)
 }
 
 /// Returns the arguments of a schedule that a person has changed, if the file would take from it.
@@ -225,7 +226,7 @@ async fn write(
     context: &Context<'_>,
     ensemble: &Ensemble,
     arguments: &[String],
-) -> Result<(), Error> {
+) -> Result<bool, Error> {
     let (cluster, name) = (context.cluster, &ensemble.name);
     let job = cron_job(context, name, true).await?;
     let (flags, image) = resolve(arguments, job.as_ref())?;
@@ -239,7 +240,7 @@ async fn write(
         job["metadata"]["annotations"][INHERITED] =
             inherited_settings_checksum(&schedule.cron_job(ensemble), ensemble).into();
     }
-    if only_inherits(job.as_ref(), &flags)
+    if only_inherits(job.as_ref(), &backup_schedule::parse(arguments)?)
         && let Err(error) = Box::pin(helper_admission::check_schedule(
             context, &schedule, ensemble,
         ))
@@ -250,7 +251,8 @@ async fn write(
             name.backup_job()
         ));
         objects.pop();
-        return Ok(cluster.apply_schedule(&objects).await?);
+        cluster.apply_schedule(&objects).await?;
+        return Ok(false);
     }
     cluster.apply_schedule(&objects).await?;
     context.print_api_warnings();
@@ -263,7 +265,7 @@ async fn write(
             "without spec.backup.encryptTo, the backups leave out the CAs and the users' passwords",
         );
     }
-    Ok(())
+    Ok(true)
 }
 
 /// Reads the CronJob. That needs no permission unless there is a reason to expect one.
@@ -320,11 +322,11 @@ fn resolve(arguments: &[String], job: Option<&CronJob>) -> Result<(ScheduleFlags
     Ok((flags, image))
 }
 
-/// Whether the schedule exists with these flags, apart from the image that a chart gives it.
+/// Whether the schedule exists with these flags, with any image if they name none.
 fn only_inherits(job: Option<&CronJob>, declared: &ScheduleFlags) -> bool {
     job.is_some_and(|job| {
         let with_running = ScheduleFlags {
-            image: declared_image(job),
+            image: declared.image.clone().or_else(|| declared_image(job)),
             ..declared.clone()
         };
         flag_difference(job, &with_running).is_none()

@@ -100,6 +100,7 @@ async fn refused_helper_pods_are_reported_before_they_are_needed() {
     assert_says(world.zk(SCHEDULE).await.failed(), "servers only");
     assert_eq!(world.api.applied_changes(), "");
     assert_refused(&world, &BACKUP.replace("30", "40"), "", "servers only").await;
+    assert_refused(&world, &BACKUP.replace("zk:1", "zk:2"), "", "servers only").await;
     // A cure goes ahead, and leaves the schedule alone.
     let job = world.api.object("cronjobs", "zk-backup");
     assert_says(
@@ -109,6 +110,8 @@ async fn refused_helper_pods_are_reported_before_they_are_needed() {
         "stays as it is",
     );
     assert_eq!(world.api.object("cronjobs", "zk-backup"), job);
+    let again = apply(&world, &format!("cpuLimit: 2, {BACKUP}"), "").await;
+    assert_eq!(again.stdout, "ensemble/zk unchanged\n");
 }
 
 #[tokio::test(start_paused = true)]

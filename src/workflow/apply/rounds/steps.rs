@@ -391,14 +391,15 @@ impl Run<'_> {
         ))
         .await?;
         self.done.extend_from_slice(&survey.certificates);
-        Box::pin(schedule::apply(
+        if Box::pin(schedule::apply(
             context,
             declaration,
             &survey.schedule.changes,
-            timeout,
         ))
-        .await?;
-        self.done.extend_from_slice(&survey.schedule.changes);
+        .await?
+        {
+            self.done.extend_from_slice(&survey.schedule.changes);
+        }
         Box::pin(monitoring::apply(
             context,
             declaration,
