@@ -114,16 +114,22 @@ pub(crate) fn summarize(seen: &Observed) -> Summary {
     let in_sync = InSync::of(seen, (unseen_leader && !lost).then_some(least));
     let known = !untold && (led || verdict != Verdict::Unknown);
     let survives = known && led && verdict != Verdict::NoQuorum && in_sync.is_certain();
+    let stalled = seen
+        .extension()
+        .map(|it| &it.stalled_learners & &seen.voters_in_sync())
+        .unwrap_or_default();
+    let keeping_up = in_sync.number().saturating_sub(stalled.len());
     let more = match weights {
-        Some(weights) => weights.survive(&seen.voters_in_sync()),
-        None => in_sync.number().checked_sub(quorum(voters)),
+        Some(weights) => weights.survive(&(&seen.voters_in_sync() - &stalled)),
+        None => keeping_up.checked_sub(quorum(voters)),
     };
+    let more = more.or((!stalled.is_empty()).then_some(0));
     Summary {
         verdict,
         leader,
         leaders: seen.leaders().len(),
         voters,
-        in_sync: known.then(|| in_sync.number()),
+        in_sync: known.then_some(keeping_up),
         serving,
         survives: more.filter(|_| survives && !counted && seen.leaders().len() < 2),
         servers: seen.members.len(),

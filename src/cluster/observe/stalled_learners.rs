@@ -46,8 +46,11 @@ impl Cluster {
                         return None;
                     }
                     Ok(_) if began.elapsed() < limit => tokio::time::sleep(PAUSE).await,
-                    // The server may give its leader up meanwhile.
-                    Ok(_) | Err(QueryError::NotServing) => return Some(member.id),
+                    Ok(_) => return Some(member.id),
+                    // The server has given its leader up meanwhile.
+                    Err(QueryError::NotServing) if limit / 3 < began.elapsed() => {
+                        return Some(member.id);
+                    }
                     Err(_) => return None,
                 }
             }
