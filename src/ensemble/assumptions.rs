@@ -272,11 +272,17 @@ fn has_one_budget(server: &Server<'_>) -> Broken {
     ))
 }
 
-/// A follower copies from the leader. The leader's successor can be any voter.
+/// A server joins once a majority of the voters has named the leader, and then copies from the
+/// leader. The leader's successor can be any voter.
 fn peers_are_reachable(server: &Server<'_>) -> Broken {
     let leader = server.seen.leader().filter(|_| server.serves())?.0.id;
-    let mut misrouted = server.seen.misrouted_voters().into_iter();
-    let peer = misrouted.find(|it| leader == server.id || [leader, server.id].contains(it))?;
+    let (voters, misrouted) = (server.voters(), server.seen.misrouted_voters());
+    let reachable = voters
+        .difference(&misrouted)
+        .filter(|id| **id != server.id && server.seen.response_of(**id).is_some());
+    let needs_all = leader == server.id || reachable.count() < quorum(voters.len());
+    let is_needed = |id: &ServerId| needs_all || [leader, server.id].contains(id);
+    let peer = misrouted.into_iter().find(is_needed)?;
     let service = server.seen.name.peer_service(peer);
     let what = format!(
         "Service {service} is missing or does not always lead to its server, so SERVERS may not be able to rejoin"

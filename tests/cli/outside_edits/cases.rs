@@ -9,6 +9,7 @@ use crate::fake::controllers::status;
 use crate::fake::ensemble::Behaviour;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
+use crate::fake::members::Members;
 use crate::fake::objects::Store;
 use crate::outside_edits::pair::run_commands;
 use crate::outside_edits::table::EDITS;
@@ -254,4 +255,20 @@ async fn a_second_budget_counts_without_the_labels_of_the_ensemble() {
         .store(|it| it.put("poddisruptionbudgets", "default", budget));
     let said = refused(&world, "update zk --memory 2Gi").await;
     assert!(said.contains("delete poddisruptionbudget mine"), "{said}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn replace_needs_the_services_of_a_majority_of_other_voters() {
+    for voters in [3, 5] {
+        let world = ensemble(voters, 0).await;
+        world.servers.set_members(Members::new(voters, 0, 2));
+        run_commands(&world, &["delete service zk-peer-1"]);
+        let line = "replace zk --id 3 --yes";
+        if voters == 3 {
+            let said = refused(&world, line).await;
+            assert!(said.contains("Service zk-peer-1 is missing"), "{said}");
+            world.zk("update zk --force-conflicts").await.succeeded();
+        }
+        world.zk(line).await.succeeded();
+    }
 }
