@@ -279,7 +279,9 @@ fn peers_are_reachable(server: &Server<'_>) -> Broken {
     let (voters, misrouted) = (server.voters(), server.seen.misrouted_voters());
     let reachable = voters
         .difference(&misrouted)
-        .filter(|id| **id != server.id && server.seen.response_of(**id).is_some());
+        .filter_map(|id| server.seen.members.get(id))
+        .filter(|it| it.id != server.id && it.answer().is_some())
+        .filter(|it| it.pod.as_ref().is_some_and(|pod| !pod.deleting));
     let needs_all = leader == server.id || reachable.count() < quorum(voters.len());
     let is_needed = |id: &ServerId| needs_all || [leader, server.id].contains(id);
     let peer = misrouted.into_iter().find(is_needed)?;

@@ -272,3 +272,17 @@ async fn replace_needs_the_services_of_a_majority_of_other_voters() {
         world.zk(line).await.succeeded();
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_terminating_voter_does_not_make_up_for_a_missing_service() {
+    let world = ensemble(5, 0).await;
+    world.servers.set_members(Members::new(5, 0, 2));
+    run_commands(&world, &["delete service zk-peer-1"]);
+    world.api.store(|store| {
+        store.change("pods", "zk-server-4-0", |pod| {
+            pod["metadata"]["deletionTimestamp"] = "2036-01-01T00:00:00Z".into();
+        });
+    });
+    let said = refused(&world, "replace zk --id 3 --yes").await;
+    assert!(said.contains("Service zk-peer-1 is missing"), "{said}");
+}
