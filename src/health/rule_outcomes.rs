@@ -271,6 +271,7 @@ mod tests {
             let monitor = &mut fixture::response_mut(member).monitor;
             let monitor = monitor.get_or_insert_default();
             (monitor.slow_write, monitor.data_size, monitor.uptime) = (Some(0), Some(0), Some(0));
+            monitor.slow_sync = Some(0);
             member.claim = Some(Claim {
                 size: "8Gi".to_owned(),
                 marked: true,
