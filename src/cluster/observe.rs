@@ -96,14 +96,15 @@ impl Cluster {
         self.observe_any_with(name, pods, probe_options).await
     }
 
-    /// Like `observe_any`. If a pod has TLS, also gets the TLS Secrets while the servers are probed.
+    /// Like `observe_any`, given the pods of its scope. If one has TLS, also gets the TLS Secrets while
+    /// the servers are probed.
     pub(crate) async fn observe_and_prefetch_tls(
         &self,
         name: &EnsembleName,
+        pods: Vec<Summary<Pod>>,
         probe_options: ProbeOptions,
     ) -> Result<(Option<Observed>, Option<PrefetchedTls>), Fault> {
         let ours = self.scope_of(name);
-        let pods = self.pods(&ours).await?;
         if !pods.iter().any(|it| it.fact.facts.security.tls.is_on()) {
             let seen = self.observe_any_with(name, pods, probe_options).await?;
             return Ok((seen, None));
@@ -182,7 +183,7 @@ impl Cluster {
         self.scope_of(name).check_list_access(&self.client).await
     }
 
-    fn scope_of(&self, name: &EnsembleName) -> Scope {
+    pub(crate) fn scope_of(&self, name: &EnsembleName) -> Scope {
         Scope {
             namespace: Some(self.namespace.clone()),
             instance: Some(name.to_string()),

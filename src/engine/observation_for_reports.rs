@@ -9,6 +9,8 @@ use futures::future::OptionFuture;
 use futures::join;
 use tokio::time::Instant;
 
+use crate::cluster::Cluster;
+use crate::cluster::fault::Fault;
 use crate::cluster::observe::identity_secret::FetchedIdentity;
 use crate::cluster::observe::identity_secret::UneditedIdentities;
 use crate::cluster::observe::lists::Scope;
@@ -114,12 +116,12 @@ pub(crate) async fn refresh(
     let surroundings =
         Box::pin(async { (OptionFuture::from(policies).await, cluster.heirs().await) });
     let (seen, identity, backups, (policies, heirs)) = join!(
-        cluster.observe_and_prefetch_tls(name, depth.probe_options()),
+        Box::pin(servers_and_nodes(cluster, name, depth)),
         cluster.identity(&cluster.namespace, name),
         OptionFuture::from(backups),
         surroundings
     );
-    let (Some(mut seen), tls) = seen? else {
+    let Some((mut seen, tls, nodes)) = seen? else {
         return Err(not_found(context, name).await);
     };
     if let Some(Ok(policies)) = policies {
@@ -136,11 +138,7 @@ pub(crate) async fn refresh(
         backups,
         tls: tls.map(Box::new),
     };
-    let basic = seen.clone();
-    let ((), nodes) = join!(
-        Box::pin(fill(context, slice::from_mut(&mut seen), depth, prefetched)),
-        Box::pin(cluster.node_labels(&basic))
-    );
+    Box::pin(fill(context, slice::from_mut(&mut seen), depth, prefetched)).await;
     if let Ok(nodes) = &nodes {
         seen.zones = Fact::Known(zones(&seen, nodes));
     }
@@ -148,6 +146,36 @@ pub(crate) async fn refresh(
         seen.extension_mut().room = Some(room);
     }
     Ok(seen)
+}
+
+/// Reads the servers' nodes while it probes the servers.
+async fn servers_and_nodes(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    depth: Depth,
+) -> Result<Option<(Observed, Option<PrefetchedTls>, Result<NodeLabels, String>)>, Fault> {
+    let pods = cluster.pods(&cluster.scope_of(name)).await?;
+    // The comparison of the digests needs the metrics, and would otherwise connect again.
+    let depth = if pods.is_empty() {
+        depth
+    } else {
+        depth.max(Depth::Metrics)
+    };
+    let names = pods
+        .iter()
+        .filter_map(|it| it.fact.facts.node.clone())
+        .collect();
+    let (found, mut nodes) = join!(
+        cluster.observe_and_prefetch_tls(name, pods, depth.probe_options()),
+        cluster.node_labels(&names)
+    );
+    let (Some(seen), tls) = found? else {
+        return Ok(None);
+    };
+    if seen.nodes() != names {
+        nodes = cluster.node_labels(&seen.nodes()).await;
+    }
+    Ok(Some((seen, tls, nodes)))
 }
 
 /// Looks for room only if servers should move, and if no other finding could block that.

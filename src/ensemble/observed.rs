@@ -271,6 +271,15 @@ pub struct Workload {
 }
 
 impl Observed {
+    /// Returns the names of the nodes that have a server's pod.
+    pub(crate) fn nodes(&self) -> BTreeSet<String> {
+        self.members
+            .values()
+            .filter_map(Member::node)
+            .map(str::to_owned)
+            .collect()
+    }
+
     pub(crate) fn extension(&self) -> Option<&ObservedExtension> {
         self.security.as_deref()
     }

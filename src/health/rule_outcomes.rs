@@ -291,6 +291,13 @@ mod tests {
     }
 
     #[test]
+    fn digests_are_unknown_without_a_followers_metrics() {
+        let mut seen = complete_observation();
+        fixture::response_mut(seen.members.values_mut().last().unwrap()).monitor = None;
+        assert!(matches!(of("digest-mismatch", &seen), Outcome::Unknown(_)));
+    }
+
+    #[test]
     fn a_healthy_ensemble_passes_every_applicable_rule() {
         let [fine, found, unknown, skipped] = counts(&complete_observation());
         assert!(

@@ -309,7 +309,7 @@ fn assess_status(seen: &Observed) -> (EnsembleStatus, Health) {
     (EnsembleStatus::new(seen, &health), health)
 }
 
-/// Queries `mntr` only for formats that show its data.
+/// A list queries `mntr` only for formats that show its data.
 fn depth(format: &Format) -> Depth {
     match format {
         Format::Table | Format::Name => Depth::Status,

@@ -34,14 +34,14 @@ async fn healthy() {
     get secrets/zk-identity
     list networkpolicies
     list configmaps labelSelector=managed-by=kubectl-zk,instance=zk
+    get nodes/node-1 in all
+    get nodes/node-2 in all
+    get nodes/node-3 in all
     list services labelSelector=kubectl-zk/adopted-by
     list statefulsets labelSelector=managed-by=kubectl-zk,instance=zk
     list persistentvolumeclaims labelSelector=managed-by=kubectl-zk,instance=zk
     list services labelSelector=managed-by=kubectl-zk,instance=zk
     list poddisruptionbudgets labelSelector=managed-by=kubectl-zk,instance=zk
-    get nodes/node-1 in all
-    get nodes/node-2 in all
-    get nodes/node-3 in all
     ");
     let asked = world.servers.queries();
     let since: Vec<&String> = asked.iter().rev().take(9).collect();

@@ -56,18 +56,15 @@ fn welcomes(node: &Node, ensemble: &Ensemble) -> bool {
 impl Cluster {
     /// Returns the zone of each server whose node has one. Unknown without permission to get nodes.
     pub async fn zones(&self, seen: &Observed) -> Fact<BTreeMap<ServerId, String>> {
-        let nodes = self.node_labels(seen).await;
+        let nodes = self.node_labels(&seen.nodes()).await;
         nodes.map_or(Fact::Unknown, |it| Fact::Known(zones(seen, &it)))
     }
 
     /// Reads the metadata of the servers' nodes concurrently.
-    pub(crate) async fn node_labels(&self, seen: &Observed) -> Result<NodeLabels, String> {
+    pub(crate) async fn node_labels(&self, names: &BTreeSet<String>) -> Result<NodeLabels, String> {
         let api = Api::<Node>::all(self.client.clone());
-        let names: BTreeSet<&str> = seen.members.values().filter_map(Member::node).collect();
-        let requests: Vec<_> = names
-            .into_iter()
-            .map(|it| api.get_metadata_opt(it))
-            .collect();
+
+        let requests: Vec<_> = names.iter().map(|it| api.get_metadata_opt(it)).collect();
         let nodes = try_join_all(requests)
             .await
             .map_err(|_| unread("get", "nodes"))?;

@@ -6,6 +6,10 @@ mod responses;
 
 use std::time::Duration;
 
+use futures::future::OptionFuture;
+use tokio::time::Instant;
+use tokio::time::timeout_at;
+
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::client_limit_diagnosis::check_connection_limit;
@@ -55,6 +59,8 @@ async fn probe_once(access: Access<'_>, depth: Depth) -> Probe {
 
 async fn query_server(access: Access<'_>, depth: Depth) -> Result<ProbeResponse, Probe> {
     let asker = Prober(access);
+    // Details that come too late are left out, so that a serving server does not count as unreachable.
+    let cutoff = Instant::now() + access.deadline() * 9 / 10;
     let InitialResponses {
         srvr,
         conf,
@@ -67,13 +73,29 @@ async fn query_server(access: Access<'_>, depth: Depth) -> Result<ProbeResponse,
         (_, Some(Mode::Leader)) => Some(mntr::has_basic_metrics as StopCondition),
         _ => None,
     };
-    let (config, (ours, monitor)) = match (depth, srvr.mode, &conf) {
-        (Depth::Sparing, Some(Mode::Leader), Err(QueryError::NotWhitelisted)) => {
-            (Config::default(), asker.monitor(spare, numbers).await)
+    // The leader's metrics say which servers are in sync, so they are not a detail.
+    let metrics_cutoff = (srvr.mode != Some(Mode::Leader)).then_some(cutoff);
+    let words = async {
+        match (depth, srvr.mode, &conf) {
+            (Depth::Sparing, Some(Mode::Leader), Err(QueryError::NotWhitelisted)) => {
+                (Config::default(), asker.monitor(spare, numbers).await)
+            }
+            _ => {
+                asker
+                    .config_and_metrics(conf, spare, numbers, metrics_cutoff)
+                    .await
+            }
         }
-        _ => asker.config_and_metrics(conf, spare, numbers).await,
     };
-    let disk = asker.disk(admin).await;
+    let dirs = admin.map(|it| timeout_at(cutoff, command(it, "dirs", asker.stream_timeout())));
+    let ((config, (ours, monitor)), dirs) = futures::join!(words, OptionFuture::from(dirs));
+    let disk = match dirs {
+        Some(Ok(Ok(response))) => responses::from_dirs(&responses::from_admin(&response)),
+        Some(Ok(Err(_))) => timeout_at(cutoff, asker.disk_without_admin_server())
+            .await
+            .unwrap_or(None),
+        _ => None,
+    };
     let monitor = monitor.map(|monitor| Monitor {
         disk,
         most_connections: config.most_connections,
@@ -145,6 +167,7 @@ impl Prober<'_> {
         conf: Result<Vec<u8>, QueryError>,
         mut spare: Option<Box<dyn Stream>>,
         numbers: Option<StopCondition>,
+        cutoff: Option<Instant>,
     ) -> (Config, (u64, Option<Monitor>)) {
         if let Some(spare) = spare.take_if(|_| conf == Err(QueryError::NotWhitelisted)) {
             let listed = Box::pin(config_znode::read_on_spare(
@@ -152,12 +175,29 @@ impl Prober<'_> {
                 spare,
                 self.stream_timeout(),
             ));
-            let (config, (_, monitor)) = futures::join!(listed, self.monitor(None, numbers));
+            let (config, (_, monitor)) =
+                futures::join!(listed, self.monitor_until(None, numbers, cutoff));
             return (config, (2, monitor));
         }
         // Run sequentially: unanswered queries are retried, and our address may have only one
         // connection left.
-        (self.config(conf).await, self.monitor(spare, numbers).await)
+        (
+            self.config(conf).await,
+            self.monitor_until(spare, numbers, cutoff).await,
+        )
+    }
+
+    async fn monitor_until(
+        &self,
+        spare: Option<Box<dyn Stream>>,
+        numbers: Option<StopCondition>,
+        cutoff: Option<Instant>,
+    ) -> (u64, Option<Monitor>) {
+        let monitor = self.monitor(spare, numbers);
+        match cutoff {
+            Some(cutoff) => timeout_at(cutoff, monitor).await.unwrap_or((2, None)),
+            None => monitor.await,
+        }
     }
 
     async fn streams(&self, depth: Depth) -> Result<Streams, Unreachable> {
@@ -321,19 +361,13 @@ impl Prober<'_> {
             .ok()
     }
 
-    /// Returns the size of the snapshots and transaction logs, from the AdminServer or, if that is
-    /// disabled, from `dirs`.
-    async fn disk(&self, admin: Option<Box<dyn Stream>>) -> Option<u64> {
-        let dirs = if let Ok(told) = command(admin?, "dirs", self.stream_timeout()).await {
-            responses::from_admin(&told)
-        } else {
-            let said = self.query_dedicated(Word::Dirs, |_| false);
-            let said = tokio::time::timeout(self.stream_timeout(), said)
-                .await
-                .ok()??;
-            Dirs::parse(&String::from_utf8_lossy(&said))
-        };
-        responses::from_dirs(&dirs)
+    /// Returns the size of the snapshots and transaction logs, from the word `dirs`.
+    async fn disk_without_admin_server(&self) -> Option<u64> {
+        let said = self.query_dedicated(Word::Dirs, |_| false);
+        let said = tokio::time::timeout(self.stream_timeout(), said)
+            .await
+            .ok()??;
+        responses::from_dirs(&Dirs::parse(&String::from_utf8_lossy(&said)))
     }
 }
 

@@ -212,7 +212,7 @@ pub(crate) const DIGEST_MISMATCH: Rule = Rule {
     id: "digest-mismatch",
     severity: Severity::Info,
     fine: "no server's data differs from the leader's",
-    sees: &[Source::Answers],
+    sees: &[Source::Answers, Source::Counts],
     check: digests,
 };
 

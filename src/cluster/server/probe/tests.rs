@@ -27,6 +27,8 @@ struct State {
     /// A word that gets no response once: `conf` hangs, and any other closes the connection.
     mute: &'static [u8],
     follows: bool,
+    /// Whether `mntr` and `dirs` always hang.
+    has_slow_metrics: bool,
     /// The log size that the AdminServer reports, if enabled. The data size is 5 bytes.
     admin: Option<u8>,
     /// Each word received, with the number of connections open at the time.
@@ -41,6 +43,7 @@ impl Server {
             most: 0,
             mute,
             follows: false,
+            has_slow_metrics: false,
             admin: None,
             asked: Vec::new(),
         })))
@@ -69,7 +72,8 @@ impl Server {
         let mut word = [0; 4];
         let asked = stream.read_exact(&mut word).await.is_ok();
         let silent = asked && self.note(word);
-        if silent && &word == b"conf" {
+        let is_slow = self.0.lock().unwrap().has_slow_metrics && matches!(&word, b"mntr" | b"dirs");
+        if is_slow || silent && &word == b"conf" {
             // Wait until the client gives up.
             let _ = stream.read(&mut word).await;
         }
@@ -177,6 +181,14 @@ async fn a_follower_closes_no_connection_unasked() {
         answer.connections,
         u64::try_from(told.unwrap()).unwrap().saturating_sub(2)
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_follower_with_slow_metrics_still_serves() {
+    let server = Server::new(9, b"").following();
+    server.0.lock().unwrap().has_slow_metrics = true;
+    let answer = server.probed(Depth::Full).await;
+    assert!(answer.config.is_some() && answer.monitor.is_none());
 }
 
 fn answer_of_follower() -> &'static [u8] {
