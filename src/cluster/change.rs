@@ -9,6 +9,7 @@ mod applied_record;
 pub mod apply;
 pub(crate) mod backup_schedule;
 pub mod compare;
+mod concurrent_writes;
 mod custom_metadata;
 pub mod delete;
 pub mod disk_annotations;

@@ -62,19 +62,27 @@ async fn makes_an_ensemble() {
     get configmaps/zk
     patch networkpolicies/zk fieldManager=kubectl-zk fieldValidation=Strict
     get configmaps/zk
+    get configmaps/zk
+    get configmaps/zk
+    get configmaps/zk
+    get configmaps/zk
+    get configmaps/zk
+    get configmaps/zk
+    get configmaps/zk
     patch services/zk-peer-1 fieldManager=kubectl-zk fieldValidation=Strict
-    get configmaps/zk
     patch services/zk-election-1 fieldManager=kubectl-zk fieldValidation=Strict
-    get configmaps/zk
     patch services/zk-peer-2 fieldManager=kubectl-zk fieldValidation=Strict
-    get configmaps/zk
     patch services/zk-election-2 fieldManager=kubectl-zk fieldValidation=Strict
-    get configmaps/zk
     patch services/zk-peer-3 fieldManager=kubectl-zk fieldValidation=Strict
-    get configmaps/zk
     patch services/zk-election-3 fieldManager=kubectl-zk fieldValidation=Strict
-    get configmaps/zk
     patch services/zk-client fieldManager=kubectl-zk fieldValidation=Strict
+    get configmaps/zk
+    get configmaps/zk
+    get configmaps/zk
+    get configmaps/zk
+    get configmaps/zk
+    get configmaps/zk
+    get configmaps/zk
     get configmaps/zk
     patch configmaps/zk-config-HASH fieldManager=kubectl-zk fieldValidation=Strict
     get configmaps/zk

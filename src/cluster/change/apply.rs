@@ -24,6 +24,7 @@ use crate::cluster::change::apply::options::AppliedObject;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::apply::options::ApplyResult;
 use crate::cluster::change::apply::options::Precondition;
+use crate::cluster::change::concurrent_writes::write_all;
 use crate::cluster::change::service_ip_config_map::create_at_former_address;
 use crate::cluster::fault::Fault;
 use crate::ensemble::Ensemble;
@@ -109,17 +110,9 @@ impl Cluster {
         if let Some(policy) = network_policy {
             made.push(self.apply_and_report(policy, before, apply_options).await?);
         }
-        let mut next = made
-            .last()
-            .map_or(apply_options, |last| apply_options.after(last));
-        for service in services {
-            let apply =
-                async |service: &Service| self.apply_and_report(service, before, next).await;
-            let one = create_at_former_address(service, &former, apply).await?;
-            next = apply_options.after(&one);
-            made.push(one);
-        }
-        made.push(self.apply_and_report(config, before, next).await?);
+        let apply = async |it: &Service| self.apply_and_report(it, before, apply_options).await;
+        made.extend(write_all(services, |it| create_at_former_address(it, &former, apply)).await?);
+        made.push(self.apply_and_report(config, before, apply_options).await?);
         let addresses = self.write_addresses(ensemble, apply_options).await?;
         // A dry run stores no Services, so there are no addresses to read.
         let foretold = apply_options.dry_run.then(|| AppliedObject {

@@ -22,6 +22,7 @@ use crate::cluster::Cluster;
 use crate::cluster::Env;
 use crate::cluster::Object;
 use crate::cluster::api_client::env;
+use crate::cluster::change::concurrent_writes::write_all;
 use crate::cluster::change::write_desired_state::Written;
 use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
@@ -164,23 +165,24 @@ impl Cluster {
     }
 
     async fn fence_kind<K: Object>(&self, fence: Fence<'_>) -> Result<(), Fault> {
-        let api = self.api::<K>();
-        let objects = self.list_own::<K>(fence.name).await?;
+        let api = &self.api::<K>();
+        let mut objects = self.list_own::<K>(fence.name).await?;
         let is_marked = |object: &K| {
             object.annotations().get(labels::CHANGE).map(String::as_str) == Some(fence.id)
         };
         let is_intent = |object: &K| object.name_any() == fence.name.intent();
-        for object in objects.iter().filter(|it| !is_marked(it) && !is_intent(it)) {
+        objects.retain(|it| !is_marked(it) && !is_intent(it));
+        let marked = write_all(&objects, |object| async move {
             let mark = BTreeMap::from([(labels::CHANGE, fence.id)]);
             let patch = json!({"metadata": {"uid": object.uid(), "annotations": mark}});
             let (name, params, patch) = (object.name_any(), patch_params(), Patch::Merge(patch));
             let marked = api.patch(&name, &params, &patch).await;
             match marked.map_err(Fault::from) {
-                Err(fault) if !fault.is_not_found() && !fault.is_stale() => return Err(fault),
-                _ => {}
+                Err(fault) if !fault.is_not_found() && !fault.is_stale() => Err(fault),
+                _ => Ok(()),
             }
-        }
-        Ok(())
+        });
+        marked.await.map(drop)
     }
 
     /// Returns the user name that the API server reports, which any authenticated user may request

@@ -10,6 +10,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::concurrent_writes::write_all;
 use crate::cluster::change::delete::Kind;
 use crate::cluster::change::delete::OwnedObject;
 use crate::cluster::fault::Fault;
@@ -44,9 +45,7 @@ impl Cluster {
     ) -> Result<(), Fault> {
         let objects = filter_servers(manifest::build(ensemble), ids);
         self.apply_one(&objects.config, apply_options).await?;
-        for service in &objects.services {
-            self.apply_one(service, apply_options).await?;
-        }
+        write_all(&objects.services, |it| self.apply_one(it, apply_options)).await?;
         self.write_addresses(ensemble, apply_options).await?;
         for set in &objects.stateful_sets {
             self.apply_one(set, apply_options).await?;

@@ -12,6 +12,7 @@ use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
+use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::Resource;
 use kube::ResourceExt as _;
 use kube::api::ListParams;
@@ -81,21 +82,26 @@ impl Cluster {
             None => desired(&known),
         };
         let objects = manifest::build(&ensemble);
-        let seal: Option<ConfigMap> = self.get(&name.seal()).await?;
-        let secret: Option<Secret> = self.get(&name.identity()).await?;
-        let config: Option<ConfigMap> = self.get(&objects.config.name_any()).await?;
-        let addresses: Option<ConfigMap> = self.get(&name.addresses()).await?;
-        let anothers = addresses.filter(|map| belongs_to_other_ensemble(map, name));
-        let budget = self
-            .get(&objects.budget.name_any())
-            .await?
-            .map(|budget: k8s_openapi::api::policy::v1::PodDisruptionBudget| budget);
-        let policy: Option<NetworkPolicy> = match &objects.network_policy {
-            Some(policy) => self.get(&policy.name_any()).await?,
-            None => None,
+        let policy = async {
+            match &objects.network_policy {
+                Some(policy) => self.get::<NetworkPolicy>(&policy.name_any()).await,
+                None => Ok(None),
+            }
         };
-        let all_services: Vec<Service> = self.list_all().await?;
-        let sets: Vec<StatefulSet> = self.list_all().await?;
+        let (seal, secret, config, addresses, budget, policy, all_services, sets) = futures::try_join!(
+            Box::pin(async { self.get::<ConfigMap>(&name.seal()).await }),
+            Box::pin(async { self.get::<Secret>(&name.identity()).await }),
+            Box::pin(async { self.get::<ConfigMap>(&objects.config.name_any()).await }),
+            Box::pin(async { self.get::<ConfigMap>(&name.addresses()).await }),
+            Box::pin(async {
+                self.get::<PodDisruptionBudget>(&objects.budget.name_any())
+                    .await
+            }),
+            Box::pin(policy),
+            Box::pin(self.list_all::<Service>()),
+            Box::pin(self.list_all::<StatefulSet>()),
+        )?;
+        let anothers = addresses.filter(|map| belongs_to_other_ensemble(map, name));
         let mut finder = OwnershipCheck {
             name,
             strangers: Vec::new(),
