@@ -78,12 +78,25 @@ impl<'a> Account<'a> {
         context: &'a Context<'a>,
         change: &'a UserChange,
     ) -> Result<Box<Self>, Error> {
-        let (cluster, name, user) = (context.cluster, &change.name, change.goal.user.as_str());
-        let (seen, ensemble) = require_intent(context, name, "manage the users of").await?;
+        let (seen, ensemble) = require_intent(context, &change.name, "manage the users of").await?;
         require_no_migration(context, &seen, &ensemble)?;
+        Self::observe_secrets(context, change, seen, ensemble).await
+    }
+
+    /// Like `observe`, for an ensemble that has been observed.
+    pub(super) async fn observe_secrets(
+        context: &'a Context<'a>,
+        change: &'a UserChange,
+        seen: Observed,
+        ensemble: Ensemble,
+    ) -> Result<Box<Self>, Error> {
+        let (cluster, name, user) = (context.cluster, &change.name, change.goal.user.as_str());
         let secret_name = name.user_secret(user);
-        let secret: Option<Secret> = cluster.get(&secret_name).await?;
-        let identity: Secret = cluster.get(&name.identity()).await?.ok_or_else(|| {
+        let mut secrets = cluster
+            .secrets(&cluster.namespace, [secret_name.clone(), name.identity()])
+            .await?;
+        let secret = secrets.remove(&secret_name);
+        let identity = secrets.remove(&name.identity()).ok_or_else(|| {
             Error::new(
                 Kind::NotFound,
                 format!("Secret {} is missing", name.identity()),

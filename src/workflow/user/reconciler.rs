@@ -1,6 +1,9 @@
 //! Runs the planner of `user` on the shared loop.
 
+use std::time::Duration;
+
 use k8s_openapi::api::core::v1::Secret;
+use tokio::time::Instant;
 
 use crate::cluster::Fault;
 use crate::cluster::server::access::ServerSession;
@@ -11,6 +14,7 @@ use crate::engine::executor::StepOutcome;
 use crate::engine::id_generation::new_password;
 use crate::engine::lease::ChangeLease;
 use crate::engine::lease::preempted_error;
+use crate::ensemble::Observed;
 use crate::ensemble::announcement::user_goal::UserAction;
 use crate::ensemble::observed::user_logins::AppliedPassword;
 use crate::ensemble::suggestion::command;
@@ -34,6 +38,8 @@ use crate::workflow::user::servers;
 
 /// How often other writers may make a write fail, or make the command begin again.
 const SETBACKS: usize = 5;
+/// For how long the steps share an observation of the ensemble, which also renews the lease.
+const OBSERVATION_LIFETIME: Duration = Duration::from_secs(3);
 
 pub(super) struct UserReconciler<'a> {
     context: &'a Context<'a>,
@@ -44,6 +50,7 @@ pub(super) struct UserReconciler<'a> {
     secret: Option<Secret>,
     done: Vec<UserStep>,
     setbacks: usize,
+    recent: Option<(Instant, Box<Observed>)>,
 }
 
 impl<'a> UserReconciler<'a> {
@@ -56,7 +63,28 @@ impl<'a> UserReconciler<'a> {
             secret: first.secret.clone(),
             done: Vec::new(),
             setbacks: 0,
+            recent: None,
         }
+    }
+
+    /// Always reads the Secrets. Without SASL, no step changes the servers or is planned from them.
+    async fn observe(&mut self) -> Result<Box<Account<'a>>, Error> {
+        let (context, change) = (self.context, self.change);
+        if let Some((time, seen)) = &self.recent
+            && time.elapsed() < OBSERVATION_LIFETIME
+            && let Some(ensemble) = seen.ensemble().filter(|it| !it.security.has_sasl())
+        {
+            return Account::observe_secrets(
+                context,
+                change,
+                Observed::clone(seen),
+                ensemble.clone(),
+            )
+            .await;
+        }
+        let account = Account::observe(context, change).await?;
+        self.recent = Some((Instant::now(), Box::new(account.seen.clone())));
+        Ok(account)
     }
 
     async fn require_lease(&self) -> Result<(), Error> {
@@ -236,7 +264,7 @@ impl<'a> Reconciler for UserReconciler<'a> {
     type Output = ();
 
     async fn decide(&mut self) -> Result<Decision<Self>, Error> {
-        let account = Box::pin(Account::observe(self.context, self.change)).await?;
+        let account = Box::pin(self.observe()).await?;
         // The Secrets are read first, so a command that takes the lease later makes writes to them fail.
         self.require_lease().await?;
         self.lease.renew(&account.seen).await;
