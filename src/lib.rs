@@ -54,6 +54,9 @@ mod observation;
 pub mod plan;
 pub mod poll;
 pub mod rights;
+#[cfg(test)]
+#[path = "../tests/cli/sample.rs"]
+mod sample;
 pub mod ui;
 pub mod verbs;
 pub mod view;

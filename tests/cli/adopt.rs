@@ -10,6 +10,7 @@ use crate::fake::adoption::record_in;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
+use crate::sample::sample;
 use crate::security::refusal;
 
 const UNDO: &str = "adopt old --undo --yes";
@@ -266,7 +267,7 @@ async fn undo_continues_wherever_it_is_cut_off() {
     let mut start = None;
     world.api.store(|store| start = Some(store.clone()));
     world.zk(UNDO).await.succeeded();
-    for requests in 0..world.api.count() {
+    for requests in sample(8, 0..world.api.count()) {
         world.api.reset();
         world.api.store(|store| *store = start.clone().unwrap());
         world.api.fault(Trigger::After(requests), ApiFault::Hangs);

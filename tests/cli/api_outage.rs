@@ -8,6 +8,7 @@ use crate::fake::Outcome;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
+use crate::sample::sample;
 
 /// The request timeout plus the longest wait of any verb here, in seconds.
 const PATIENCE: u64 = 30 + 40;
@@ -36,7 +37,7 @@ async fn away(verb: &str, step: usize) {
     let world = before(verb).await;
     world.zk(verb).await.succeeded();
     let (wanted, requests) = (world.api.names(), world.api.count());
-    for k in (1..=requests).step_by(step) {
+    for k in sample(4, (1..=requests).step_by(step)) {
         for how in [ApiFault::Hangs, ApiFault::Drop] {
             let what = format!("{verb}, {how:?} at {k} of {requests}");
             let world = before(verb).await;

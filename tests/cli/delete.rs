@@ -7,6 +7,7 @@ use crate::fake::controllers::PodOutcome;
 use crate::fake::ensemble::Behaviour;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
+use crate::sample::sample;
 
 #[tokio::test(start_paused = true)]
 async fn asks_and_keeps_the_data() {
@@ -293,7 +294,7 @@ async fn cut_off_anywhere_and_run_again() {
     let world = World::with_zk().await;
     world.zk("delete zk --yes").await.succeeded();
     let (left, requests) = (world.api.names(), world.api.count());
-    for k in (0..requests).step_by(2) {
+    for k in sample(6, (0..requests).step_by(2)) {
         let world = World::with_zk().await;
         world.api.fault(Trigger::After(k), ApiFault::Drop);
         let cut = world.zk("delete zk --yes --timeout 9s").await;

@@ -38,6 +38,7 @@ mod rbac;
 mod report;
 mod restore;
 mod rolling;
+mod sample;
 mod scale;
 mod schemas;
 mod search;

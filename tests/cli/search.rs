@@ -28,6 +28,7 @@ mod world;
 
 use std::env;
 
+use crate::sample::sample;
 use crate::search::explore::Explorer;
 use crate::search::explore::Strides;
 use crate::search::runner::adoption_pairs;
@@ -119,12 +120,12 @@ fn some(of: usize, seed: u64) -> Vec<Schedule> {
     pairs().into_iter().skip(first).step_by(of).collect()
 }
 
-/// The pairs of `few`, and one more of `all` that the seed selects.
+/// Samples the pairs of `few`, and one more of `all` that the seed selects.
 fn with_one_more(few: &[&str], mut all: Vec<Schedule>, seed: u64) -> Vec<Schedule> {
     let mut pairs: Vec<Schedule> = few.iter().map(|it| it.parse().unwrap()).collect();
     all.retain(|it| !pairs.contains(it));
     pairs.push(all.swap_remove(usize::try_from(seed).unwrap() % all.len()));
-    pairs
+    sample(1, pairs)
 }
 
 #[test]
@@ -138,8 +139,8 @@ fn consecutive_seeds_sample_every_pair() {
         handover_pairs(),
         user_pairs(),
     ] {
-        let sample = |seed| with_one_more(&[], all.clone(), seed);
-        let sampled: Vec<Schedule> = seeds(all.len()).flat_map(sample).collect();
+        let one = |seed| with_one_more(&[], all.clone(), seed);
+        let sampled: Vec<Schedule> = seeds(all.len()).flat_map(one).collect();
         assert!(all.iter().all(|it| sampled.contains(it)));
     }
 }
@@ -151,9 +152,9 @@ fn many(pair: &Schedule) -> Strides {
 }
 
 #[test]
-fn sample() {
+fn some_pairs() {
     let seed = seed();
-    search("sample", &some(83, seed), seed, |_| FEW);
+    search("sample", &sample(2, some(83, seed)), seed, |_| FEW);
 }
 
 /// All pairs with `SEARCH=all` or, for an hour, `SEARCH=more`. Otherwise another small sample.
@@ -163,7 +164,7 @@ fn all() {
     match env::var("SEARCH").as_deref() {
         Ok("all") => search("all", &pairs(), seed, many),
         Ok("more") => search("more", &pairs(), seed, |_| MORE),
-        _ => search("some", &some(97, seed + 1), seed, |_| FEW),
+        _ => search("some", &sample(1, some(97, seed + 1)), seed, |_| FEW),
     };
 }
 
@@ -246,10 +247,10 @@ fn only_the_fence_keeps_a_stalled_deletion_from_a_user_who_was_created_again() {
 fn all_moves() {
     let others = ["move", "move-back", "replace-1", "one", "delete"];
     let pairs = others.map(|other| Schedule::new(3, ["move", other]));
-    let strides = match env::var("SEARCH").as_deref() {
-        Ok("all") => MANY,
-        Ok("more") => MORE,
-        _ => SPARSE,
+    let (pairs, strides) = match env::var("SEARCH").as_deref() {
+        Ok("all") => (pairs.to_vec(), MANY),
+        Ok("more") => (pairs.to_vec(), MORE),
+        _ => (sample(1, pairs), SPARSE),
     };
     search("moves", &pairs, seed(), |_| strides);
 }
@@ -425,9 +426,9 @@ fn stall_and_wake(pairs: &[&str], before: &str, after: &str) {
     for pair in pairs {
         let mut schedule: Schedule = format!("{pair};; hour").parse().unwrap();
         let mut meetings = 0;
-        for stall in requests(run(&schedule), 0, before) {
+        for stall in sample(3, requests(run(&schedule), 0, before)) {
             schedule.switches = vec![stall];
-            for request in requests(run(&schedule), 1, after) {
+            for request in sample(2, requests(run(&schedule), 1, after)) {
                 schedule.switches = vec![stall, request + 1];
                 run(&schedule);
                 meetings += 1;

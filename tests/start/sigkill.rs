@@ -9,11 +9,17 @@ use crate::standalone::standalone;
 
 /// Sourced by bash before the script: copies the disk before every command, subshells included. A kill runs no trap, so that is
 /// all that it would leave. A copy counts once it has its mark. `HOOKED` selects a script that the start script runs.
+/// Unless `CASES` is `all`, it skips the commands that cannot write.
 const HOOK: &str = r#"
 [[ $0 == "${HOOKED:-$0}" ]] || return 0
 unset BASH_ENV
 copies=0
 step() {
+  case $CASES:$BASH_COMMAND in
+    all:* | *'>'*) ;;
+    :'[['* | :'(('* | :'local '* | :'read '* | :return* | :continue) return 0 ;;
+    *) [[ ${BASH_COMMAND%% *} != *=* || $BASH_COMMAND == *' '* ]] || return 0 ;;
+  esac
   local copy=$COPIES/line-${BASH_LINENO[0]}-$BASHPID-$((++copies))
   cp --archive "$ZK_DATA" "$copy" && : >"$copy.whole" || : >"$COPIES/failed"
 }
@@ -28,6 +34,7 @@ pub(crate) fn with_each_disk(mut pod: Pod, check: impl Fn(&Pod, &str)) {
     pod.mount("hook", HOOK);
     let hook = pod.root().join("hook");
     pod.set("BASH_ENV", hook.to_str().unwrap());
+    pod.set("CASES", &std::env::var("CASES").unwrap_or_default());
     pod.set("COPIES", copies.to_str().unwrap());
     pod.starts();
     pod.unset("BASH_ENV");

@@ -29,6 +29,8 @@ use crate::plan::certificates::CertificateDecision;
 use crate::plan::certificates::CertificatePlanner;
 use crate::plan::certificates::CertificateStep;
 use crate::plan::certificates::Rotation;
+use crate::sample::is_exhaustive;
+use crate::sample::sample;
 use crate::workflow::security::certificate_issuer::Authority;
 use crate::workflow::security::certificate_issuer::secret_after;
 use crate::workflow::security::certificate_rotation::simulate;
@@ -364,7 +366,7 @@ fn every_damaged_secret_is_repaired() {
         for damage in [
             "missing", "expired", "foreign", "tls.crt", "tls.key", "ca.crt",
         ] {
-            for rotation in ROTATIONS {
+            for rotation in sample(1, ROTATIONS) {
                 let case = format!("{name}: {damage}, {rotation:?}");
                 let mut world = World::healthy();
                 let client = world.client.take().unwrap();
@@ -447,7 +449,7 @@ fn new_names_need_only_a_new_certificate() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 32, max_shrink_iters: 200, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: if is_exhaustive() { 32 } else { 4 }, max_shrink_iters: 200, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn concurrent_runs_never_make_a_handshake_fail(

@@ -15,6 +15,7 @@ use crate::apply::with_file;
 use crate::fake::World;
 use crate::fake::members::Members;
 use crate::fake::objects::Store;
+use crate::sample::is_exhaustive;
 
 /// The fake servers always report a client, which only `--force` may cut off.
 const WAIVERS: &str = "--yes --force --delete-users --weaken-security --replace-disks";
@@ -149,7 +150,7 @@ async fn the_second_file_decides_the_state() {
     let number =
         |name, default| std::env::var(name).map_or(default, |it| it.parse::<u64>().unwrap());
     let seed = number("SEED", 1);
-    for seed in seed..seed + number("APPLY_PAIRS", 8) {
+    for seed in seed..seed + number("APPLY_PAIRS", if is_exhaustive() { 8 } else { 1 }) {
         let mut random = Rng::with_seed(seed);
         let (first, second) = (any_spec(&mut random), any_spec(&mut random));
         println!("SEED={seed} APPLY_PAIRS=1\nfirst:  {first}\nsecond: {second}");

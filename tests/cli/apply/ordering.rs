@@ -1,5 +1,8 @@
 //! `apply` and `diff -f`: the order of the workflows, refusals, interruptions and concurrent runs.
 
+use crate::sample::is_exhaustive;
+use crate::sample::sample;
+
 use kubectl_zk::verbs::named;
 
 use super::*;
@@ -148,7 +151,9 @@ async fn continues_after_kills(exists: bool, spec: &str, flags: &str) {
         .enumerate()
         .filter(|(_, line)| changes.lines().any(|it| it == *line))
         .collect();
-    let kills = std::env::var("APPLY_KILLS").map_or(4, |it| it.parse().unwrap());
+    let kills = std::env::var("APPLY_KILLS").map_or(if is_exhaustive() { 4 } else { 2 }, |it| {
+        it.parse().unwrap()
+    });
     for (count, request) in writes.iter().skip(2).step_by(writes.len().div_ceil(kills)) {
         let case = format!("killed at request {count}: {request}");
         let world = begin().await;
@@ -218,7 +223,7 @@ async fn another_commands_change_is_awaited_left_alone_or_taken_over() {
 
 #[tokio::test(start_paused = true)]
 async fn two_runs_of_one_file_may_overlap() {
-    for lead in [0, 20, 60] {
+    for lead in sample(1, [0, 20, 60]) {
         let world = empty(3);
         for spec in [
             "sasl: true, users: [{name: app}]",

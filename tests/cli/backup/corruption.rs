@@ -12,6 +12,7 @@ use crate::backup::samples::OLD_DISK;
 use crate::backup::samples::Scratch;
 use crate::backup::samples::forms;
 use crate::backup::samples::tree;
+use crate::sample::is_exhaustive;
 
 /// Returns a description, and the new bytes or `None` for a dangling link.
 fn damage(random: &mut Rng, original: &[u8]) -> (String, Option<Vec<u8>>) {
@@ -55,7 +56,7 @@ fn no_single_damage_changes_the_tree_silently() {
             .into_iter()
             .map(|it| it.unwrap().into_path());
         let files: Vec<_> = files.filter(|it| it.is_file()).collect();
-        for _ in 0..number("DAMAGE_CASES", 100) {
+        for _ in 0..number("DAMAGE_CASES", if is_exhaustive() { 100 } else { 10 }) {
             let file = &files[random.usize(..files.len())];
             let whole = fs::read(file).unwrap();
             let (what, bytes) = damage(&mut random, &whole);

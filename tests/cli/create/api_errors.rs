@@ -4,6 +4,7 @@ use crate::fake::Outcome;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
+use crate::sample::sample;
 use kubectl_zk::error::Exit;
 
 async fn created(when: Trigger, how: ApiFault) -> (World, Outcome) {
@@ -198,7 +199,7 @@ async fn no_fault_anywhere_is_a_false_success() {
         ApiFault::Status(410, "Expired"),
         ApiFault::Status(500, "InternalError"),
     ];
-    for k in 1..=55 {
+    for k in sample(11, 1..=55) {
         let how = &faults[k % faults.len()];
         let (world, outcome) = created(Trigger::At(k), how.clone()).await;
         let omissions = [

@@ -7,6 +7,7 @@ use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::without_change;
+use crate::sample::sample;
 
 /// Returns all objects without their varying parts: UIDs, versions, times and the identity's random
 /// bytes.
@@ -73,7 +74,7 @@ async fn run_again_it_makes_the_same_objects_and_keeps_the_identity() {
         20 < making && making + 12 < requests,
         "{making} of {requests}"
     );
-    for k in 0..requests {
+    for k in sample(10, 0..requests) {
         let world = World::default();
         world.api.fault(Trigger::After(k), ApiFault::Drop);
         let cut = world.zk("create zk --timeout 10s").await;

@@ -16,6 +16,8 @@ use crate::fake::Outcome;
 use crate::fake::World;
 use crate::rbac::cases::FORWARD;
 use crate::rbac::cases::cases;
+use crate::sample::is_exhaustive;
+use crate::sample::sample;
 use crate::security::refusal;
 
 /// Optional permissions, as `docs/rbac.md` describes: to explain why a node is not ready, and to
@@ -55,13 +57,13 @@ async fn hold(name: &str) {
         .difference(&table)
         .filter(|right| !is_for_more(name, right))
     {
-        for (case, with, _) in needed.iter().filter(|(.., it)| it.contains(right)) {
+        for (case, with, _) in sample(1, needed.iter().filter(|(.., it)| it.contains(right))) {
             let without = case.without(right).await;
             let same = words(with) == words(&without);
             assert!(same, "not in the table: {right}: {with}\n{without}");
         }
     }
-    for need in verb.needs {
+    for need in sample(6, verb.needs) {
         let mut told = false;
         for (case, with, _) in needed.iter().filter(|(.., it)| it.contains(&need.rule())) {
             let without = case.without(&need.rule()).await;
@@ -77,7 +79,7 @@ async fn hold(name: &str) {
             assert!(tells || same, "{rule}: {line}:\n{with}\n{without}");
             told |= tells;
             // The workflows of `apply` get every case through their own verbs.
-            if told && name == "apply" {
+            if told && (name == "apply" || !is_exhaustive()) {
                 break;
             }
         }

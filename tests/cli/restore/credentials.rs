@@ -14,6 +14,7 @@ use crate::restore::access_fixture::live_acl;
 use crate::restore::access_fixture::run;
 use crate::restore::access_fixture::sent_acl;
 use crate::restore::in_place::changes;
+use crate::sample::sample;
 
 const SECURE: &str = "--tls=both --require-auth sasl";
 const SAVED: [&str; 6] = [
@@ -149,7 +150,7 @@ async fn an_interrupted_recovery_continues() {
     };
     let whole = prepared();
     run(&whole, &line).await;
-    for at in changes(&whole).into_iter().take(16) {
+    for at in sample(3, changes(&whole).into_iter().take(16)) {
         let world = prepared();
         world.api.fault(Trigger::After(at), ApiFault::Drop);
         assert_ne!(world.zk(&line).await.exit as u8, 0);

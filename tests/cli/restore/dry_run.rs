@@ -10,6 +10,7 @@ use crate::fake::faults::Trigger;
 use crate::restore::backup;
 use crate::restore::in_place::changes;
 use crate::restore::repair_quorum::without_quorum;
+use crate::sample::sample;
 
 const RESTORE: &str = "restore zk --from tests/cli/restore/zk.tgz --no-backup --timeout 20s";
 
@@ -58,7 +59,7 @@ async fn after_an_interruption_at_each_change() {
     let command = format!("{RESTORE} --confirm zk");
     let complete = World::with_zk().await;
     complete.zk(&command).await.succeeded();
-    for request in changes(&complete) {
+    for request in sample(3, changes(&complete)) {
         let world = World::with_zk().await;
         world.api.fault(Trigger::After(request), ApiFault::Drop);
         world.zk(&command).await;

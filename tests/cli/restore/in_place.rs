@@ -11,6 +11,8 @@ use crate::fake::ensemble::Behaviour;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::restore::backup;
+use crate::sample::is_exhaustive;
+use crate::sample::sample;
 
 fn line(flags: &str) -> (String, TempDir) {
     let folder = tempfile::tempdir().unwrap();
@@ -102,7 +104,7 @@ pub(super) fn changes(world: &World) -> Vec<usize> {
 async fn cut_off_at_each_change_it_continues_or_is_undone() {
     let ((line, _folder), whole) = (line("--confirm zk --timeout 20s"), World::with_zk().await);
     whole.zk(&line).await.succeeded();
-    let cuts = changes(&whole);
+    let cuts = sample(4, changes(&whole));
     let mut undone = 0;
     for (at, undoes) in cuts.iter().flat_map(|at| [(*at, false), (*at, true)]) {
         let world = World::with_zk().await;
@@ -136,7 +138,8 @@ async fn cut_off_at_each_change_it_continues_or_is_undone() {
             .collect();
         assert_eq!(same, [false, true, false, false], "{at}");
     }
-    assert!(5 < undone && undone + 5 < cuts.len(), "{undone}");
+    let margin = if is_exhaustive() { 5 } else { 0 };
+    assert!(margin < undone && undone + margin < cuts.len(), "{undone}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -13,6 +13,7 @@ use crate::fake::ensemble::Behaviour;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::objects::Store;
+use crate::sample::sample;
 
 const RESTORE: &str = "restore zk --from tests/cli/restore/zk.tgz --timeout 20s";
 const CLAIMS: &str = "persistentvolumeclaims";
@@ -70,7 +71,7 @@ async fn leaves_the_other_pod_alone(
     alone.zk(command).await.succeeded();
     let log = alone.api.log();
     let until_last = &log[..log.rfind("pods/zk-restore").unwrap()];
-    for (number, request) in (1..).zip(until_last.lines()) {
+    for (number, request) in sample(8, (1..).zip(until_last.lines())) {
         // The fake API server injects no faults into access reviews.
         if request.contains("accessreviews") {
             continue;

@@ -7,6 +7,7 @@ use crate::fake::ensemble::Behaviour;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::restore::in_place::changes;
+use crate::sample::sample;
 
 /// An ensemble in which no server serves. Each disk has an epoch and a number of transactions after
 /// its snapshot.
@@ -61,7 +62,7 @@ async fn cut_off_at_each_change_it_continues_with_the_newest() {
     whole.zk(&line).await.succeeded();
     let cuts = changes(&whole);
     assert!(20 < cuts.len());
-    for at in cuts {
+    for at in sample(4, cuts) {
         let world = without_quorum(disks).await;
         world.api.fault(Trigger::After(at), ApiFault::Drop);
         world.zk(&line).await;

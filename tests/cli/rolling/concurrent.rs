@@ -7,6 +7,7 @@ use tokio::time::sleep;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::rolling::ensemble;
+use crate::sample::sample;
 
 /// Longer than the other command takes, and shorter than the request timeout.
 const LATE: Duration = Duration::from_secs(20);
@@ -16,16 +17,14 @@ async fn an_early_failure_does_not_disturb_the_other_run() {
     let world = ensemble(3, 0).await;
     let once = |request, how| world.api.fault(Trigger::Once(request), how);
     once("patch persistentvolumeclaims", ApiFault::Slow(LATE / 2));
+    // The claims are fenced together, so the first run fails when the slow request has ended.
+    once("patch persistentvolumeclaims", ApiFault::Forbidden);
     once("patch statefulsets", ApiFault::Slow(LATE));
     let second = async {
         sleep(LATE / 8).await;
         world.zk("restart zk").await
     };
-    let fault = async {
-        sleep(LATE / 4).await;
-        once("patch persistentvolumeclaims", ApiFault::Forbidden);
-    };
-    let (first, second, ()) = tokio::join!(world.zk("restart zk"), second, fault);
+    let (first, second) = tokio::join!(world.zk("restart zk"), second);
     first.failed();
     second.succeeded();
 }
@@ -34,7 +33,7 @@ async fn an_early_failure_does_not_disturb_the_other_run() {
 async fn the_slower_update_succeeds_or_names_the_other() {
     let (line, alone) = ("update zk --config snapCount=777", ensemble(1, 0).await);
     alone.zk(line).await.succeeded();
-    for (at, request) in (1..).zip(alone.api.log().lines()).step_by(3) {
+    for (at, request) in sample(4, (1..).zip(alone.api.log().lines()).step_by(3)) {
         let world = ensemble(1, 0).await;
         world.api.fault(Trigger::At(at), ApiFault::Slow(LATE));
         let second = async {

@@ -13,6 +13,7 @@ use crate::fake::objects::Store;
 use crate::fake::pod_delays::REVISIONS;
 use crate::fake::without_change;
 use crate::rolling::ensemble;
+use crate::sample::sample;
 
 /// A command line and its initial state.
 struct Case {
@@ -139,7 +140,7 @@ fn is_same(world: &World, whole: &World, when: &str) {
 async fn cut_off_at_each_change(case: Case) {
     let whole = begun(&case).await;
     whole.zk(case.line).await.succeeded();
-    for number in turning_points(&whole).concat() {
+    for number in sample(3, turning_points(&whole).concat()) {
         let world = begun(&case).await;
         world.api.fault(Trigger::After(number), ApiFault::Drop);
         let cut = world.zk(&format!("{} --timeout 12s", case.line)).await;
@@ -155,7 +156,7 @@ async fn answers_are_lost(case: Case) {
     let whole = begun(&case).await;
     whole.zk(case.line).await.succeeded();
     let [way, _] = turning_points(&whole);
-    for number in way {
+    for number in sample(2, way) {
         let world = begun(&case).await;
         world
             .api
@@ -175,7 +176,7 @@ async fn answers_at_the_end_of_an_update_are_lost() {
     whole.zk(UPDATE.line).await.succeeded();
     let [_, end] = turning_points(&whole);
     assert!(!end.is_empty());
-    for number in end {
+    for number in sample(2, end) {
         let world = begun(&UPDATE).await;
         world
             .api

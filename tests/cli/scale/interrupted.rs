@@ -5,6 +5,7 @@ use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 use crate::fake::objects::Store;
+use crate::sample::sample;
 use crate::scale::ensemble;
 use crate::scale::scaled;
 
@@ -34,7 +35,7 @@ async fn cut_off_at_each_change() {
         let names = whole.api.names();
         let points = turning_points(&whole);
         assert!(8 < points.len());
-        for number in points {
+        for number in sample(3, points) {
             let world = ensemble(from, 0).await;
             world.api.fault(Trigger::After(number), ApiFault::Drop);
             scaled(&world, &format!("{flags} --timeout 12s")).await;

@@ -9,6 +9,7 @@ use serde_json::json;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
+use crate::sample::sample;
 use crate::security::created;
 use crate::security::findings;
 use crate::security::refusal;
@@ -97,7 +98,7 @@ async fn every_change_of_mode_does_what_its_dry_run_says() {
 }
 
 async fn resumes(from: &str, to: &str, words: &[&str]) {
-    for number in changes(from, to, words).await {
+    for number in sample(2, changes(from, to, words).await) {
         let (world, when) = (
             cut_off(from, to, number - 1).await,
             format!("cut off before request {number}"),
@@ -133,7 +134,7 @@ async fn turning_tls_off_resumes_at_each_restart() {
 #[tokio::test(start_paused = true)]
 async fn undo_after_any_restart_returns_to_the_first_mode() {
     for (from, to) in [("off", "only"), ("only", "off")] {
-        for number in changes(from, to, &["/eviction"]).await {
+        for number in sample(1, changes(from, to, &["/eviction"]).await) {
             let world = cut_off(from, to, number).await;
             world.zk("update zk --undo --force -q").await.succeeded();
             assert_arrived(

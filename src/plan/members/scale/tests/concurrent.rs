@@ -26,6 +26,7 @@ use crate::plan::step::Next;
 use crate::plan::step::Step;
 use crate::plan::tests::RunOutcome;
 use crate::plan::tests::TestDriver;
+use crate::sample::sample;
 
 /// The number of random interleavings per pair of runs.
 const CASES: usize = 40;
@@ -231,7 +232,7 @@ fn one_of_two_goals_wins_in_any_interleaving() {
     let mut cases = 0;
     let mut dice = Rng::with_seed(seed());
     for (from, goals) in races() {
-        for _ in 0..CASES {
+        for _ in sample(5, 0..CASES) {
             let mut race = Race::new(from, goals);
             race.world.dice = Some(dice.clone());
             let mut blocks: Vec<(usize, u8)> = vec![(0, dice.u8(..8))];

@@ -20,6 +20,7 @@ use crate::plan::simulate;
 use crate::plan::step::Reason;
 use crate::plan::tests::RunOutcome;
 use crate::plan::tests::TestDriver;
+use crate::sample::sample;
 
 /// An initial state and a goal. There is a leader only if a majority is up.
 struct Case {
@@ -116,7 +117,7 @@ fn every_size_outage_and_goal_is_handled_safely() {
         let mut world = World::new(from, leader.unwrap_or(id(1)));
         world.crash(down.iter().copied());
         world.tick();
-        for to in sizes(5, 2) {
+        for to in sample(4, sizes(5, 2)) {
             let case = Case {
                 from,
                 to: Goal {

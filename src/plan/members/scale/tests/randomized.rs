@@ -9,6 +9,7 @@ use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::model::World;
 use crate::plan::members::scale::tests::without_data;
 use crate::plan::tests::TestDriver;
+use crate::sample::sample;
 
 const CASES: u64 = 2000;
 
@@ -68,7 +69,7 @@ fn check(seed: u64) {
 fn random_faults_cause_no_unsafe_step_and_the_goal_is_reached() {
     let first = seed() * CASES;
     println!("{CASES} cases with PLAN_SEED={}", seed());
-    for seed in first..first + CASES {
+    for seed in sample(100, first..first + CASES) {
         let told = std::panic::catch_unwind(|| check(seed));
         assert!(told.is_ok(), "case {seed}");
     }

@@ -1,0 +1,32 @@
+//! Limits costly enumerations to a sample. `make test-full` sets `CASES=all`, which runs every case.
+
+pub(crate) fn is_exhaustive() -> bool {
+    std::env::var("CASES").is_ok_and(|it| it == "all")
+}
+
+/// Returns `count` evenly spaced cases, or all of them.
+pub(crate) fn sample<T>(count: usize, cases: impl IntoIterator<Item = T>) -> Vec<T> {
+    let all: Vec<T> = cases.into_iter().collect();
+    if is_exhaustive() {
+        all
+    } else {
+        evenly_spaced(count, all)
+    }
+}
+
+fn evenly_spaced<T>(count: usize, all: Vec<T>) -> Vec<T> {
+    let chosen: Vec<usize> = (0..count)
+        .map(|it| (2 * it + 1) * all.len() / (2 * count))
+        .collect();
+    let numbered = all.into_iter().enumerate();
+    numbered
+        .filter_map(|(at, it)| chosen.contains(&at).then_some(it))
+        .collect()
+}
+
+#[test]
+fn a_sample_is_spread_and_omits_nothing_from_a_short_list() {
+    assert_eq!(evenly_spaced(3, (0..60).collect()), [10, 30, 50]);
+    assert_eq!(evenly_spaced(3, vec![7, 8]), [7, 8]);
+    assert_eq!(evenly_spaced(3, vec![7, 8, 9]), [7, 8, 9]);
+}
