@@ -1,5 +1,9 @@
 //! Maps the klog levels of `-v` to tracing filters.
 
+use tracing::Level;
+use tracing_subscriber::filter::Targets;
+use tracing_subscriber::layer::SubscriberExt as _;
+
 /// Returns the tracing filter for a klog level. Requests are logged from level 6. Bodies are never
 /// logged, because they may contain a Secret.
 pub fn traced(level: u8) -> Option<&'static str> {
@@ -12,14 +16,15 @@ pub fn traced(level: u8) -> Option<&'static str> {
 
 /// Installs a subscriber that logs to stderr.
 pub(crate) fn init_logging(level: u8, color: bool) {
-    let Some(filter) = traced(level) else {
+    let Some(filter) = traced(level).and_then(|it| it.parse::<Targets>().ok()) else {
         return;
     };
     let subscriber = tracing_subscriber::fmt()
-        .with_env_filter(filter)
+        .with_max_level(Level::TRACE)
         .with_writer(std::io::stderr)
         .with_ansi(color)
-        .finish();
+        .finish()
+        .with(filter);
     // This fails only if a subscriber is already installed.
     let _ = tracing::subscriber::set_global_default(subscriber);
 }

@@ -259,7 +259,7 @@ codesign() {
     if [[ $1 == --verify ]]; then grep -q signed "$2"; else echo signed >>"${*: -1}"; fi
 }
 cargo() {
-    local out=$CARGO_TARGET_DIR/dist/x86_64-apple-darwin/release crate=$CARGO_HOME/registry/src/index/a-1.0.0
+    local out=$CARGO_TARGET_DIR/dist/x86_64-apple-darwin/dist crate=$CARGO_HOME/registry/src/index/a-1.0.0
     case $1 in
         fetch) mkdir -p "$crate" && echo text >"$crate/LICENSE" ;;
         tree) echo a v1.0.0 ;;

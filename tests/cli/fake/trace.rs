@@ -8,6 +8,9 @@ use std::io::Write;
 use std::sync::LazyLock;
 
 use kubectl_zk::cli::traced;
+use tracing::Level;
+use tracing_subscriber::filter::Targets;
+use tracing_subscriber::layer::SubscriberExt as _;
 
 thread_local! {
     static TOLD: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
@@ -15,9 +18,10 @@ thread_local! {
 
 static ON: LazyLock<()> = LazyLock::new(|| {
     let subscriber = tracing_subscriber::fmt()
-        .with_env_filter(traced(9).unwrap())
+        .with_max_level(Level::TRACE)
         .with_writer(|| Trace)
-        .finish();
+        .finish()
+        .with(traced(9).unwrap().parse::<Targets>().unwrap());
     tracing::subscriber::set_global_default(subscriber).unwrap();
 });
 
