@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # lagging.sh INIT COMMAND...: process 1 of a machine beside the nodes, in network and pid namespaces of its own. Its
-# kube-proxy reaches the API server through addons' lagging port, like one in a large cluster that is behind with its rules.
+# kube-proxy reaches the API server through the relay's lagging port, like one in a large cluster that is behind with its rules.
 # INIT is the cluster's process 1. The machine ends with the command.
 # shellcheck source=common.sh
 . "$(dirname "${BASH_SOURCE[0]}")/common.sh"
@@ -23,7 +23,7 @@ done
 sed "s/$gateway_host:6443/$gateway_host:6444/" "$state/pki/proxy.kubeconfig" >"$state/lagging.kubeconfig"
 render_for_version "$home/conf/kube-proxy.yaml" "ADDRESS=$address" NODE=n1 "PODS=$pod_cidr" \
     "KUBECONFIG=$state/lagging.kubeconfig" >"$state/lagging.yaml"
-PATH=$state/prebuilt/sbin:$state/sbin:$PATH GOMAXPROCS=1 kube-proxy --config "$state/lagging.yaml" >>"$state/log/lagging.log" 2>&1 </dev/null &
+PATH=$state/sbin:$PATH GOMAXPROCS=1 kube-proxy --config "$state/lagging.yaml" >>"$state/log/lagging.log" 2>&1 </dev/null &
 has_rules() { [[ $(nft list map ip kube-proxy service-ips || iptables-save --table nat) == *"$api_ip"* ]]; }
 await 120 "the lagging kube-proxy's rules: see $state/log/lagging.log" has_rules
 "$@"

@@ -4,8 +4,6 @@
 #
 # $machine is where they look for the machine's files: / but in tests, which also put other commands in PATH.
 machine=
-# The part that `up --kubernetes` takes from conda-forge, if any.
-prebuilt=
 
 memory_wanted=4     # GiB
 disk_to_build=6     # GiB where the cache is, to build Kubernetes: Go's caches are there, too
@@ -44,9 +42,10 @@ lacking() {
     lacks_disk
     lacks_overlay_home
     [[ ${1:-} == build ]] || lacks_port
+    [[ ${1:-} == build ]] || lacks_version
 }
 
-lacks_root() { is_root || echo "root: become root (sudo --login), with Go in its PATH"; }
+lacks_root() { is_root || echo "root: become root (sudo --login), with this shell's PATH"; }
 
 lacks_machine() {
     local kernel
@@ -129,7 +128,7 @@ lacking_links() {
 lacks_packages() {
     local unknown=() package
     compgen -G "$machine/var/lib/apt/lists/*Packages*" >/dev/null || return 0
-    missing_packages "${parts[@]}"
+    missing_packages "$programs" "${parts[@]}" "${test_parts[@]}"
     for package in "${missing[@]}"; do
         # Whether there is a Go to be had, lacks_go says.
         [[ $package == golang-go || $(candidate "$package") ]] || unknown+=("$package")
@@ -146,7 +145,9 @@ candidate() {
 go_wanted() { sed -n 's/^go \([0-9]*\.[0-9]*\).*/\1/p' "$home/k8s/go.mod"; }
 
 lacks_go() {
-    local wanted have from="there is"
+    local wanted have from="there is" instead=''
+    needs_go "$programs" "${test_parts[@]}" || return 0
+    needs_go "${test_parts[@]}" || command -v micromamba >/dev/null || instead="; with micromamba, Go is not needed"
     wanted=$(go_wanted)
     if command -v go >/dev/null; then
         have=$(GOTOOLCHAIN=local go env GOVERSION 2>/dev/null || true)
@@ -155,14 +156,14 @@ lacks_go() {
         have=$(candidate golang-go) from="apt has"
     fi
     at_least "${have:-0}" "$wanted" ||
-        echo "Go $wanted or later ($from ${have:-none}): install it from https://go.dev/dl, and put its bin directory in PATH"
+        echo "Go $wanted or later ($from ${have:-none}): install it from https://go.dev/dl, and put its bin directory in PATH$instead"
 }
 
 lacks_micromamba() {
-    [[ $prebuilt ]] || return 0
-    part "$prebuilt"
+    [[ $programs == conda@* ]] || return 0
+    part "$programs"
     [[ -d $result ]] || command -v micromamba >/dev/null ||
-        echo "micromamba, which installs Kubernetes ${prebuilt#*@} from conda-forge: install it as https://mamba.readthedocs.io says, and put it in PATH"
+        echo "micromamba, which installs Kubernetes ${programs#*@} from conda-forge: install it as https://mamba.readthedocs.io says, and put it in PATH"
 }
 
 lacks_memory() {
@@ -175,7 +176,7 @@ lacks_memory() {
 
 lacks_disk() {
     local wanted=$disk_to_make
-    k8s_built || wanted=$disk_to_build
+    [[ $programs != k8s ]] || k8s_built || wanted=$disk_to_build
     lacks_space "$cache" "$wanted" "ZK_TESTBED_CACHE and GOCACHE name other places"
     lacks_space "$state" "$disk_to_run" "ZK_TESTBED_STATE names another place"
 }
@@ -200,6 +201,11 @@ k8s_built() { command -v go >/dev/null && part k8s && [[ -d $result ]]; }
 lacks_overlay_home() {
     [[ $(stat --file-system --format %T "$(existing "$state")") != overlayfs ]] ||
         echo "a disk for $state that is no overlay: a volume there, or ZK_TESTBED_STATE in one"
+}
+
+lacks_version() {
+    [[ ! ${version:-} ]] || ! init_pid >/dev/null || is_release_of "$(running_version)" "$version" ||
+        echo "a cluster of Kubernetes $version (one of $(running_version) is up): testbed/testbed down"
 }
 
 lacks_port() {

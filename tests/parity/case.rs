@@ -25,6 +25,8 @@ pub(crate) struct Case {
     pub(crate) ours: Option<&'static str>,
     /// Text that the plugin's hint must contain.
     pub(crate) hint: Option<&'static str>,
+    /// The minor version from which kubectl is known to have the expected outcome.
+    pub(crate) since: u32,
 }
 
 /// A case with the usual kubeconfig, [`USUAL`].
@@ -40,6 +42,7 @@ pub(crate) fn case(name: &'static str, flags: &'static str, kubectl: &'static st
         kubectl,
         ours: None,
         hint: None,
+        since: 0,
     }
 }
 
@@ -98,6 +101,12 @@ impl Case {
     /// Standard input is a file with a line in it.
     pub(crate) fn input(mut self) -> Self {
         self.input = true;
+        self
+    }
+
+    /// With an older kubectl, only the plugin is checked.
+    pub(crate) fn since(mut self, minor: u32) -> Self {
+        self.since = minor;
         self
     }
 

@@ -178,7 +178,7 @@ fn plugins_alone() -> Vec<Case> {
 /// Credential plugin policies in `~/.kube/kuberc`.
 fn policies() -> Vec<Case> {
     let rc = |name, rules: &str, kubectl| {
-        plugin(name, "", TOKEN, kubectl).file(
+        plugin(name, "", TOKEN, kubectl).since(35).file(
             ".kube/kuberc",
             format!("apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\n{rules}\n"),
         )

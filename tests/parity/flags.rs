@@ -77,7 +77,7 @@ fn server() -> Vec<Case> {
             "--context cert -s https://{https}",
             "https certificate=alice cert-space",
         ),
-        case("a server that is no address", "-s https://:::", r#"error: host must be a URL or a host:port pair: "https://:::""#),
+        case("a server that is no address", "-s https://:::", r#"error: host must be a URL or a host:port pair: "https://:::""#).since(36),
         case(
             "an authority",
             "-s https://{stranger} --certificate-authority {pki}/stranger-ca.crt",

@@ -102,7 +102,7 @@ fn files() -> Vec<Case> {
         case("no kubeconfig", "-s http://{http}", "http default").config(""),
         case("no current-context", "", "The connection to the server localhost:8080 was refused - did you specify the right host or port?").differs("kubectl goes to localhost instead", "error: no API server is configured: there is no kubeconfig, or its current-context is not set").config(USUAL.replace("current-context: dev\n", "")),
         case("a bad file", "", r#"error: error loading config file "{dir}/.kube/config": yaml: line 1: did not find expected node content"#).differs("another YAML parser", r#"error: error loading config file "{dir}/.kube/config": line 1 column 11: expected sequence start"#).config("clusters: {"),
-        case("a file of another kind", "", r#"error: error loading config file "{dir}/.kube/config": no kind "Pod" is registered for version "v1" in scheme "pkg/runtime/scheme.go:111""#).differs("kubectl says where it is compiled", r#"error: error loading config file "{dir}/.kube/config": no kind "Pod" is registered for version "v1""#).config(USUAL.replace("kind: Config", "kind: Pod")),
+        case("a file of another kind", "", r#"error: error loading config file "{dir}/.kube/config": no kind "Pod" is registered for version "v1" in scheme "pkg/runtime/scheme.go:111""#).since(36).differs("kubectl says where it is compiled", r#"error: error loading config file "{dir}/.kube/config": no kind "Pod" is registered for version "v1""#).config(USUAL.replace("kind: Config", "kind: Pod")),
         case("fields that there are not", "", "https dev-space Bearer dev-token").config(format!(
             "preferences: {{colors: true}}\nnonsense: 1\nextensions: []\n{USUAL}"
         )),

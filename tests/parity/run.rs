@@ -10,6 +10,7 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::process::Stdio;
 use std::sync::Arc;
+use std::sync::LazyLock;
 use std::sync::OnceLock;
 
 use base64::Engine as _;
@@ -73,14 +74,20 @@ fn differences(case: &Case) -> Vec<String> {
     let us = Path::new(env!("CARGO_BIN_EXE_kubectl-zk"));
     let words = |words: &[&str]| words.iter().map(|&it| it.to_owned()).collect::<Vec<_>>();
     let (get, status) = (words(&["get", "pods"]), words(&["status"]));
-    let mut outcomes = vec![
-        (
+    let mut outcomes = Vec::new();
+    let since = if case.flags.contains("--as-user-extra") {
+        35
+    } else {
+        case.since
+    };
+    if since <= *KUBECTL_MINOR {
+        outcomes.push((
             "kubectl",
             case.kubectl,
             place.outcome(kubectl(), &[&get, &flags]),
-        ),
-        ("we", ours, place.outcome(us, &[&status, &flags])),
-    ];
+        ));
+    }
+    outcomes.push(("we", ours, place.outcome(us, &[&status, &flags])));
     if !case.flags.is_empty() {
         outcomes.push((
             "we, flags first",
@@ -130,6 +137,15 @@ fn kubectl() -> &'static Path {
         PathBuf::from(path.trim())
     })
 }
+
+static KUBECTL_MINOR: LazyLock<u32> = LazyLock::new(|| {
+    let output = Command::new(kubectl())
+        .args(["version", "--client"])
+        .output()
+        .unwrap();
+    let version = String::from_utf8(output.stdout).unwrap();
+    version.split('.').nth(1).unwrap().parse().unwrap()
+});
 
 fn runtime() -> &'static Runtime {
     static RUNTIME: OnceLock<Runtime> = OnceLock::new();

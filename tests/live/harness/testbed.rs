@@ -228,10 +228,7 @@ pub(crate) fn one_way_partition(node: &str, others: &[&str]) -> Fault {
 
 /// Stalls the host's connections to the API server, and closes them when the result is dropped.
 pub(crate) fn api_cut() -> Fault {
-    broken(
-        &["daemon", "freeze", "addons"],
-        &["daemon", "kill", "addons"],
-    )
+    broken(&["daemon", "freeze", "relay"], &["daemon", "kill", "relay"])
 }
 
 pub(crate) fn is_ipv6() -> bool {
