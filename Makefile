@@ -7,6 +7,11 @@ SHELL := bash
 suites := $(patsubst tests/%.rs,%,$(wildcard tests/*.rs)) $(patsubst tests/%/main.rs,%,$(wildcard tests/*/main.rs))
 suites := $(filter-out live parity start,$(suites))
 
+# These in-memory tests run promtool, Java, openssl, age, archivers or util-linux.
+need_programs := backup::corruption backup::encryption backup::fuzzed backup::overwriting backup::reader \
+	complete::credential_plugins monitoring::alerts monitoring::output security::real_clients \
+	keys_and_names_of_openssl_are_accepted_or_refused_with_the_reason the_encrypted_backup_keeps_its_data_and_acls
+
 # Only the soak's searches run for long enough to repay the time that optimising this package takes.
 optimised := --config profile.dev.package.kubectl-zk.opt-level=2
 
@@ -15,10 +20,10 @@ seed := $(or $(SEED),$(shell echo $$((RANDOM * 32768 + RANDOM))))
 seeded := $(addsuffix =$(seed),SEED PLAN_SEED ZNODE_SEED DAMAGE_SEED LIVE_SEED PROPTEST_RNG_SEED)
 
 .PHONY: help demo demo-down build krew lint docs screens bench chaos soak soak-search soak-live soak-platforms soak-release
-.PHONY: test test-full test-fast test-suites test-code test-scripts test-parity
+.PHONY: test test-full test-fast test-memory test-suites test-build test-bed test-code test-scripts test-parity
 
 help: ## list these targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-11s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 demo: ## start a local cluster with an ensemble of three servers; CLUSTER=current uses kubectl's cluster, after asking
 	hack/demo
@@ -42,14 +47,19 @@ lint: ## check formatting, clippy, documentation, shell scripts, workflows, lice
 	hack/lint-workflows
 	cargo deny --locked check -D warnings bans licenses sources
 
+test-memory: ## run the in-memory tests that need only Rust, without root or Debian
+	cargo test --locked --lib
+	cargo test --locked --test cli -- $(need_programs:%=--skip %)
+
 test-fast: test-code test-scripts ## run the tests that need no test bed
 
 test: test-suites ## run the gate: the suites that need no cluster, and one test per capability on the test bed
 	AREA= LIVE_SEED=$(or $(LIVE_SEED),1) hack/live gate
 
-test-full: ## run the gate and the full tier with a new seed; AREA=tls runs only that area's live tests [SEED=N]
+test-full: export ZK_TESTBED_KUBERNETES ?= $(if $(AREA),,newest)
+test-full: ## run the gate and the full tier with a new seed, on the newest Kubernetes; AREA=tls runs only that area's live tests [SEED=N]
 	@echo "to repeat this run: make $@ SEED=$(seed)$(if $(AREA), AREA=$(AREA))"
-	$(if $(AREA),,$(seeded) EDITS=all APPLY_DAYS=400 $(MAKE) --no-print-directory test-suites)
+	$(if $(AREA),,$(seeded) CASES=all EDITS=all APPLY_DAYS=400 $(MAKE) --no-print-directory test-suites)
 	$(seeded) hack/live gate full
 
 soak: ## run the searches, matrices and long live tests, which take hours [AREA=tls] [SEED=N] [MINUTES=30]
@@ -69,12 +79,20 @@ screens: ## take the README's screenshots on the test bed
 bench: build ## compare the plugin with its baselines on the test bed [PARTS="status create"] [ROUNDS=3]
 	hack/bench/run $(PARTS)
 
-# All targets are compiled in one run, and the I/O-bound and CPU-bound suites run in parallel.
+# The I/O-bound and CPU-bound suites run in parallel.
 test-suites:
+	hack/requirements test
 	hack/packages
-	cargo test --locked --no-run --all-targets
-	testbed/testbed up
+	$(MAKE) --no-print-directory --jobs 2 test-build test-bed
 	$(MAKE) --no-print-directory --jobs 3 --output-sync --keep-going test-fast test-parity
+
+test-build:
+	cargo test --locked --no-run
+
+# The test bed's downloads and builds use the time in which the Rust compiler leaves a core idle.
+test-bed:
+	nice -n 19 bash -ec 'for part in build s3 helm prometheus "firewall build"; do testbed/testbed $$part; done'
+	testbed/testbed up
 
 test-code:
 	cargo test --locked --no-fail-fast --lib --bins --examples $(suites:%=--test %)
