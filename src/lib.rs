@@ -55,7 +55,6 @@ pub mod plan;
 pub mod poll;
 pub mod rights;
 #[cfg(test)]
-#[path = "../tests/cli/sample.rs"]
 mod sample;
 pub mod ui;
 pub mod verbs;

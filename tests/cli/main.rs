@@ -38,6 +38,7 @@ mod rbac;
 mod report;
 mod restore;
 mod rolling;
+#[path = "../../src/sample.rs"]
 mod sample;
 mod scale;
 mod schemas;

@@ -17,6 +17,7 @@ use crate::sources::sources;
 
 /// The layers, lowest first. A module may use only itself and lower layers.
 const LAYERS: &[&[&str]] = &[
+    &["sample"],
     &["ensemble"],
     &["manifest", "health", "zookeeper", "rights"],
     &["plan"],

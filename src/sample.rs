@@ -1,4 +1,4 @@
-//! Limits costly enumerations to a sample. `make test-full` sets `CASES=all`, which runs every case.
+//! Limits the costly enumerations of tests to a sample. With `CASES=all`, they run every case.
 
 pub(crate) fn is_exhaustive() -> bool {
     std::env::var("CASES").is_ok_and(|it| it == "all")
