@@ -152,8 +152,8 @@ async fn malicious_responses_affect_no_other_ensemble() {
     9 MB, 3 of 3: unknown server-down guessed-members
     escapes, 1 of 3: degraded server-down
     escapes, 3 of 3: unknown server-down guessed-members
-    byte by byte, 1 of 3: degraded server-down
-    byte by byte, 3 of 3: unknown server-down guessed-members
+    byte by byte, 1 of 3: healthy
+    byte by byte, 3 of 3: degraded server-down
     a byte a second, 1 of 3: degraded server-down
     a byte a second, 3 of 3: unknown server-down guessed-members
     the other's list, 1 of 3: healthy
