@@ -47,10 +47,10 @@ median() {
         awk '{ all[NR] = $1 } END { print (all[int((NR + 1) / 2)] + all[int(NR / 2) + 1]) / 2 }'
 }
 
-# figure NUMBER UNIT: formats a sample in s, ms or MB, or as a count if UNIT is empty.
+# figure NUMBER UNIT: formats a sample in s, ms, µs or MB, or as a count if UNIT is empty.
 figure() {
     awk -v value="$1" -v unit="$2" 'BEGIN {
-        value *= unit == "ms" ? 1000 : unit == "MB" ? 0.001024 : 1
+        value *= unit == "µs" ? 1e6 : unit == "ms" ? 1000 : unit == "MB" ? 0.001024 : 1
         digits = unit == "s" ? 1 + (value < 2) : unit == "ms" ? value < 10 : unit == "MB"
         printf "%." digits "f%s", value, unit ? " " unit : ""
     }' | sed -E 's/^([0-9]+)([0-9]{3})/\1,\2/'

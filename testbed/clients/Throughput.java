@@ -1,3 +1,7 @@
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,19 +18,26 @@ import org.apache.zookeeper.client.ZKClientConfig;
 /**
  * Measures the throughput and latency of several ensembles in alternating rounds.
  *
- * <p>Usage: Throughput ROUNDS SECONDS NAME=HOST:PORT,…[=TLS_DIR]…
+ * <p>Usage: Throughput ROUNDS SECONDS NAME=HOST:PORT,…=PID,…[=TLS_DIR]…
  *
- * <p>It prints "ROUND NAME LOAD REQUESTS_PER_SECOND P99_MILLISECONDS". Round 0 lasts three times as long, and warms up the JVMs.
+ * <p>The PIDs are those of the servers' JVMs on this machine. After warming them up, it prints a line
+ * "NAME LOAD REQUESTS_PER_SECOND MEDIAN P99 CPU_PER_REQUEST" for each round, with the times in seconds.
  */
 public class Throughput {
     static final byte[] VALUE = new byte[100];
     static final int CHILDREN = 20_000;
+    /** The compiler threads count as idle below this share of the servers' CPU time. */
+    static final double IDLE_COMPILERS = 0.03;
+    static final int MAX_WARM_UP_ROUNDS = 60;
+    static final double TICKS_PER_SECOND = 100;
 
     enum Load {
         READS(200, 0),
         WRITES(200, 1),
         /** Every tenth request is a write, while another session lists a large parent ten times a second. */
-        MIXED(10, 10);
+        MIXED(10, 10),
+        /** One client waits for each write. It uses the servers in turn, so that the leader's position does not matter. */
+        SERIAL(1, 1);
 
         final int inFlight;
         final int writeEvery;
@@ -37,26 +48,25 @@ public class Throughput {
         }
     }
 
-    /** Keeps one request in flight until the end, and records the latencies after the start. */
+    /** Keeps one request in flight until the end, and records the latencies. */
     static final class Requester {
         final LongStream.Builder latencies = LongStream.builder();
         final CountDownLatch finished = new CountDownLatch(1);
-        final ZooKeeper session;
+        final List<ZooKeeper> sessions;
         final String path;
         final Load load;
-        final long start;
         final long end;
         int count;
 
-        Requester(ZooKeeper session, String path, Load load, long start, long end) {
-            this.session = session;
+        Requester(List<ZooKeeper> sessions, String path, Load load, long end) {
+            this.sessions = sessions;
             this.path = path;
             this.load = load;
-            this.start = start;
             this.end = end;
         }
 
         void send() {
+            ZooKeeper session = sessions.get(count % sessions.size());
             long sent = System.nanoTime();
             if (load.writeEvery > 0 && ++count % load.writeEvery == 0) {
                 session.setData(path, VALUE, -1, (code, name, context, stat) -> received(code, sent), null);
@@ -75,9 +85,7 @@ public class Throughput {
                 finished.countDown();
                 return;
             }
-            if (now > start) {
-                latencies.add(now - sent);
-            }
+            latencies.add(now - sent);
             send();
         }
     }
@@ -87,17 +95,19 @@ public class Throughput {
         final List<ZooKeeper> sessions = new ArrayList<>();
         final ZooKeeper lister;
         final String name;
+        final String[] pids;
         final String path;
 
         Ensemble(String argument) throws Exception {
             String[] parts = argument.split("=");
             name = parts[0];
+            pids = parts[2].split(",");
             ZKClientConfig config = new ZKClientConfig();
-            if (parts.length > 2) {
+            if (parts.length > 3) {
                 config.setProperty("zookeeper.client.secure", "true");
                 config.setProperty("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
-                config.setProperty("zookeeper.ssl.keyStore.location", parts[2] + "/tls-combined.pem");
-                config.setProperty("zookeeper.ssl.trustStore.location", parts[2] + "/ca.crt");
+                config.setProperty("zookeeper.ssl.keyStore.location", parts[3] + "/tls-combined.pem");
+                config.setProperty("zookeeper.ssl.trustStore.location", parts[3] + "/ca.crt");
                 config.setProperty("zookeeper.ssl.trustStore.type", "PEM");
             }
             for (String server : parts[1].split(",")) {
@@ -112,14 +122,54 @@ public class Throughput {
             }
         }
 
-        void measure(int round, Load load, int seconds) throws Exception {
-            // The first second is not counted, because the ensemble before may still be updating its metrics.
-            long start = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
-            long end = start + TimeUnit.SECONDS.toNanos(seconds);
+        double cpuSeconds() {
+            return Arrays.stream(pids).mapToDouble(pid -> cpuSecondsOf(new File("/proc", pid), "")).sum();
+        }
+
+        double compilerSeconds() {
+            return Arrays.stream(pids)
+                .flatMap(pid -> Arrays.stream(new File("/proc/" + pid + "/task").listFiles()))
+                .mapToDouble(thread -> cpuSecondsOf(thread, "CompilerThre"))
+                .sum();
+        }
+
+        /** The Prometheus provider queues its work, which belongs to the load that caused it. */
+        void awaitIdle() throws InterruptedException {
+            for (int tries = 0; tries < 600; tries++) {
+                double before = cpuSeconds();
+                Thread.sleep(100);
+                if (cpuSeconds() - before < 0.035) {
+                    return;
+                }
+            }
+            throw new IllegalStateException(name + " stays busy without a load");
+        }
+
+        void warmUp(int seconds) throws Exception {
+            for (int round = 0; round < MAX_WARM_UP_ROUNDS; round++) {
+                double all = cpuSeconds();
+                double compilers = compilerSeconds();
+                for (Load load : Load.values()) {
+                    measure(load, seconds);
+                }
+                double share = (compilerSeconds() - compilers) / (cpuSeconds() - all);
+                System.err.printf("warming up %s: the compilers took %.1f %% of the CPU time%n", name, 100 * share);
+                if (share < IDLE_COMPILERS) {
+                    return;
+                }
+            }
+            throw new IllegalStateException("the compilers of " + name + " do not become idle");
+        }
+
+        String measure(Load load, int seconds) throws Exception {
+            double before = cpuSeconds();
+            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
             List<Requester> requesters = new ArrayList<>();
-            for (ZooKeeper session : sessions) {
-                for (int i = 0; i < load.inFlight; i++) {
-                    requesters.add(new Requester(session, path, load, start, end));
+            if (load == Load.SERIAL) {
+                requesters.add(new Requester(sessions, path, load, end));
+            } else {
+                for (int i = 0; i < load.inFlight * sessions.size(); i++) {
+                    requesters.add(new Requester(List.of(sessions.get(i % sessions.size())), path, load, end));
                 }
             }
             requesters.forEach(Requester::send);
@@ -132,9 +182,26 @@ public class Throughput {
                     throw new IllegalStateException(name + " does not respond");
                 }
             }
+            awaitIdle();
             long[] latencies = requesters.stream().flatMapToLong(it -> it.latencies.build()).sorted().toArray();
-            double p99 = latencies.length == 0 ? Double.NaN : latencies[(int) (latencies.length * 0.99)] / 1e6;
-            System.out.printf("%d %s %s %d %.1f%n", round, name, load.name().toLowerCase(), latencies.length / seconds, p99);
+            double cpu = (cpuSeconds() - before) / (latencies.length + requesters.size());
+            return String.format("%s %s %d %g %g %g", name, load.name().toLowerCase(), latencies.length / seconds,
+                quantile(latencies, 0.5), quantile(latencies, 0.99), cpu);
+        }
+    }
+
+    static double quantile(long[] nanoseconds, double rank) {
+        return nanoseconds.length == 0 ? Double.NaN : nanoseconds[(int) (nanoseconds.length * rank)] / 1e9;
+    }
+
+    /** Returns the user and system time of a process or thread, or 0 if it has ended or its name lacks this word. */
+    static double cpuSecondsOf(File directory, String word) {
+        try {
+            String stat = Files.readString(Path.of(directory.getPath(), "stat"));
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+            return stat.contains(word) ? (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND : 0;
+        } catch (IOException ended) {
+            return 0;
         }
     }
 
@@ -145,10 +212,13 @@ public class Throughput {
         for (String argument : Arrays.copyOfRange(args, 2, args.length)) {
             ensembles.add(new Ensemble(argument));
         }
-        for (int round = 0; round <= rounds; round++) {
-            for (Ensemble ensemble : ensembles) {
-                for (Load load : Load.values()) {
-                    ensemble.measure(round, load, round == 0 ? 3 * seconds : seconds);
+        for (Ensemble ensemble : ensembles) {
+            ensemble.warmUp(seconds);
+        }
+        for (int round = 0; round < rounds; round++) {
+            for (Load load : Load.values()) {
+                for (Ensemble ensemble : ensembles) {
+                    System.out.println(ensemble.measure(load, seconds));
                 }
             }
         }

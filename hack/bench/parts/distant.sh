@@ -27,3 +27,22 @@ part_distant_changes() {
     row s scale '`scale` from 3 to 5 at 100 ms'
     delete
 }
+
+apply_users() { zk apply --filename "$scratch/ensemble.yaml" "$slow" -v 6 2>&1 | tee "$scratch/trace"; }
+
+# This takes minutes, so it runs once.
+part_distant_users() {
+    local user
+    recreate
+    slow_link 100
+    {
+        zk export bench
+        echo '  users:'
+        for user in app-{1..50}; do echo "  - {name: $user, paths: [/$user]}"; done
+    } >"$scratch/ensemble.yaml"
+    timed users apply_users
+    record requests grep --count ' milliseconds$' "$scratch/trace"
+    row s users '`apply` of 50 new users at 100 ms'
+    row '' requests 'Requests of that `apply`'
+    delete
+}
