@@ -138,7 +138,15 @@ pub(crate) async fn refresh(
         backups,
         tls: tls.map(Box::new),
     };
-    Box::pin(fill(context, slice::from_mut(&mut seen), depth, prefetched)).await;
+    let names = seen.nodes();
+    let nodes = async {
+        match nodes {
+            Some(nodes) => nodes,
+            None => cluster.node_labels(&names).await,
+        }
+    };
+    let filled = Box::pin(fill(context, slice::from_mut(&mut seen), depth, prefetched));
+    let (nodes, ()) = join!(Box::pin(nodes), filled);
     if let Ok(nodes) = &nodes {
         seen.zones = Fact::Known(zones(&seen, nodes));
     }
@@ -148,12 +156,15 @@ pub(crate) async fn refresh(
     Ok(seen)
 }
 
+/// `None` if the servers' pods lack the ensemble's label, so that their nodes were not known in time.
+type PrefetchedNodes = Option<Result<NodeLabels, String>>;
+
 /// Reads the servers' nodes while it probes the servers.
 async fn servers_and_nodes(
     cluster: &Cluster,
     name: &EnsembleName,
     depth: Depth,
-) -> Result<Option<(Observed, Option<PrefetchedTls>, Result<NodeLabels, String>)>, Fault> {
+) -> Result<Option<(Observed, Option<PrefetchedTls>, PrefetchedNodes)>, Fault> {
     let pods = cluster.pods(&cluster.scope_of(name)).await?;
     // The comparison of the digests needs the metrics, and would otherwise connect again.
     let depth = if pods.is_empty() {
@@ -165,17 +176,15 @@ async fn servers_and_nodes(
         .iter()
         .filter_map(|it| it.fact.facts.node.clone())
         .collect();
-    let (found, mut nodes) = join!(
+    let (found, nodes) = join!(
         cluster.observe_and_prefetch_tls(name, pods, depth.probe_options()),
         cluster.node_labels(&names)
     );
-    let (Some(seen), tls) = found? else {
-        return Ok(None);
-    };
-    if seen.nodes() != names {
-        nodes = cluster.node_labels(&seen.nodes()).await;
-    }
-    Ok(Some((seen, tls, nodes)))
+    let (seen, tls) = found?;
+    Ok(seen.map(|seen| {
+        let nodes = (seen.nodes() == names).then_some(nodes);
+        (seen, tls, nodes)
+    }))
 }
 
 /// Looks for room only if servers should move, and if no other finding could block that.

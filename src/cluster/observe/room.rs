@@ -63,7 +63,6 @@ impl Cluster {
     /// Reads the metadata of the servers' nodes concurrently.
     pub(crate) async fn node_labels(&self, names: &BTreeSet<String>) -> Result<NodeLabels, String> {
         let api = Api::<Node>::all(self.client.clone());
-
         let requests: Vec<_> = names.iter().map(|it| api.get_metadata_opt(it)).collect();
         let nodes = try_join_all(requests)
             .await
