@@ -24,3 +24,29 @@ where
     }
     Ok(results)
 }
+
+#[cfg(test)]
+mod tests {
+    use std::cell::RefCell;
+    use std::time::Duration;
+
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn an_error_cancels_no_write_and_starts_no_further_batch() {
+        let (objects, written) = (Vec::from_iter(0..2 * BATCH), RefCell::new(Vec::new()));
+        let began = tokio::time::Instant::now();
+        let result = write_all(&objects, async |&object| {
+            if object == 0 {
+                return Err(Fault::Tls("refused".to_owned()));
+            }
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            written.borrow_mut().push(object);
+            Ok(())
+        })
+        .await;
+        assert!(matches!(result, Err(Fault::Tls(_))));
+        assert_eq!(written.take(), objects[1..BATCH]);
+        assert_eq!(began.elapsed(), Duration::from_secs(1));
+    }
+}

@@ -30,7 +30,6 @@ use crate::plan::certificates::CertificatePlanner;
 use crate::plan::certificates::CertificateStep;
 use crate::plan::certificates::Rotation;
 use crate::sample::is_exhaustive;
-use crate::sample::sample;
 use crate::workflow::security::certificate_issuer::Authority;
 use crate::workflow::security::certificate_issuer::secret_after;
 use crate::workflow::security::certificate_rotation::simulate;
@@ -366,7 +365,11 @@ fn every_damaged_secret_is_repaired() {
         for damage in [
             "missing", "expired", "foreign", "tls.crt", "tls.key", "ca.crt",
         ] {
-            for rotation in sample(1, ROTATIONS) {
+            // A rotation reissues certificates, which can hide damage that was not detected.
+            let rotations = ROTATIONS.into_iter();
+            for rotation in
+                rotations.filter(|it| matches!(it, Rotation::Nothing) || is_exhaustive())
+            {
                 let case = format!("{name}: {damage}, {rotation:?}");
                 let mut world = World::healthy();
                 let client = world.client.take().unwrap();

@@ -113,11 +113,14 @@ fn for_each_initial_state(mut each: impl FnMut(Goal, &BTreeSet<ServerId>, Option
 #[test]
 fn every_size_outage_and_goal_is_handled_safely() {
     let mut number = 0;
+    let mut goals: Vec<_> = sizes(5, 2).collect();
     for_each_initial_state(|from, down, leader| {
         let mut world = World::new(from, leader.unwrap_or(id(1)));
         world.crash(down.iter().copied());
         world.tick();
-        for to in sample(4, sizes(5, 2)) {
+        // Each state gets other goals, and the odd count varies their `delete_data`.
+        goals.rotate_left(2);
+        for &to in sample(3, &goals) {
             let case = Case {
                 from,
                 to: Goal {
