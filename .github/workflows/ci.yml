@@ -53,6 +53,8 @@ jobs:
           go-version-file: testbed/k8s/go.mod
           cache: false
       - run: .ci/run lint test-fast
+        env:
+          CASES: all
 
   workflows:
     name: lint the workflows
@@ -108,7 +110,7 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          # These are the oldest supported version (the feature `earliest` of k8s-openapi) and the test bed's version.
+          # These are the oldest supported version (the feature `earliest` of k8s-openapi) and the newest.
           # Both images belong to the kind release in hack/kind.
           - kubernetes: '1.33'
             node: kindest/node:v1.33.12@sha256:3f5c8443c620245e4d355cfe09e96a91ead32ceaa569d3f1ca9edf0cb2fe2ff4
