@@ -102,14 +102,14 @@ async fn status_lists_events_once_after_every_server_has_restarted() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_steps_of_user_add_share_an_observation_only_while_it_is_recent() {
+async fn the_steps_of_user_create_share_an_observation_only_while_it_is_recent() {
     let mut observations = Vec::new();
     for seconds in [0, 2] {
         let world = created("").await;
         world.api.reset();
         let slow = ApiFault::Slow(Duration::from_secs(seconds));
         world.api.fault(Trigger::Always(""), slow);
-        world.zk("user add zk app --path /app").await.succeeded();
+        world.zk("user create zk app").await.succeeded();
         observations.push(world.api.log().matches("list statefulsets").count());
     }
     assert!(observations[0] + 2 <= observations[1], "{observations:?}");
