@@ -34,7 +34,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn an_error_cancels_no_write_and_starts_no_further_batch() {
-        let (objects, written) = (Vec::from_iter(0..2 * BATCH), RefCell::new(Vec::new()));
+        let objects: Vec<_> = (0..2 * BATCH).collect();
+        let written = RefCell::new(Vec::new());
         let began = tokio::time::Instant::now();
         let result = write_all(&objects, async |&object| {
             if object == 0 {
