@@ -163,8 +163,15 @@ fn a_quota_on_what_create_makes_itself() {
     let namespace = Namespace::new("services");
     namespace.quota("services", "1");
     let refused = namespace.zk(&create("zk", &[])).exits_with(1);
-    let why = "Error from server (Forbidden): services \"zk-election-1\" is forbidden: exceeded quota: tight, requested: services=1, used: services=1, limited: services=1";
-    assert_eq!(refused.error(), why);
+    // The Services are created concurrently, so any one of them can get the quota.
+    let why = ["zk-peer-1", "zk-election-1"].map(|name| {
+        format!(
+            "Error from server (Forbidden): services {name:?} is forbidden: exceeded quota: \
+             tight, requested: services=1, used: services=1, limited: services=1"
+        )
+    });
+    let error = refused.error();
+    assert!(why.iter().any(|it| *it == error), "{error}");
     for hint in refused.hinted() {
         run_hint(&hint);
     }
