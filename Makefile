@@ -9,7 +9,7 @@ suites := $(filter-out live parity start,$(suites))
 
 # These in-memory tests run promtool, Java, openssl, age, archivers or util-linux.
 need_programs := backup::corruption backup::encryption backup::fuzzed backup::overwriting backup::reader \
-	complete::credential_plugins monitoring::alerts monitoring::output security::real_clients \
+	backup::schedule_access complete::credential_plugins monitoring::alerts monitoring::output security::real_clients \
 	keys_and_names_of_openssl_are_accepted_or_refused_with_the_reason the_encrypted_backup_keeps_its_data_and_acls
 
 # Only the soak's searches run for long enough to repay the time that optimising this package takes.
