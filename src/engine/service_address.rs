@@ -2,6 +2,7 @@
 
 use crate::engine::Context;
 use crate::ensemble::Address;
+use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::connect_string::service_host;
 use crate::error::Error;
@@ -14,6 +15,17 @@ pub(crate) fn client_address(
     port: u16,
 ) -> Result<Address, Error> {
     service_address(context, &name.client_service(), None, port)
+}
+
+/// Returns the line with which a creation ends.
+pub(crate) fn where_clients_connect(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+) -> Result<String, Error> {
+    let tls = ensemble.security.tls;
+    let address = client_address(context, &ensemble.name, tls.preferred_client_port())?;
+    let over = if tls.is_on() { " over TLS" } else { "" };
+    Ok(format!("clients connect to {address}{over}"))
 }
 
 /// Returns the address of a Service. Fails if the namespace does not form a valid DNS name.

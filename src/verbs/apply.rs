@@ -9,8 +9,10 @@ use crate::engine::Context;
 use crate::engine::invocation::Invocation;
 use crate::engine::plan_output::naming;
 use crate::engine::plan_output::print_view;
+use crate::engine::service_address::where_clients_connect;
 use crate::ensemble::declaration::Action;
 use crate::ensemble::notation::Notation;
+use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -164,6 +166,14 @@ async fn apply(context: &Context<'_>, file: &EnsembleFile, args: &ApplyArgs) -> 
         context.ui.data(&(summary + "\n"))?;
     } else {
         context.ui.status(&summary);
+    }
+    if word == "created"
+        && !view.dry_run
+        && let Ok((Intent::Known(ensemble), ..)) = context.cluster.intent(&file.name).await
+    {
+        context
+            .ui
+            .status(&where_clients_connect(context, &ensemble)?);
     }
     Ok(())
 }

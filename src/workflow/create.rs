@@ -10,7 +10,7 @@ use crate::engine::lease::ChangeLease;
 use crate::engine::plan_output::final_status;
 use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
-use crate::engine::service_address::client_address;
+use crate::engine::service_address::where_clients_connect;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
@@ -146,17 +146,7 @@ async fn finish(
             context.ui.headers(),
             context.ui.table_style(),
         )?;
-        let address = client_address(
-            context,
-            &ensemble.name,
-            ensemble.security.tls.preferred_client_port(),
-        )?;
-        let over = if ensemble.security.tls.is_on() {
-            " over TLS"
-        } else {
-            ""
-        };
-        let text = format!("{text}\nclients connect to {address}{over}\n");
+        let text = format!("{text}\n{}\n", where_clients_connect(context, ensemble)?);
         context.ui.data(&text)?;
     }
     Ok(Exit::Success)

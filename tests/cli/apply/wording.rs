@@ -5,6 +5,7 @@ use serde_json::Value;
 use crate::apply::applied;
 use crate::apply::apply;
 use crate::apply::document;
+use crate::apply::empty;
 use crate::apply::with_file;
 use crate::fake::http::listen;
 use crate::subprocess;
@@ -135,4 +136,15 @@ async fn a_pod_of_the_chart_stops_when_it_is_replaced_and_records_an_invalid_fil
         status.contains("release 2-b failed") && status.contains("much"),
         "{status}"
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_a_creation_ends_with_the_address_of_the_clients() {
+    let (world, spec) = (empty(3), "tls: both");
+    let address = "clients connect to zk-client.default.svc:2182 over TLS\n";
+    for (flags, is_creation) in [("--dry-run", false), ("", true), ("", false)] {
+        let said = apply(&world, spec, flags).await;
+        let has_address = said.succeeded().stderr.ends_with(address);
+        assert_eq!(has_address, is_creation, "{said}");
+    }
 }
