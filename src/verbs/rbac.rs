@@ -44,6 +44,9 @@ pub const VERB: VerbSpec = VerbSpec {
     formats: STEP_FORMATS,
 };
 
+/// What the Role for all verbs does not allow.
+const LEFT_OUT: &str = "adopt, apply, diff -f, backup --schedule and restore --discard";
+
 /// The kinds of subjects of `--for`.
 const KINDS: [&str; 3] = ["user", "group", "serviceaccount"];
 
@@ -117,8 +120,13 @@ pub fn run(
         ensemble: args.ensemble,
         name,
     };
+    let mut documents = documents(&grant)?;
+    if let Some(role) = documents.first_mut().filter(|_| grant.all) {
+        role["metadata"]["annotations"]["kubernetes.io/description"] =
+            format!("Leaves out {LEFT_OUT}.").into();
+    }
     ui.data(&manifest_output::render_documents(
-        &documents(&grant)?,
+        &documents,
         &args.output,
         ui.headers(),
     )?)?;
@@ -132,6 +140,9 @@ pub fn run(
             "RBAC cannot match names by prefix: add the Secrets of users, of `tls client` and of \
              --tls-secret to the Role's resourceNames",
         );
+    }
+    if grant.all {
+        ui.hint(&format!("this Role leaves out {LEFT_OUT}"));
     }
     if grant.holder.is_none() {
         ui.hint(
