@@ -4,9 +4,11 @@ mod arguments;
 mod complete;
 mod completion_scripts;
 mod conventions;
+mod flag_topics;
 mod global_flags;
 mod help;
 mod logging;
+mod meant_command;
 mod usage_error;
 
 use std::ffi::OsString;
@@ -17,6 +19,7 @@ pub use crate::cli::arguments::Cli;
 use crate::cli::arguments::CliCommand;
 pub(crate) use crate::cli::arguments::Stop;
 use crate::cli::complete::CompletionRequest;
+use crate::cli::flag_topics::grouped;
 use crate::cli::global_flags::Globals;
 use crate::cli::help::options;
 use crate::cli::help::with_help;
@@ -82,7 +85,7 @@ pub async fn offered(
 
 /// Returns the complete command definition, for documentation and completion.
 pub fn command() -> clap::Command {
-    with_help(Cli::definition())
+    with_help(Cli::definition()).mut_subcommands(grouped)
 }
 
 impl Stop {

@@ -12,7 +12,9 @@ use clap::parser::ValueSource;
 
 use crate::cli::conventions::has_no_headers;
 use crate::cli::conventions::with_conventions;
+use crate::cli::flag_topics::grouped;
 use crate::cli::global_flags::Globals;
+use crate::cli::help::abridged;
 use crate::cli::help::with_help;
 use crate::cli::usage_error::usage_error;
 use crate::error::Error;
@@ -78,11 +80,21 @@ impl Cli {
             .try_get_matches_from_mut(&words)
             .and_then(|matches| Self::from_matches(&matches, &words));
         read.map_err(|error| match error.kind() {
-            ErrorKind::DisplayHelp
-            | ErrorKind::DisplayVersion
-            | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => Stop::Told(error.to_string()),
+            ErrorKind::DisplayHelp => Stop::Told(Self::help(&words).unwrap_or(error).to_string()),
+            ErrorKind::DisplayVersion | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
+                Stop::Told(error.to_string())
+            }
             _ => Stop::Mistake(usage_error(&error, &command, &words)),
         })
+    }
+
+    /// Parses a request for help again, with the layout that other command lines need not build.
+    fn help(words: &[OsString]) -> Option<clap::Error> {
+        let mut command = with_help(Self::definition()).mut_subcommands(grouped);
+        if !words.iter().any(|word| word == "--help") {
+            command = command.mut_subcommands(abridged);
+        }
+        command.try_get_matches_from(words).err()
     }
 
     /// Also tells `znode` how the log level was spelt, which clap does not record.

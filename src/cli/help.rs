@@ -5,6 +5,7 @@ use clap::ArgAction;
 use clap::Command;
 use clap::Id;
 
+use crate::cli::flag_topics::common_flags;
 use crate::rights::verb_spec::Group;
 use crate::verbs;
 
@@ -28,10 +29,13 @@ Examples:
 
 const OPTIONS: &str = "Use \"kubectl zk options\" for flags that every verb accepts.";
 
+/// The number of examples that `-h` shows.
+const SHORT_EXAMPLES: usize = 3;
+
 /// Verbs that share flags with `create`, but keep the existing value when a flag is omitted.
 const VERBS_WITHOUT_DEFAULTS: [&str; 4] = ["update", "diff", "clone", "adopt"];
 
-/// Adds the help texts. `-h` and `--help` are identical, and only `options` lists the global flags.
+/// Adds the help texts. Only `options` lists the global flags.
 pub(crate) fn with_help(command: Command) -> Command {
     let verbs = verb_list(&command);
     let create = command.find_subcommand("create").into_iter();
@@ -56,7 +60,7 @@ pub(crate) fn with_help(command: Command) -> Command {
             } else {
                 verb
             };
-            let examples = paragraph(verb.get_name());
+            let examples = paragraph(for_verb(verb.get_name()));
             with_help_flag(verb).after_help(format!("{examples}{OPTIONS}"))
         })
         .disable_help_flag(true)
@@ -65,6 +69,35 @@ pub(crate) fn with_help(command: Command) -> Command {
             "{{about}}\n\n{verbs}{EXAMPLES}\n\nUsage:\n  kubectl zk VERB [NAME] [flags]\n\nUse \
              \"kubectl zk VERB --help\" for more information about a verb.\n{OPTIONS}\n"
         ))
+}
+
+/// Shortens a long help for `-h`: to the summary, the common flags and the first examples.
+pub(crate) fn abridged(verb: Command) -> Command {
+    let Some(is_common) = common_flags(&verb) else {
+        return verb;
+    };
+    let (name, about) = (verb.get_name(), verb.get_about().map(ToString::to_string));
+    let summary = about.and_then(|text| Some(text.lines().next()?.to_owned()));
+    let examples = for_verb(name);
+    let examples = paragraph(examples.get(..SHORT_EXAMPLES).unwrap_or(examples));
+    let end = format!("{examples}Use \"kubectl zk {name} --help\" for all flags and details.");
+    verb.about(summary.unwrap_or_default())
+        .after_help(end)
+        .mut_args(|flag| {
+            if is_common(&flag) {
+                with_first_sentence(flag)
+            } else {
+                flag.hide(true)
+            }
+        })
+}
+
+fn with_first_sentence(flag: Arg) -> Arg {
+    let help = flag.get_help().map(ToString::to_string);
+    match help.as_deref().and_then(|text| text.split_once(". ")) {
+        Some((first, _)) => flag.help(first.to_owned()).hide_possible_values(true),
+        None => flag,
+    }
 }
 
 /// Adds `-h, --help` without hiding the global flags, for completion.
@@ -99,7 +132,7 @@ fn takes_a_number(flag: &Arg) -> bool {
         .any(|name| ["N", "SIZE", "CPU", "DURATION", "UID|none"].contains(&name.as_str()))
 }
 
-/// `-h` and `--help` print the same text.
+/// Both spellings use clap's compact layout.
 fn help_flag() -> Arg {
     Arg::new("help")
         .short('h')
@@ -164,8 +197,8 @@ pub(crate) fn for_verb(verb: &str) -> &'static [(&'static str, &'static str)] {
 }
 
 /// Renders a verb's examples as a help section; empty if it has none.
-pub(crate) fn paragraph(verb: &str) -> String {
-    let lines = for_verb(verb)
+fn paragraph(examples: &[(&str, &str)]) -> String {
+    let lines = examples
         .iter()
         .map(|(what, line)| format!("  # {what}\n  kubectl zk {line}\n"));
     let lines: Vec<String> = lines.collect();

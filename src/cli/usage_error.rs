@@ -9,6 +9,7 @@ use clap::error::ContextValue;
 use clap::error::ErrorKind;
 
 use crate::cli::complete::cursor;
+use crate::cli::meant_command::meant_command;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::suggestion::Suggestion;
@@ -23,7 +24,11 @@ use crate::ui::nearest;
 const PROGRAM: &str = "kubectl zk";
 
 /// Other tools' names for our commands. They take precedence over spelling suggestions.
-const VERB_SYNONYMS: [(&str, &str); 2] = [("remove", "delete"), ("upgrade", "update")];
+const VERB_SYNONYMS: [(&str, &str); 3] = [
+    ("add", "create"),
+    ("remove", "delete"),
+    ("upgrade", "update"),
+];
 
 const IMMUTABLE_HINT: &str =
     "it is fixed at creation: create another ensemble under a different name";
@@ -83,6 +88,10 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
     }
     if let Some(hint) = znode_hint(error, verb) {
         return told.hint(render(hint));
+    }
+    let invalid = context_value(error, ContextKind::InvalidArg);
+    if let Some(hint) = meant_command(verb, &typed, &invalid, render) {
+        return told.hint(hint);
     }
     if is_unknown && let Some(meant) = similar_command(command, &unknown) {
         return Error::new(

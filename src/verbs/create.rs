@@ -46,7 +46,7 @@ pub const VERB: VerbSpec = VerbSpec {
         ("Create three servers with a disk each", "create zk"),
         (
             "Create five servers with 2 GiB of memory each and a specific StorageClass",
-            "create zk --replicas 5 --memory 2Gi --storage 20Gi --storage-class fast",
+            "create zk --replicas 5 --memory 2Gi --storage-class fast",
         ),
         (
             "Create an ensemble with the data and settings of a backup",

@@ -4,13 +4,45 @@ mod mutating_verbs;
 mod read_only_verbs;
 
 use crate::subprocess::run;
+use crate::subprocess::zk;
 
-/// Returns a verb's help, and asserts that `-h`, `--help` and `help VERB` agree.
+/// Returns a verb's help, and asserts that `--help` and `help VERB` agree.
 fn own(verb: &str) -> String {
-    let text = run(&[verb, "-h"]);
-    assert_eq!(run(&[verb, "--help"]), text);
+    let text = run(&[verb, "--help"]);
     assert_eq!(run(&["help", verb]), text);
     text
+}
+
+#[test]
+fn the_short_help_of_every_verb_fits_two_screens() {
+    let mut too_long = Vec::new();
+    for verb in kubectl_zk::cli::command().get_subcommands() {
+        let name = verb.get_name();
+        let output = zk(&[name, "-h"]).env("COLUMNS", "80").output().unwrap();
+        let text = String::from_utf8(output.stdout).unwrap();
+        assert!(name == "options" || text.contains("\nExamples:"), "{text}");
+        if let lines @ 49.. = text.lines().count() {
+            too_long.push(format!("{name}: {lines}"));
+        }
+    }
+    assert_eq!(too_long, [""; 0]);
+}
+
+#[test]
+fn the_short_help_has_the_common_flags_and_points_to_the_others() {
+    let (short, long) = (run(&["create", "-h"]), own("create"));
+    assert!(short.contains("--tls[") && !short.contains("--allow-inexact"));
+    assert!(short.contains("kubectl zk create --help"), "{short}");
+    let places = [
+        "--tls[",
+        "Security options:",
+        "Backup options:",
+        "--allow-inexact",
+    ];
+    assert!(
+        places.map(|it| long.find(it).unwrap()).is_sorted(),
+        "{long}"
+    );
 }
 
 #[test]

@@ -113,7 +113,12 @@ pub(super) struct ScheduleArgs {
     pub(super) to: Option<Store>,
     /// Image of the backup jobs, which must contain kubectl-zk; required in a build from source
     /// [default: the schedule's custom image, or else this release's image]
-    #[arg(long, value_name = "IMAGE", requires = "at")]
+    #[arg(
+        long,
+        value_name = "IMAGE",
+        requires = "at",
+        help_heading = "Backup job options"
+    )]
     pub(super) image: Option<String>,
     /// Secret that provides the backup jobs with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and
     /// AWS_REGION

@@ -36,7 +36,7 @@ pub struct UpdateArgs {
     pub(crate) force_conflicts: bool,
     /// Continue even if connected clients are cut off, or the data is too large or cannot be examined,
     /// and do not try a new image first
-    #[arg(long, help_heading = "Security options")]
+    #[arg(long)]
     pub(crate) force: bool,
     #[command(flatten)]
     pub(crate) how: RollingFlags,

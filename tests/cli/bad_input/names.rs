@@ -15,7 +15,7 @@ async fn names() {
         ("create ž", r#"error: "ž" is not a valid ensemble name: use lower-case letters, digits and '-', starting with a letter and not ending in '-'"#),
         ("create 'zk;reboot'", r#"error: "zk;reboot" is not a valid ensemble name: use lower-case letters, digits and '-', starting with a letter and not ending in '-'"#),
         ("create aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa", r#"error: "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa" has 43 characters, but an ensemble's name may have at most 42 (Kubernetes limits the names derived from it)"#),
-        ("create zk 3", "error: unexpected argument \"3\"\nhint: see kubectl zk create --help"),
+        ("create zk 3", "error: unexpected argument \"3\"\nhint: did you mean --replicas 3?"),
         ("status Zk", r#"error: "Zk" is not a valid ensemble name: use lower-case letters, digits and '-', starting with a letter and not ending in '-'"#),
         ("status a b", "error: unexpected argument \"b\"\nhint: see kubectl zk status --help"),
         ("delete", "error: exactly one NAME is required, got 0\nhint: see kubectl zk delete --help"),

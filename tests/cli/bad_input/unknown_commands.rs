@@ -1,6 +1,7 @@
 //! Unknown four-letter words, verbs and flags.
 
 use crate::bad_input::refused;
+use crate::fake::World;
 
 #[tokio::test(start_paused = true)]
 async fn words() {
@@ -62,4 +63,31 @@ async fn verbs_and_flags() {
         ),
     ])
     .await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_syntax_of_other_tools_leads_to_the_command_that_was_meant() {
+    let world = World::with_zk().await;
+    for (line, meant) in [
+        ("scale zk 5", "kubectl zk scale zk --replicas 5"),
+        (
+            "scale zk 1 --dry-run --observers 2",
+            "scale zk --replicas 1 --dry-run --observers=2",
+        ),
+        ("exec -it zk bash", "kubectl exec -it zk-server-1-0 -- bash"),
+        (
+            "exec zk --id 2 -n team -- sh",
+            "kubectl exec -it zk-server-2-0 -n team -- sh",
+        ),
+        ("exec -ti zk-server-3-0 sh", "-it zk-server-3-0 -- sh"),
+        ("exec mntr", "kubectl zk exec NAME mntr"),
+        ("user add zk app", "Did you mean this?\n\tcreate"),
+        ("backup ls", "kubectl zk status NAME"),
+        ("backup list zk", "kubectl zk backup show FILE"),
+    ] {
+        let said = world.zk(line).await;
+        assert!(said.stderr.contains(meant), "{line}: {said}");
+    }
+    let meant = "scale zk --replicas 1 --dry-run --observers=2";
+    world.zk(meant).await.succeeded();
 }

@@ -23,65 +23,43 @@ fn of_create() {
     Options:
           --replicas <N>                    Number of voting servers, 1 to 9, preferably odd [default:
                                             3]
-          --observers <K>                   Number of additional, non-voting servers [default: 0]
           --storage-class <NAME>            StorageClass of the disks [default: the cluster's default]
-          --ephemeral                       Use no persistent disks; the data is lost with the pods
           --image <IMAGE>                   Container image: the official `zookeeper` or a compatible
                                             one [default: docker.io/library/zookeeper:3.9.7]
           --storage <SIZE>                  Size of each server's disk [default: 8Gi]
           --cpu <CPU>                       CPU request of each server, or 0 for none [default: 250m]
           --memory <SIZE>                   Memory request and limit of each server [default: 1Gi]
-          --config <KEY=VALUE>              Setting for zoo.cfg (can be repeated)
-          --config-file <FILE>              File with zoo.cfg settings, or - for standard input;
-                                            --config overrides it
+          --tls[=<MODE>]                    Encrypt and authenticate the quorum ports, and serve clients
+                                            over TLS: both (the default without a value) also serves
+                                            plaintext clients, and only does not [default: off]
+                                            [possible values: both, only, off]
           --from <FILE>                     Backup to take the data and settings from; flags override
                                             its settings. Also accepts s3://BUCKET/KEY, a server's data
                                             directory, an archive of one, a snapshot, or - for standard
                                             input. Also requires the permissions of `restore`, and fails
                                             if the ensemble is already complete
-          --s3-endpoint <URL>               Endpoint for s3:// locations outside AWS [default: resolved
-                                            as by the AWS tools]
-          --decrypt-with <FILE>             File with the private age key of an encrypted backup, or -
-                                            for standard input (can be repeated)
-          --allow-inexact                   Accept an inexact backup, which mixes older and newer znodes
-                                            or may lack data
-          --discard-data                    Discard the data of a deleted ensemble of the same name, and
-                                            start over
           --dry-run[=<none|client|server>]  Only show what would be created: client (the default without
                                             a value) prints it, server validates it on the API server.
                                             With --from, both check the backup and print the steps
                                             [possible values: none, client, server]
-          --with-identity                   With --dry-run=client, also print a fresh identity and any
-                                            certificates and passwords (Secrets)
-          --force-conflicts                 Take ownership of fields that other field managers own
-          --no-headers                      Do not print the table's headers
-      -o, --output <FORMAT>                 Output format for the created objects: yaml, json, name,
-                                            jsonpath=…, custom-columns=… [default: the ensemble's
-                                            status]
-          --wait                            Wait until the quorum is verified (the default)
-          --no-wait                         Do not wait; run the command again, or `status`, to see the
-                                            progress
-          --timeout <DURATION>              Maximum time to wait [default: 5m]
       -h, --help                            Print help
 
-    Pod options:
-          --run-as-user <UID|none>      User and group that own the data, or none to let the cluster
-                                        choose [default: none on OpenShift, 1000 elsewhere]
-          --image-pull-policy <POLICY>  Image pull policy [default: chosen by Kubernetes] [possible
-                                        values: Always, IfNotPresent, Never]
-          --image-pull-secret <NAME>    Image pull Secret (can be repeated)
-          --cpu-limit <CPU>             CPU limit of each server
-          --shutdown-delay <DURATION>   Time that a terminating pod keeps refusing connections, so that
-                                        kube-proxy can catch up [default: 5s]
-          --pod-template <FILE>         File with a partial Kubernetes pod template to add to the pods,
-                                        or - for standard input
-          --service-account <NAME>      ServiceAccount of the pods; stored in the pod template
-          --log-level <LEVEL>           Log level of the servers: error, warn, info or debug [default:
-                                        info]
+    Server options:
+          --observers <K>       Number of additional, non-voting servers [default: 0]
+          --ephemeral           Use no persistent disks; the data is lost with the pods
+          --config <KEY=VALUE>  Setting for zoo.cfg (can be repeated)
+          --config-file <FILE>  File with zoo.cfg settings, or - for standard input; --config overrides
+                                it
 
-    JVM options:
-          --heap <SIZE>        JVM heap size [default: 60 % of the memory]
-          --jvm-flags <FLAGS>  Additional flags for the server's JVM
+    Security options:
+          --tls-secret <NAME>      TLS Secret with the certificate for the client port, such as one of
+                                   cert-manager
+          --tls-name <HOST>        Additional DNS name or IP address for the certificate of the client
+                                   port (can be repeated)
+          --sasl[=<BOOL>]          Let the ensemble's users log in with SASL DIGEST-MD5 [possible
+                                   values: true, false]
+          --require-auth <SCHEME>  Close the sessions of clients that do not authenticate this way; sasl
+                                   turns SASL on [default: none] [possible values: sasl, x509, none]
 
     Network options:
           --service-type <TYPE>
@@ -109,6 +87,25 @@ fn of_create() {
               Serve Prometheus metrics; without them, the servers are faster [default: true] [possible
               values: true, false]
 
+    Pod options:
+          --run-as-user <UID|none>      User and group that own the data, or none to let the cluster
+                                        choose [default: none on OpenShift, 1000 elsewhere]
+          --image-pull-policy <POLICY>  Image pull policy [default: chosen by Kubernetes] [possible
+                                        values: Always, IfNotPresent, Never]
+          --image-pull-secret <NAME>    Image pull Secret (can be repeated)
+          --cpu-limit <CPU>             CPU limit of each server
+          --shutdown-delay <DURATION>   Time that a terminating pod keeps refusing connections, so that
+                                        kube-proxy can catch up [default: 5s]
+          --pod-template <FILE>         File with a partial Kubernetes pod template to add to the pods,
+                                        or - for standard input
+          --service-account <NAME>      ServiceAccount of the pods; stored in the pod template
+          --log-level <LEVEL>           Log level of the servers: error, warn, info or debug [default:
+                                        info]
+
+    JVM options:
+          --heap <SIZE>        JVM heap size [default: 60 % of the memory]
+          --jvm-flags <FLAGS>  Additional flags for the server's JVM
+
     Scheduling options:
           --anti-affinity <RULE>       Pod anti-affinity between the servers [default: preferred]
                                        [possible values: preferred, required, none]
@@ -128,26 +125,34 @@ fn of_create() {
           --pod-label <KEY=VALUE>       Label of the pods, KEY=VALUE (can be repeated)
           --pod-annotation <KEY=VALUE>  Annotation of the pods, KEY=VALUE (can be repeated)
 
-    Security options:
-          --tls[=<MODE>]           Encrypt and authenticate the quorum ports, and serve clients over
-                                   TLS: both (the default without a value) also serves plaintext
-                                   clients, and only does not [default: off] [possible values: both,
-                                   only, off]
-          --tls-secret <NAME>      TLS Secret with the certificate for the client port, such as one of
-                                   cert-manager
-          --tls-name <HOST>        Additional DNS name or IP address for the certificate of the client
-                                   port (can be repeated)
-          --sasl[=<BOOL>]          Let the ensemble's users log in with SASL DIGEST-MD5 [possible
-                                   values: true, false]
-          --require-auth <SCHEME>  Close the sessions of clients that do not authenticate this way; sasl
-                                   turns SASL on [default: none] [possible values: sasl, x509, none]
+    Backup options:
+          --s3-endpoint <URL>    Endpoint for s3:// locations outside AWS [default: resolved as by the
+                                 AWS tools]
+          --decrypt-with <FILE>  File with the private age key of an encrypted backup, or - for standard
+                                 input (can be repeated)
+          --allow-inexact        Accept an inexact backup, which mixes older and newer znodes or may
+                                 lack data
+
+    Output options:
+          --with-identity    With --dry-run=client, also print a fresh identity and any certificates and
+                             passwords (Secrets)
+          --no-headers       Do not print the table's headers
+      -o, --output <FORMAT>  Output format for the created objects: yaml, json, name, jsonpath=…,
+                             custom-columns=… [default: the ensemble's status]
+
+    Other options:
+          --discard-data        Discard the data of a deleted ensemble of the same name, and start over
+          --force-conflicts     Take ownership of fields that other field managers own
+          --wait                Wait until the quorum is verified (the default)
+          --no-wait             Do not wait; run the command again, or `status`, to see the progress
+          --timeout <DURATION>  Maximum time to wait [default: 5m]
 
     Examples:
       # Create three servers with a disk each
       kubectl zk create zk
 
       # Create five servers with 2 GiB of memory each and a specific StorageClass
-      kubectl zk create zk --replicas 5 --memory 2Gi --storage 20Gi --storage-class fast
+      kubectl zk create zk --replicas 5 --memory 2Gi --storage-class fast
 
       # Create an ensemble with the data and settings of a backup
       kubectl zk create zk2 --from zk.tgz
@@ -182,19 +187,23 @@ fn of_scale() {
           --replicas <N>                    Number of voting servers, 1 to 9, preferably odd
           --observers <K>                   Number of additional servers that serve clients but never
                                             vote [default: unchanged]
-          --current-replicas <N>            Precondition: the current number of voting servers must
-                                            match this value
           --delete-data                     Delete the disks of removed servers, including disks
                                             retained earlier; their data is lost permanently
           --dry-run[=<none|client|server>]  Only show the steps that would be taken: client (the default
                                             without a value) only reads, server validates new objects on
                                             the API server [possible values: none, client, server]
-          --force-conflicts                 Take ownership of fields that other field managers own
-          --no-headers                      Do not print the table's headers
-      -o, --output <FORMAT>                 Output format: json, yaml, jsonpath=…, custom-columns=… for
-                                            the steps, or name. Prints the status by default
-          --timeout <DURATION>              Maximum time for the operation [default: 10m]
       -h, --help                            Print help
+
+    Output options:
+          --no-headers       Do not print the table's headers
+      -o, --output <FORMAT>  Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or
+                             name. Prints the status by default
+
+    Other options:
+          --current-replicas <N>  Precondition: the current number of voting servers must match this
+                                  value
+          --force-conflicts       Take ownership of fields that other field managers own
+          --timeout <DURATION>    Maximum time for the operation [default: 10m]
 
     Examples:
       # Show the steps without running them
@@ -242,16 +251,21 @@ fn of_repair() {
                                             keep
           --lost <N,N>                      With --quorum, the servers whose disks are discarded without
                                             being read
-          --confirm <NAME>                  Name of the ensemble, to replace its data without a prompt
-          --save-to <FOLDER>                Directory for a copy of the data, taken before it is
-                                            replaced [default: .]
           --dry-run[=<none|client|server>]  Only show the steps that would be taken, and change nothing
                                             [possible values: none, client, server]
-          --no-headers                      Do not print the table's headers
-      -o, --output <FORMAT>                 Output format: json, yaml, jsonpath=…, custom-columns=… for
-                                            the steps, or name. Prints the status by default
-          --timeout <DURATION>              Maximum time for the operation [default: 5m]
       -h, --help                            Print help
+
+    Backup options:
+          --save-to <FOLDER>  Directory for a copy of the data, taken before it is replaced [default: .]
+
+    Output options:
+          --no-headers       Do not print the table's headers
+      -o, --output <FORMAT>  Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or
+                             name. Prints the status by default
+
+    Other options:
+          --confirm <NAME>      Name of the ensemble, to replace its data without a prompt
+          --timeout <DURATION>  Maximum time for the operation [default: 5m]
 
     Examples:
       # Fix the address of a Service that was recreated

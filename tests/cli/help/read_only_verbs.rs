@@ -19,37 +19,43 @@ fn of_connection_string() {
       <NAME>  Name of the ensemble
 
     Options:
-          --servers                         List every server by its own address: the members of the
-                                            committed configuration
-          --external                        Use the external addresses of the load balancer or of the
-                                            Kubernetes nodes
-          --chroot <PATH>                   The znode that clients use as their root
+          --servers        List every server by its own address: the members of the committed
+                           configuration
+          --external       Use the external addresses of the load balancer or of the Kubernetes nodes
+          --chroot <PATH>  The znode that clients use as their root
+          --for <FORM>     Print it in this client's configuration format [possible values: kafka, solr,
+                           solr-operator, hbase, clickhouse, pinot, pulsar, patroni, druid, spring,
+                           curator, java, jaas, env, configmap, secret]
+          --verify         Open a session through every address first, and check its certificate; print
+                           nothing if one fails
+          --login <USER>   Add the settings that log the client in as this user
+      -h, --help           Print help
+
+    Security options:
+          --plaintext         Use the plaintext port of an ensemble with --tls=both
+          --tls-dir <DIR>     Directory in which the client finds the files of "tls client" [default:
+                              /etc/zookeeper/tls]
+          --jaas-file <PATH>  Path at which a Java client finds the output of --for jaas [default:
+                              /etc/zookeeper/jaas.conf]
+          --show-password     Print the user's password instead of a reference to it
+
+    Network options:
+          --cluster-domain <DOMAIN>  The cluster's domain, to append to the Services' names:
+                                     cluster.local
+
+    Output options:
+          --no-headers       Do not print the table's headers
+      -o, --output <FORMAT>  Output format: json, yaml, wide, name, jsonpath=…, custom-columns=…
+                             [default: only the string]
+
+    Other options:
           --create-chroot                   Create the missing znodes of the chroot, with an ACL that
                                             lets everyone change them
           --dry-run[=<none|client|server>]  Only show whether --create-chroot would create a znode
                                             [possible values: none, client, server]
-          --cluster-domain <DOMAIN>         The cluster's domain, to append to the Services' names:
-                                            cluster.local
-          --for <FORM>                      Print it in this client's configuration format [possible
-                                            values: kafka, solr, solr-operator, hbase, clickhouse,
-                                            pinot, pulsar, patroni, druid, spring, curator, java, jaas,
-                                            env, configmap, secret]
-          --verify                          Open a session through every address first, and check its
-                                            certificate; print nothing if one fails
           --wait                            Wait until there is an external address, and with --verify
                                             until every address answers
           --timeout <DURATION>              Maximum time to wait [default: 5m]
-          --no-headers                      Do not print the table's headers
-      -o, --output <FORMAT>                 Output format: json, yaml, wide, name, jsonpath=…,
-                                            custom-columns=… [default: only the string]
-          --plaintext                       Use the plaintext port of an ensemble with --tls=both
-          --tls-dir <DIR>                   Directory in which the client finds the files of "tls
-                                            client" [default: /etc/zookeeper/tls]
-          --login <USER>                    Add the settings that log the client in as this user
-          --jaas-file <PATH>                Path at which a Java client finds the output of --for jaas
-                                            [default: /etc/zookeeper/jaas.conf]
-          --show-password                   Print the user's password instead of a reference to it
-      -h, --help                            Print help
 
     Examples:
       # Print the address of the client Service
@@ -119,24 +125,28 @@ fn of_status() {
       [NAME]  Name of the ensemble [default: all in the namespace]
 
     Options:
-      -A, --all-namespaces      List ensembles in all namespaces
-      -l, --selector <LABELS>   Only ensembles whose objects match this label selector
-          --sort-by <PATH>      Sort by the field at this path, such as .ageSeconds [default: by
-                                namespace and name]
+      -A, --all-namespaces     List ensembles in all namespaces
+      -l, --selector <LABELS>  Only ensembles whose objects match this label selector
+      -o, --output <FORMAT>    Output format: table, wide, json, yaml, name, jsonpath=…,
+                               jsonpath-file=…, custom-columns=…, custom-columns-file=…
+      -w, --watch              Refresh every two seconds until Ctrl-C
+          --exit-code          Exit with 3 if an ensemble is not healthy
+          --wait[=<GOAL>]      Wait until the ensemble is healthy, has a quorum, or has all voters in
+                               sync [possible values: healthy, quorum, synced]
+      -h, --help               Print help
+
+    Output options:
+          --sort-by <PATH>  Sort by the field at this path, such as .ageSeconds [default: by namespace
+                            and name]
+          --no-headers      Do not print the table's headers
+
+    Other options:
           --chunk-size <N>      Number of objects to request from the API server at once; 0 for all
                                 [default: 500]
-      -o, --output <FORMAT>     Output format: table, wide, json, yaml, name, jsonpath=…,
-                                jsonpath-file=…, custom-columns=…, custom-columns-file=…
-          --no-headers          Do not print the table's headers
           --no-logs             Do not print the last log lines of servers that are not serving
-      -w, --watch               Refresh every two seconds until Ctrl-C
-          --exit-code           Exit with 3 if an ensemble is not healthy
           --fail-on <SEVERITY>  Exit with 3 if there is a finding of this severity or higher [possible
                                 values: warning, critical]
-          --wait[=<GOAL>]       Wait until the ensemble is healthy, has a quorum, or has all voters in
-                                sync [possible values: healthy, quorum, synced]
           --timeout <DURATION>  Maximum time to wait [default: 5m]
-      -h, --help                Print help
 
     Examples:
       # Show each server of one ensemble
