@@ -34,7 +34,7 @@ pub(crate) struct ClientVersion {
     pub minor: String,
     /// The full version, with a leading `v` as in kubectl.
     pub git_version: String,
-    /// The source commit, if it was provided at build time.
+    /// The commit of a build from Git, with `-dirty` if the sources differed from it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "String")]
     pub git_commit: Option<String>,
@@ -46,8 +46,10 @@ impl VersionView {
     /// Renders one line per version.
     pub(crate) fn lines(&self) -> String {
         let client = &self.client_version.git_version;
+        let commit = self.client_version.git_commit.as_ref();
+        let commit = commit.map_or(String::new(), |commit| format!("Git Commit: {commit}\n"));
         let ours = format!(
-            "Client Version: {client}\nDefault ZooKeeper Version: {}\n",
+            "Client Version: {client}\n{commit}Default ZooKeeper Version: {}\n",
             self.zookeeper_version
         );
         let server = self.server_version.as_ref().map(|server| {

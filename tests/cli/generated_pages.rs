@@ -67,13 +67,23 @@ fn manual_pages() {
     let pages = fs::read_dir(dir.path()).unwrap().map(|entry| {
         let entry = entry.unwrap();
         let text = fs::read_to_string(entry.path()).unwrap();
-        (entry.file_name().into_string().unwrap(), text)
+        (
+            entry.file_name().into_string().unwrap(),
+            with_version(&text),
+        )
     });
     assert_generated_dir("docs/man", &pages.collect());
 }
 
-/// Adapts a command for its man page: a one-line name, every flag, and no version, so that the page
-/// changes only with the verb.
+/// Names the program and its version in the footer, where `clap_mangen` names the verb.
+fn with_version(page: &str) -> String {
+    let title = page.lines().find(|it| it.starts_with(".TH ")).unwrap();
+    let (name, _) = title.split_once(" 1 ").unwrap();
+    let version = env!("CARGO_PKG_VERSION");
+    page.replace(title, &format!(r#"{name} 1 "" "kubectl-zk {version}""#))
+}
+
+/// Adapts a command for its man page: a one-line name, and every flag.
 fn spelled(command: Command) -> Command {
     let shown = |flag: Arg| {
         let hidden = flag.is_hide_set() && (!flag.is_global_set() || flag.get_id() == "cache_dir");

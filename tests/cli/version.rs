@@ -11,7 +11,7 @@ fn told(outcome: &Outcome) -> String {
         .to_string()
         .replace(env!("CARGO_PKG_VERSION"), "VERSION");
     let varies = |line: &str| {
-        ["major", "minor", "gitCommit", "platform"]
+        ["major", "minor", "gitCommit", "Git Commit", "platform"]
             .iter()
             .any(|key| line.trim_start().trim_start_matches('"').starts_with(key))
     };
@@ -89,4 +89,21 @@ async fn without_the_server() {
     let json = world.zk("version -o json").await;
     let json: serde_json::Value = serde_json::from_str(&json.failed().stdout).unwrap();
     assert!(json["clientVersion"].is_object() && json["serverVersion"].is_null());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_build_from_git_prints_its_commit() {
+    let said = World::default().zk("version --client").await;
+    let mut lines = said.stdout.lines();
+    let commit = lines.find_map(|line| line.strip_prefix("Git Commit: "));
+    let git = |revision: &str| {
+        let mut git = std::process::Command::new("git");
+        let output = git.args(["cat-file", "-t", revision]).output();
+        output.is_ok_and(|it| it.stdout == b"commit\n")
+    };
+    assert_eq!(
+        commit.is_some_and(|it| git(it.trim_end_matches("-dirty"))),
+        std::path::Path::new(".git").exists() && git("HEAD"),
+        "{said}"
+    );
 }
