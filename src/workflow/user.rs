@@ -303,8 +303,8 @@ fn report_new_password(account: &Account<'_>, steps: &[UserStep]) {
     ui.status(&format!("user {user} {result} in Secret {secret_name}"));
     if is_changed {
         ui.hint(
-            "update any copy of that Secret, and take a new backup, because earlier ones \
-                     restore the old password",
+            "update any copy of that Secret, and take a new backup, because an ensemble that is \
+             created from an earlier one has the old password",
         );
     }
     if account.state.rotation().has_previous || !is_stored {

@@ -1,4 +1,4 @@
-//! The loop that runs every planner: observe, decide, print the step, perform it, and repeat until
+//! The loop that runs a reconciler: observe, decide, print the step, perform it, and repeat until
 //! the goal is reached, the deadline passes or a signal arrives.
 
 use std::fmt::Display;

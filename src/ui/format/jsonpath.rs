@@ -1,5 +1,4 @@
 //! kubectl's jsonpath templates: text, `{.path}`, `{"text"}`, `{range .path}…{end}`.
-//! `jsonpath_query` handles the paths inside the braces.
 //!
 //! As in `kubectl -o jsonpath`, a missing key prints nothing, results are separated by spaces, and
 //! no final newline is added. Unlike in kubectl, an index out of bounds also prints nothing, and

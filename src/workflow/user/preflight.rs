@@ -447,6 +447,6 @@ async fn warn_of_sasl_clients(account: &Account<'_>) {
     ));
     ui.hint(
         "to avoid an outage, move the clients to a second user with the same path, as \
-         docs/git.md#rotate-a-login describes",
+         docs/apply.md#rotate-a-login describes",
     );
 }

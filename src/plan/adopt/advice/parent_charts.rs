@@ -1,5 +1,5 @@
 //! The values with which an application's chart uses the inherited Service instead of its own
-//! ZooKeeper. Source: each chart's templates, in the versions that `docs/migrate.md` names.
+//! ZooKeeper. Source: each chart's templates, in the versions that `docs/reference/adoption.md` names.
 
 use std::collections::BTreeSet;
 
