@@ -1,6 +1,9 @@
 //! Recognises command lines that follow the syntax of another tool, and builds the one that was meant.
 
+use std::ffi::OsString;
+
 use clap::Arg;
+use clap::Command;
 
 use crate::cli::complete::cursor::PartialLine;
 use crate::ensemble::ServerId;
@@ -11,35 +14,61 @@ use crate::zookeeper::four_letter::word::Word;
 
 const SHELLS: [&str; 5] = ["bash", "sh", "/bin/bash", "/bin/sh", "zkCli.sh"];
 
-/// Returns the hint for a line that was rejected because of the argument `invalid`.
-pub(crate) fn meant_command(
-    verb: &str,
+/// Returns the hint for an unexpected argument that is the value of the verb's main flag.
+pub(crate) fn missing_flag(
+    program: &Command,
+    words: &[OsString],
     typed: &PartialLine<'_>,
-    invalid: &str,
+    value: &str,
+    render: impl Fn(Suggestion) -> String,
+) -> Option<String> {
+    let (verb, is_number) = (typed.command.get_name(), value.parse::<u8>().is_ok());
+    let long = match verb {
+        "create" | "scale" if is_number => "replicas",
+        "logs" | "replace" | "restart" if is_number => "id",
+        "apply" => "filename",
+        "restore" => "from",
+        _ => return None,
+    };
+    let is_meant = |flag: &Arg| flag.get_long() == Some(long);
+    let is_unused = typed.command.get_arguments().any(is_meant)
+        && !typed.given.iter().any(|(flag, _)| is_meant(flag));
+    if value.starts_with('-') || !is_unused {
+        return None;
+    }
+    let mut corrected = words.to_vec();
+    let place = words.iter().position(|word| word == value)?;
+    corrected.insert(place, format!("--{long}").into());
+    // Only `scale` is repeated in full, because other verbs' flags may contain passwords. If the line
+    // has a second mistake, the repetition would lack a mistyped `--context` or `--dry-run`.
+    if verb != "scale" || program.clone().try_get_matches_from(corrected).is_err() {
+        return Some(format!("did you mean --{long} {value}?"));
+    }
+    let scale = command!(
+        "kubectl zk scale {} --replicas {}",
+        typed.value("name")?,
+        value
+    );
+    let scale = scale.args(typed.given.iter().filter_map(own_flag));
+    Some(render(scale.purpose("to change the number of voters")))
+}
+
+/// Returns the hint for an `exec` that asks for a shell, or lacks the ensemble's name.
+pub(crate) fn mistaken_exec(
+    typed: &PartialLine<'_>,
     render: impl Fn(Suggestion) -> String,
 ) -> Option<String> {
     let name = typed.value("name")?;
-    let is_size = invalid.parse::<u8>().is_ok() && typed.value("replicas").is_none();
-    match verb {
-        "scale" if is_size => {
-            let scale = command!("kubectl zk scale {} --replicas {}", name, invalid);
-            let scale = scale.args(typed.given.iter().filter_map(own_flag));
-            Some(render(scale.purpose("to change the number of voters")))
+    match typed.value("words") {
+        Some(shell) if SHELLS.contains(&shell) => {
+            let exec = command!("kubectl exec -it {}", pod(name, typed.value("ids"))?);
+            let exec = render(exec.purpose("for a shell in a server's pod"));
+            Some(format!("{exec} -- {shell}"))
         }
-        // The other flags of `create` may contain passwords, so they are not repeated.
-        "create" if is_size => Some(format!("did you mean --replicas {invalid}?")),
-        "exec" => match typed.value("words") {
-            Some(shell) if SHELLS.contains(&shell) => {
-                let exec = command!("kubectl exec -it {}", pod(name, typed.value("ids"))?);
-                let exec = render(exec.purpose("for a shell in a server's pod"));
-                Some(format!("{exec} -- {shell}"))
-            }
-            None if name.parse::<Word>().is_ok() => {
-                let exec = command!("kubectl zk exec NAME {}", name);
-                Some(render(exec.purpose("name the ensemble first")))
-            }
-            _ => None,
-        },
+        None if name.parse::<Word>().is_ok() => {
+            let exec = command!("kubectl zk exec NAME {}", name);
+            Some(render(exec.purpose("name the ensemble first")))
+        }
         _ => None,
     }
 }
@@ -53,7 +82,11 @@ fn own_flag((flag, value): &(&Arg, String)) -> Option<String> {
 
 /// Returns the pod that `name` is, or that of a server of the ensemble with this name.
 fn pod(name: &str, id: Option<&str>) -> Option<String> {
-    if name.starts_with("pod/") || name.ends_with("-0") {
+    let ordinal = name
+        .rsplit('-')
+        .next()
+        .and_then(|end| end.parse::<u8>().ok());
+    if name.starts_with("pod/") || ordinal.is_some() {
         return Some(name.to_owned());
     }
     let id = id.and_then(|id| id.parse().ok());

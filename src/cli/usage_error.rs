@@ -9,7 +9,8 @@ use clap::error::ContextValue;
 use clap::error::ErrorKind;
 
 use crate::cli::complete::cursor;
-use crate::cli::meant_command::meant_command;
+use crate::cli::meant_command::missing_flag;
+use crate::cli::meant_command::mistaken_exec;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::suggestion::Suggestion;
@@ -24,9 +25,10 @@ use crate::ui::nearest;
 const PROGRAM: &str = "kubectl zk";
 
 /// Other tools' names for our commands. They take precedence over spelling suggestions.
-const VERB_SYNONYMS: [(&str, &str); 3] = [
+const VERB_SYNONYMS: [(&str, &str); 4] = [
     ("add", "create"),
     ("remove", "delete"),
+    ("renew", "rotate"),
     ("upgrade", "update"),
 ];
 
@@ -90,7 +92,12 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
         return told.hint(render(hint));
     }
     let invalid = context_value(error, ContextKind::InvalidArg);
-    if let Some(hint) = meant_command(verb, &typed, &invalid, render) {
+    let meant = match error.kind() {
+        _ if verb == "exec" => mistaken_exec(&typed, render),
+        ErrorKind::UnknownArgument => missing_flag(program, words, &typed, &invalid, render),
+        _ => None,
+    };
+    if let Some(hint) = meant {
         return told.hint(hint);
     }
     if is_unknown && let Some(meant) = similar_command(command, &unknown) {

@@ -117,26 +117,26 @@ pub async fn run(context: &Context<'_>, args: BackupArgs) -> Result<Exit, Error>
         (Some(name), None) => back_up(context, name, &args)
             .await
             .map_err(|error| with_job_hint(context, name, args.record, error))
-            .map_err(|error| with_listing_hints(context, name, error)),
+            .map_err(|error| with_meant_commands(context, name, error)),
     }
 }
 
-/// `backup ls` is valid, because an ensemble may have that name. If it fails, a listing was probably meant.
-fn with_listing_hints(context: &Context<'_>, name: &EnsembleName, error: Error) -> Error {
-    if !["ls", "list"].contains(&name.as_str()) {
-        return error;
-    }
-    let status = command!("kubectl zk status NAME").purpose("for the last scheduled backup");
-    let bucket = command!("kubectl zk backup verify s3://BUCKET/FOLDER/")
-        .purpose("for the newest backups in a bucket");
-    let znodes = command!("kubectl zk backup show FILE").purpose("for the znodes in a backup");
+/// `backup ls` is valid, because an ensemble may have that name. If it fails, a command was probably meant.
+fn with_meant_commands(context: &Context<'_>, name: &EnsembleName, mut error: Error) -> Error {
+    let meant = match name.as_str() {
+        "ls" | "list" => vec![
+            command!("kubectl zk status NAME").purpose("for the last scheduled backup"),
+            command!("kubectl zk backup verify s3://BUCKET/FOLDER/")
+                .purpose("to choose from the newest backups in a bucket"),
+            command!("kubectl zk backup show FILE").purpose("for the znodes in a backup"),
+        ],
+        "restore" => vec![command!("kubectl zk restore NAME --from FILE")],
+        _ => return error,
+    };
+    let why = format!("backup has no command {name}, so it was read as the name of an ensemble");
+    let meant = meant.iter().map(|command| context.in_namespace(command));
+    error.hints.splice(..0, [why].into_iter().chain(meant));
     error
-        .hint(format!(
-            "backup has no command {name}, so it was read as the name of an ensemble"
-        ))
-        .hint(context.in_namespace(&status))
-        .hint(bucket.in_cluster())
-        .hint(znodes.in_cluster())
 }
 
 async fn back_up(

@@ -52,7 +52,8 @@ const KINDS: [&str; 3] = ["user", "group", "serviceaccount"];
 
 /// Print the Role that verbs need, and its binding, to pipe into `kubectl apply -f -`
 ///
-/// Without VERB, covers all verbs except adopt and apply. docs/rbac.md explains each permission.
+/// Without VERB, covers everything except adopt, apply, diff -f, backup --schedule and restore
+/// --discard. docs/rbac.md explains each permission.
 #[derive(Args, Debug)]
 pub struct RbacArgs {
     /// Verbs to grant permissions for [default: all except adopt and apply]

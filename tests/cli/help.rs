@@ -183,7 +183,8 @@ fn of_rbac() {
     --- stdout
     Print the Role that verbs need, and its binding, to pipe into `kubectl apply -f -`
 
-    Without VERB, covers all verbs except adopt and apply. docs/rbac.md explains each permission.
+    Without VERB, covers everything except adopt, apply, diff -f, backup --schedule and restore
+    --discard. docs/rbac.md explains each permission.
 
     Usage: kubectl zk rbac [OPTIONS] [VERB]...
 

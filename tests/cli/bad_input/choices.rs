@@ -44,7 +44,7 @@ async fn together() {
         ("update zk --undo=true", "error: --undo takes no value, but was given \"true\"\nhint: see kubectl zk update --help"),
         ("diff zk --undo", "error: unknown flag: --undo\nhint: see kubectl zk diff --help"),
         ("diff zk --dry-run", "error: unknown flag: --dry-run\nhint: see kubectl zk diff --help"),
-        ("restart zk 2", "error: unexpected argument \"2\"\nhint: see kubectl zk restart --help"),
+        ("restart zk 2", "error: unexpected argument \"2\"\nhint: did you mean --id 2?"),
         ("create zk --wait=false", "error: --wait takes no value, but was given \"false\"\nhint: did you mean --no-wait?"),
         ("status --no-headers=no", "error: --no-headers takes no value, but was given \"no\"\nhint: see kubectl zk status --help"),
     ])
