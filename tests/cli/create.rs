@@ -257,3 +257,10 @@ async fn nonsense_is_refused_first() {
     error: clientPort cannot be set: the client port is always 2181; expose another with --service-type
     ");
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_terminal_is_told_that_the_creation_has_begun() {
+    let said = World::default().zk_answering("", "create zk").await;
+    let first = said.succeeded().stderr.lines().next();
+    assert_eq!(first, Some("ensemble/zk: creating its objects"), "{said}");
+}

@@ -32,6 +32,12 @@ pub(super) async fn apply_objects(
 ) -> Result<Option<i64>, Error> {
     let (begin, found) = (&reservation.begin, &reservation.found);
     let name = &found.ensemble.name;
+    // With a distant API server, the writes take several seconds.
+    if context.ui.can_redraw() && !apply_options.dry_run && !found.existing.sealed {
+        context
+            .ui
+            .status(&format!("ensemble/{name}: creating its objects"));
+    }
     let secret = identity_to_create(&found.ensemble, begin)?.map(|it| found.restored.added_to(it));
     let mut rest = apply_dependencies(
         context.cluster,
