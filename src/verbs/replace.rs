@@ -187,10 +187,7 @@ fn describe_server(seen: &Observed, id: ServerId) -> String {
         (None, Some(_)) if losing.contains(&id) => {
             "it is serving, and its disk is being deleted".to_owned()
         }
-        (None, Some(answer)) => format!(
-            "it is serving as {}, with no known problem",
-            answer.mode.as_str()
-        ),
+        (None, Some(answer)) => format!("it is serving as {}", answer.mode.as_str()),
         (None, None) => "it is not serving".to_owned(),
     };
     let node = member.and_then(|member| member.pod.as_ref()?.node.clone());

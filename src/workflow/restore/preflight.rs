@@ -53,11 +53,13 @@ pub(super) fn check_refusal(
     };
     let hints = match refusal {
         Refusal::Runs(id) => vec![
+            command!("kubectl zk repair {} --quorum", name)
+                .purpose("if every server has a disk, even an empty one"),
             command!(
                 "kubectl scale statefulset {} --replicas 0",
                 name.stateful_set(id)
             )
-            .purpose("stop it"),
+            .purpose("otherwise, stop it"),
             force(id),
         ],
         Refusal::Unreachable(id) => vec![status, force(id)],

@@ -100,9 +100,13 @@ pub(super) async fn require_name_free(
             ))
             .hint("or choose another name"));
     }
-    Err(refused(name, &why)
-        .hint("choose another name")
-        .hint(format!("or, if nobody needs its data any more: {delete}")))
+    let mut error = refused(name, &why).hint("choose another name");
+    if other.kind == delete::Kind::StatefulSet {
+        let restore = command!("kubectl zk restore {} --from FILE", name)
+            .purpose("or replace its data, and keep its addresses and Secrets");
+        error = error.hint(context.in_namespace(&restore));
+    }
+    Err(error.hint(format!("or, if nobody needs its data any more: {delete}")))
 }
 
 fn refused(name: &EnsembleName, why: &str) -> Error {

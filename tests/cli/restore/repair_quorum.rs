@@ -123,3 +123,13 @@ async fn the_question_tells_the_last_vote_however_long_ago_it_was() {
     }
     assert!(!world.api.log().contains("tailLines"));
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_running_server_in_lost_leads_to_a_repair_without_it() {
+    let world = without_quorum([(1, 5); 3]).await;
+    let folder = tempfile::tempdir().unwrap();
+    let refused = world.zk(&format!("{} --lost 2", line(&folder))).await;
+    let hint = "even an empty one: kubectl zk repair zk --quorum -n default\n";
+    assert!(refused.failed().stderr.contains(hint), "{refused}");
+    world.zk(&line(&folder)).await.succeeded();
+}

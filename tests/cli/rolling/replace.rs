@@ -95,13 +95,13 @@ async fn a_declined_prompt_changes_nothing() {
 async fn a_healthy_server_can_be_replaced() {
     let world = ensemble(3, 0).await;
     insta::assert_snapshot!(world.zk("replace zk --id 1").await.failed().stderr, @r"
-    server 1 (node node-1): it is serving as leader, with no known problem; in sync, with all data: 2 and 3
+    server 1 (node node-1): it is serving as leader; in sync, with all data: 2 and 3
       delete the disk and the pod of server 1 (deletes persistentvolumeclaim/data-zk-server-1-0, pod/zk-server-1-0)
     error: cannot ask for confirmation without a terminal; pass --yes to go ahead
     ");
     let before = pods(&world);
     insta::assert_snapshot!(world.zk("replace zk --id 1 --yes").await.succeeded().stderr, @r"
-    server 1 (node node-1): it is serving as leader, with no known problem; in sync, with all data: 2 and 3
+    server 1 (node node-1): it is serving as leader; in sync, with all data: 2 and 3
       delete the disk and the pod of server 1 (deletes persistentvolumeclaim/data-zk-server-1-0, pod/zk-server-1-0)
     delete the disk and the pod of server 1
     ensemble/zk server 1 replaced
@@ -276,7 +276,7 @@ async fn without_disks() {
     world.zk("create zk --ephemeral -q").await.succeeded();
     world.api.reset();
     insta::assert_snapshot!(world.zk("replace zk --id 2 --yes").await.succeeded().stderr, @r"
-    server 2 (node node-2): it is serving as follower, with no known problem; in sync, with all data: 1 and 3
+    server 2 (node node-2): it is serving as follower; in sync, with all data: 1 and 3
       delete the disk and the pod of server 2 (deletes pod/zk-server-2-0)
     delete the disk and the pod of server 2
     ensemble/zk server 2 replaced
