@@ -23,25 +23,25 @@ pub(crate) fn missing_flag(
     render: impl Fn(Suggestion) -> String,
 ) -> Option<String> {
     let (verb, is_number) = (typed.command.get_name(), value.parse::<u8>().is_ok());
+    let is_file = value.contains(['.', '/']);
     let long = match verb {
         "create" | "scale" if is_number => "replicas",
         "logs" | "replace" | "restart" if is_number => "id",
-        "apply" => "filename",
-        "restore" => "from",
+        "apply" if is_file => "filename",
+        "restore" if is_file => "from",
         _ => return None,
     };
-    let is_meant = |flag: &Arg| flag.get_long() == Some(long);
-    let is_unused = typed.command.get_arguments().any(is_meant)
-        && !typed.given.iter().any(|(flag, _)| is_meant(flag));
-    if value.starts_with('-') || !is_unused {
+    let mut given = typed.given.iter();
+    if value.starts_with('-') || given.any(|(flag, _)| flag.get_long() == Some(long)) {
         return None;
     }
     let mut corrected = words.to_vec();
     let place = words.iter().position(|word| word == value)?;
     corrected.insert(place, format!("--{long}").into());
-    // Only `scale` is repeated in full, because other verbs' flags may contain passwords. If the line
-    // has a second mistake, the repetition would lack a mistyped `--context` or `--dry-run`.
-    if verb != "scale" || program.clone().try_get_matches_from(corrected).is_err() {
+    // With a second mistake the meaning is unclear, and a hint could lack a mistyped `--context`.
+    program.clone().try_get_matches_from(corrected).ok()?;
+    // The other verbs' flags may contain passwords, so they are not repeated.
+    if verb != "scale" {
         return Some(format!("did you mean --{long} {value}?"));
     }
     let scale = command!(
@@ -86,7 +86,7 @@ fn pod(name: &str, id: Option<&str>) -> Option<String> {
         .rsplit('-')
         .next()
         .and_then(|end| end.parse::<u8>().ok());
-    if name.starts_with("pod/") || ordinal.is_some() {
+    if name.starts_with("pod/") || ordinal.is_some() && id.is_none() {
         return Some(name.to_owned());
     }
     let id = id.and_then(|id| id.parse().ok());

@@ -41,7 +41,7 @@ async fn with_its_settings_unless_flags_say_otherwise() {
     insta::assert_snapshot!(world.zk("clone zk new --to-context b").await.failed().stderr, @"
     error: cannot restore ensemble new: statefulset.apps/new-server-1 exists, and no existing data is replaced
     hint: choose another name
-    hint: or replace its data, and keep its addresses and Secrets: kubectl zk restore new --from FILE -n default --context b
+    hint: or overwrite all its data with a backup: kubectl zk restore new --from FILE -n default --context b
     hint: or, if nobody needs its data any more: kubectl zk delete new --delete-data -n default --context b
     ");
     assert_eq!(world.zk("clone zk zk").await.exit, Exit::Usage);

@@ -75,7 +75,7 @@ async fn fills_a_disk_that_create_then_uses() {
     insta::assert_snapshot!(without_origin(&again.failed().stderr), @r"
     error: cannot restore ensemble new: statefulset.apps/new-server-1 exists, and no existing data is replaced
     hint: choose another name
-    hint: or replace its data, and keep its addresses and Secrets: kubectl zk restore new --from FILE -n default
+    hint: or overwrite all its data with a backup: kubectl zk restore new --from FILE -n default
     hint: or, if nobody needs its data any more: kubectl zk delete new --delete-data -n default
     ");
 }

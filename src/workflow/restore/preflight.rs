@@ -53,8 +53,6 @@ pub(super) fn check_refusal(
     };
     let hints = match refusal {
         Refusal::Runs(id) => vec![
-            command!("kubectl zk repair {} --quorum", name)
-                .purpose("if every server has a disk, even an empty one"),
             command!(
                 "kubectl scale statefulset {} --replicas 0",
                 name.stateful_set(id)
@@ -66,10 +64,15 @@ pub(super) fn check_refusal(
         Refusal::NoneLeft => vec![command!("kubectl zk restore {} --from FILE", name)],
         _ => vec![status],
     };
-    let error = Error::new(
+    let mut error = Error::new(
         Kind::Refused,
         format!("cannot {what} ensemble {name}: {refusal}"),
     );
+    if let Refusal::Runs(id) = refusal {
+        error = error.hint(format!(
+            "if its disk is empty or readable, leave server {id} out of --lost"
+        ));
+    }
     Err(hints
         .iter()
         .map(|it| context.in_namespace(it))

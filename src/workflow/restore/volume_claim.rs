@@ -101,9 +101,12 @@ pub(super) async fn require_name_free(
             .hint("or choose another name"));
     }
     let mut error = refused(name, &why).hint("choose another name");
-    if other.kind == delete::Kind::StatefulSet {
+    let has_intent = objects
+        .iter()
+        .any(|it| it.kind == delete::Kind::ConfigMap && it.name == name.intent());
+    if has_intent {
         let restore = command!("kubectl zk restore {} --from FILE", name)
-            .purpose("or replace its data, and keep its addresses and Secrets");
+            .purpose("or overwrite all its data with a backup");
         error = error.hint(context.in_namespace(&restore));
     }
     Err(error.hint(format!("or, if nobody needs its data any more: {delete}")))

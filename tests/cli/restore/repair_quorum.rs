@@ -129,7 +129,7 @@ async fn a_running_server_in_lost_leads_to_a_repair_without_it() {
     let world = without_quorum([(1, 5); 3]).await;
     let folder = tempfile::tempdir().unwrap();
     let refused = world.zk(&format!("{} --lost 2", line(&folder))).await;
-    let hint = "even an empty one: kubectl zk repair zk --quorum -n default\n";
+    let hint = "leave server 2 out of --lost\n";
     assert!(refused.failed().stderr.contains(hint), "{refused}");
     world.zk(&line(&folder)).await.succeeded();
 }
