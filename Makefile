@@ -56,7 +56,8 @@ test-fast: test-code test-scripts ## run the tests that need no test bed
 test: test-suites ## run the gate: the suites that need no cluster, and one test per capability on the test bed
 	AREA= LIVE_SEED=$(or $(LIVE_SEED),1) hack/live gate
 
-test-full soak: export ZK_TESTBED_KUBERNETES ?= $(if $(AREA),,newest)
+# Some tests of the slower tiers need the admission policies and authorization rules of the newest Kubernetes.
+test-full soak: export ZK_TESTBED_KUBERNETES ?= newest
 test-full: ## run the gate and the full tier with a new seed, on the newest Kubernetes; AREA=tls runs only that area's live tests [SEED=N]
 	@echo "to repeat this run: make $@ SEED=$(seed)$(if $(AREA), AREA=$(AREA))"
 	$(if $(AREA),,$(seeded) CASES=all EDITS=all APPLY_DAYS=400 $(MAKE) --no-print-directory test-suites)
