@@ -120,7 +120,7 @@ fn every_size_outage_and_goal_is_handled_safely() {
         world.tick();
         // Each state gets other goals, and the odd count varies their `delete_data`.
         goals.rotate_left(2);
-        for &to in sample(3, &goals) {
+        for &to in sample(5, &goals) {
             let case = Case {
                 from,
                 to: Goal {
