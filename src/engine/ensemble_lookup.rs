@@ -1,5 +1,7 @@
 //! Finds the ensemble that a verb targets, with the same errors for all verbs.
 
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
@@ -164,6 +166,15 @@ async fn not_found_with(
     {
         return error.hint(format!("it was adopted as ensemble {}", adopter.name));
     }
+    if let Some(hint) = existing.iter().find_map(|seen| pod_name_hint(seen, name)) {
+        return error.hint(hint);
+    }
+    // With fewer rights, the disks may belong to an ensemble that exists.
+    if all == 0 && Box::pin(has_disks(context, name)).await {
+        let create = command!("kubectl zk create {}", name);
+        let create = create.purpose("its disks were kept; to reuse them");
+        return error.hint(context.in_namespace(&create));
+    }
     let names: Vec<&str> = existing.iter().map(|seen| seen.name.as_str()).collect();
     match nearest(name.as_str(), names.iter().copied()) {
         Some(near) => error.hint(format!("did you mean {near}?")),
@@ -174,6 +185,24 @@ async fn not_found_with(
         ),
         None => error.hint(format!("existing ensembles: {}", names.join(", "))),
     }
+}
+
+/// Explains `name` if it is the name of one of this ensemble's pods.
+fn pod_name_hint(seen: &Observed, name: &EnsembleName) -> Option<String> {
+    let mut members = seen.members.values();
+    let member = members.find(|it| it.pod.as_ref().is_some_and(|pod| pod.name == name.as_str()))?;
+    Some(format!(
+        "{name} is a pod of ensemble {}: commands take the ensemble's name, and those for a single server add --id {}",
+        seen.name, member.id
+    ))
+}
+
+async fn has_disks(context: &Context<'_>, name: &EnsembleName) -> bool {
+    let claims = context.cluster.list_own::<PersistentVolumeClaim>(name);
+    let claims = claims.await.unwrap_or_default();
+    claims
+        .iter()
+        .any(|it| it.metadata.deletion_timestamp.is_none())
 }
 
 pub(crate) fn missing_permissions_hint(rights: Vec<Permission>) -> String {

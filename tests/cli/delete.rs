@@ -318,3 +318,17 @@ pub(crate) fn is_of_what_was_seen(line: &str) -> bool {
     let uid = words.find_map(|word| word.strip_prefix("uid="));
     verb == Some("delete") && uid.is_some_and(|uid| uid.starts_with(&format!("{object}#")))
 }
+
+#[tokio::test(start_paused = true)]
+async fn status_of_a_deleted_ensemble_leads_to_its_kept_disks() {
+    let world = World::with_zk().await;
+    world.zk("delete zk --yes").await.succeeded();
+    let status = world.zk("status zk").await;
+    let said = &status.failed().stderr;
+    let (_, create) = said.split_once("to reuse them: kubectl zk ").expect(said);
+    world.zk(create).await.succeeded();
+
+    world.zk("delete zk --yes --delete-data").await.succeeded();
+    let status = world.zk("status zk").await;
+    assert!(!status.failed().stderr.contains("disks"), "{status}");
+}

@@ -126,3 +126,15 @@ async fn changes_and_malformed_names_are_refused_before_any_request() {
     }
     assert_eq!(world.api.log(), "");
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_bare_pod_name_is_answered_with_its_ensemble_and_server() {
+    let world = World::with_zk().await;
+    let outcome = world.zk("logs zk-server-2-0").await;
+    let said = &outcome.failed().stderr;
+    assert!(
+        said.contains("a pod of ensemble zk") && said.contains("--id 2"),
+        "{outcome}"
+    );
+    world.zk("logs zk --id 2").await.succeeded();
+}
