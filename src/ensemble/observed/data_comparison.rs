@@ -7,6 +7,7 @@ use std::fmt;
 
 use crate::ensemble::Mode;
 use crate::ensemble::Zxid;
+use crate::ensemble::formatting::count;
 
 /// How often the znode counts must differ by the same number at the same transaction.
 const COUNT_CONFIRMATIONS: usize = 5;
@@ -30,7 +31,10 @@ pub(crate) enum Comparison {
 /// The proof that two trees differ.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Evidence {
-    Znodes { zxid: Zxid, own: u64, leader: u64 },
+    /// The server's znode count minus the leader's, which stays the same while clients write.
+    Znodes {
+        surplus: i128,
+    },
     Digests,
 }
 
@@ -70,9 +74,11 @@ impl Comparison {
 impl fmt::Display for Evidence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Znodes { zxid, own, leader } => write!(
+            Self::Znodes { surplus } => write!(
                 f,
-                "has {own} znodes after transaction {zxid}, and the leader has {leader}"
+                "has {} {} than the leader after the same transaction",
+                count(surplus.abs(), "znode"),
+                if *surplus < 0 { "fewer" } else { "more" }
             ),
             Self::Digests => {
                 f.write_str("has another digest than the leader after each transaction")
@@ -112,9 +118,7 @@ pub(crate) fn by_znode_counts(samples: &[Sample<ZnodeCount>]) -> Option<Comparis
     let last = comparable().next_back()?;
     let confirmations = comparable().filter(|it| it.surplus() == last.surplus());
     let evidence = Evidence::Znodes {
-        zxid: last.own.zxid,
-        own: last.own.znodes,
-        leader: last.leader.znodes,
+        surplus: last.surplus(),
     };
     (COUNT_CONFIRMATIONS <= confirmations.count()).then_some(Comparison::Differs(evidence))
 }
@@ -153,11 +157,7 @@ mod tests {
 
     #[test]
     fn counts_must_keep_differing_at_the_same_transaction() {
-        let differs = Some(Comparison::Differs(Evidence::Znodes {
-            zxid: Zxid(9),
-            own: 8,
-            leader: 7,
-        }));
+        let differs = Some(Comparison::Differs(Evidence::Znodes { surplus: 1 }));
         assert_eq!(counts(&[[9, 8, 9, 7]; 4]), None);
         assert_eq!(counts(&[[9, 8, 9, 7]; 5]), differs);
         assert_eq!(counts(&[[9, 8, 2 << 32, 7]; 5]), differs);

@@ -41,6 +41,9 @@ async fn a_znode_that_the_leader_lacks_is_critical_and_can_be_kept() {
     assert_ne!(status.exit as u8, 0, "{status}");
     let found = "critical: clients read other data from server 3 than from leader 2";
     assert!(status.stdout.contains(found), "{status}");
+    let words: Vec<&str> = status.stdout.split_whitespace().collect();
+    let evidence = "server 3 has 1 znode more than the leader after the same transaction";
+    assert!(words.join(" ").contains(evidence), "{status}");
     world.api.reset();
     let (repair, saved) = run_hint(&world, &status.stdout, "--data", "").await;
     assert_eq!(
