@@ -187,7 +187,7 @@ async fn back_up(
         .await
         .err()
     } else {
-        secrets::leave_out(context, &mut backup).await?;
+        secrets::leave_out(context, &mut backup, args.record).await?;
         None
     };
     let written = place.write(&mut backup, now).await?;

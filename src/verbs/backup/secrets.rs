@@ -94,7 +94,11 @@ fn record_forgotten(
 }
 
 /// Records only the users' names, and names the Secrets that the backup leaves out.
-pub(super) async fn leave_out(context: &Context<'_>, backup: &mut Backup) -> Result<(), Error> {
+pub(super) async fn leave_out(
+    context: &Context<'_>,
+    backup: &mut Backup,
+    is_job: bool,
+) -> Result<(), Error> {
     let (cluster, Some(ensemble)) = (context.cluster, backup.manifest.settings()) else {
         return Ok(());
     };
@@ -102,10 +106,14 @@ pub(super) async fn leave_out(context: &Context<'_>, backup: &mut Backup) -> Res
     let identity = cluster.identity_metadata(&cluster.namespace, name).await;
     if identity.is_err() && (ensemble.security.needs_secrets() || has_digest_acl(&backup.snapshot)?)
     {
+        // A job's Role withholds the identity on purpose, because it has the superuser's password.
+        let why = if is_job {
+            "its schedule does not encrypt".to_owned()
+        } else {
+            format!("Secret {} could not be read (get secrets)", name.identity())
+        };
         context.ui.warning(&format!(
-            "the backup has no passwords or keys, and may not name every user, because Secret {} \
-             could not be read (get secrets)",
-            name.identity()
+            "the backup has no passwords or keys, and may not name every user, because {why}"
         ));
     }
     let identity = identity.unwrap_or_default();

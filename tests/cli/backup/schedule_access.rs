@@ -222,3 +222,15 @@ async fn a_denied_job_is_not_offered_every_secret() {
         "{said}"
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_job_that_does_not_encrypt_asks_for_no_right_to_read_the_identity() {
+    let world = after(&["create zk --sasl", SCHEDULE]).await;
+    deny(&world, &["get secrets/zk-identity"]);
+    for (flag, names_right) in [("--record", false), ("", true)] {
+        let outcome = world.zk(&format!("backup zk -o - {flag}")).await;
+        let said = &outcome.succeeded().stderr;
+        assert!(said.contains("has no passwords or keys"), "{said}");
+        assert_eq!(said.contains("get secrets"), names_right, "{said}");
+    }
+}
