@@ -21,16 +21,16 @@ async fn missing_znodes_are_created_and_existing_ones_kept() {
     let world = World::with_zk().await;
     let line = format!("restore zk --from {from} --path /app/a");
     let outcome = world.zk(&line).await;
-    insta::assert_snapshot!(without_origin(&outcome.succeeded().stderr), @"ensemble/zk: znodes created: 2, overwritten: 0, left as they are: 0");
+    insta::assert_snapshot!(without_origin(&outcome.succeeded().stderr), @"ensemble/zk: znodes created: 2, overwritten: 0, unchanged (including parents): 0");
     assert_eq!(written(&world), ["create /app=hello\ncreate /app/a=you"]);
     let change = |tree: &mut Tree| tree.set("/app/a", Some(b"new"));
     world.servers.tree(change);
     let again = world.zk(&line).await;
-    insta::assert_snapshot!(without_origin(&again.succeeded().stderr), @"ensemble/zk: znodes created: 0, overwritten: 0, left as they are: 2");
+    insta::assert_snapshot!(without_origin(&again.succeeded().stderr), @"ensemble/zk: znodes created: 0, overwritten: 0, unchanged (including parents): 2");
     let all = world
         .zk(&format!("restore zk --from {from} --path /"))
         .await;
-    insta::assert_snapshot!(without_origin(&all.succeeded().stderr), @"ensemble/zk: znodes created: 1, overwritten: 0, left as they are: 2");
+    insta::assert_snapshot!(without_origin(&all.succeeded().stderr), @"ensemble/zk: znodes created: 1, overwritten: 0, unchanged (including parents): 2");
     assert_eq!(written(&world)[1..], ["create /b="]);
     assert_eq!(world.api.changes(), "");
 }
@@ -54,7 +54,7 @@ async fn overwriting_needs_the_flag_and_a_confirmation() {
     world.servers.tree(|tree| tree.znode("/app/a").owner = 0);
     world.zk(&format!("{line} --to /old")).await.succeeded();
     let done = world.zk(&format!("{overwrite} --yes")).await;
-    insta::assert_snapshot!(without_origin(&done.succeeded().stderr), @"ensemble/zk: znodes created: 0, overwritten: 2, left as they are: 0");
+    insta::assert_snapshot!(without_origin(&done.succeeded().stderr), @"ensemble/zk: znodes created: 0, overwritten: 2, unchanged (including parents): 0");
     let beside = "create /old=hello\ncreate /old/a=you";
     let over = "set /app=hello\nset /app/a=you";
     assert_eq!(written(&world), [beside, over]);
