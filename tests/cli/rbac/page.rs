@@ -13,7 +13,7 @@ const HEAD: &str = "\
 
 <!-- Written from the rights of each verb in src/verbs by `make docs`: change them there. -->
 
-`kubectl zk` acts with the rights of the user who runs it, and needs none outside the ensemble's namespace. An administrator can grant what all verbs but `adopt` and `apply` need, or only some of them:
+`kubectl zk` acts with the rights of the user who runs it, and needs none outside the ensemble's namespace. An administrator can grant the rights of chosen verbs, or those of everything except `adopt`, `apply`, `diff -f`, `backup --schedule` and `restore --discard`:
 
     kubectl zk rbac --for user jane -n team | kubectl apply -f -
     kubectl zk rbac status exec --for group devs -n team | kubectl apply -f -
