@@ -1,6 +1,7 @@
 //! Finds the ensemble that a verb targets, with the same errors for all verbs.
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use kube::ResourceExt as _;
 
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::ProbeOptions;
@@ -12,6 +13,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
+use crate::ensemble::intent::labels;
 use crate::ensemble::permission::listed;
 use crate::ensemble::permission::sorted_unique;
 use crate::ensemble::suggestion::command;
@@ -170,7 +172,7 @@ async fn not_found_with(
         return error.hint(hint);
     }
     // With fewer rights, the disks may belong to an ensemble that exists.
-    if all == 0 && Box::pin(has_disks(context, name)).await {
+    if all == 0 && Box::pin(has_retained_disks(context, name)).await {
         let create = command!("kubectl zk create {}", name);
         let create = create.purpose("its disks were kept; to reuse them");
         return error.hint(context.in_namespace(&create));
@@ -187,22 +189,25 @@ async fn not_found_with(
     }
 }
 
-/// Explains `name` if it is the name of one of this ensemble's pods.
+/// Explains `name` if it is that of one of this ensemble's pods. The suggested command only reads,
+/// because a change that was meant for a pod must not be repeated on its whole ensemble.
 fn pod_name_hint(seen: &Observed, name: &EnsembleName) -> Option<String> {
     let mut members = seen.members.values();
-    let member = members.find(|it| it.pod.as_ref().is_some_and(|pod| pod.name == name.as_str()))?;
-    Some(format!(
-        "{name} is a pod of ensemble {}: commands take the ensemble's name, and those for a single server add --id {}",
-        seen.name, member.id
-    ))
+    let id = members
+        .find(|it| it.pod.as_ref().is_some_and(|pod| pod.name == name.as_str()))?
+        .id;
+    let logs = command!("kubectl zk logs {} --id {}", format!("pod/{name}"), id);
+    let purpose = format!("that is the name of the pod of server {id}; to read its log");
+    Some(logs.purpose(purpose).in_namespace(&seen.namespace))
 }
 
-async fn has_disks(context: &Context<'_>, name: &EnsembleName) -> bool {
+/// The disk of an unfinished restore or bootstrap does not count.
+async fn has_retained_disks(context: &Context<'_>, name: &EnsembleName) -> bool {
     let claims = context.cluster.list_own::<PersistentVolumeClaim>(name);
-    let claims = claims.await.unwrap_or_default();
-    claims
-        .iter()
-        .any(|it| it.metadata.deletion_timestamp.is_none())
+    claims.await.unwrap_or_default().iter().any(|claim| {
+        claim.metadata.deletion_timestamp.is_none()
+            && claim.annotations().contains_key(labels::FOUNDED)
+    })
 }
 
 pub(crate) fn missing_permissions_hint(rights: Vec<Permission>) -> String {

@@ -128,13 +128,13 @@ async fn changes_and_malformed_names_are_refused_before_any_request() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_bare_pod_name_is_answered_with_its_ensemble_and_server() {
+async fn a_bare_pod_name_is_answered_with_a_command_that_only_reads() {
     let world = World::with_zk().await;
-    let outcome = world.zk("logs zk-server-2-0").await;
-    let said = &outcome.failed().stderr;
-    assert!(
-        said.contains("a pod of ensemble zk") && said.contains("--id 2"),
-        "{outcome}"
-    );
-    world.zk("logs zk --id 2").await.succeeded();
+    for line in ["logs zk-server-2-0", "delete zk-server-2-0 --yes"] {
+        let outcome = world.zk(line).await;
+        let said = &outcome.failed().stderr;
+        let (_, logs) = said.split_once("kubectl zk ").expect(said);
+        assert_eq!(logs, "logs pod/zk-server-2-0 --id 2 -n default\n");
+        world.zk(logs).await.succeeded();
+    }
 }
