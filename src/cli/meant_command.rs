@@ -86,7 +86,8 @@ fn pod(name: &str, id: Option<&str>) -> Option<String> {
         .rsplit('-')
         .next()
         .and_then(|end| end.parse::<u8>().ok());
-    if name.starts_with("pod/") || ordinal.is_some() && id.is_none() {
+    if name.starts_with("pod/") || ordinal.is_some() && (id.is_none() || name.contains("-server-"))
+    {
         return Some(name.to_owned());
     }
     let id = id.and_then(|id| id.parse().ok());

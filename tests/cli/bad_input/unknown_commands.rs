@@ -84,6 +84,7 @@ async fn the_syntax_of_other_tools_leads_to_the_command_that_was_meant() {
         ("scale zk 1 --contxt staging", "see kubectl zk scale --help"),
         ("scale zk 2 --observers", "see kubectl zk scale --help"),
         ("restore zk undo", "see kubectl zk restore --help"),
+        ("exec -it a-server-2-0 --id 2 sh", "-it a-server-2-0 -- sh"),
         ("exec -it a-1 --id 2 sh", "-it a-1-server-2-0 -- sh"),
         ("restore zk zk.tgz", "did you mean --from zk.tgz?"),
         ("apply zk.yaml", "did you mean --filename zk.yaml?"),
