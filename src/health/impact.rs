@@ -47,7 +47,7 @@ pub(crate) fn objections(mut seen: Observed, change: &Change<'_>) -> Objections 
             found.losses.push(Case::new(what).with_fix(fix));
         } else if change.stops_or_erases() {
             let what = format!(
-                "{what}; a server that stops may lose the only intact tree, so if you have not saved the trees yet"
+                "{what}; a server that stops may lose the only intact tree, so save the trees first if you have not yet"
             );
             found.warnings.push(Case::new(what).with_fix(fix));
         }

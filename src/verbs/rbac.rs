@@ -32,7 +32,7 @@ pub const VERB: VerbSpec = VerbSpec {
     place: 0,
     examples: &[
         (
-            "Grant a user the permissions for all verbs except adopt and apply",
+            "Grant a user the permissions for most verbs",
             "rbac --for user jane | kubectl apply -f -",
         ),
         (
@@ -56,7 +56,7 @@ const KINDS: [&str; 3] = ["user", "group", "serviceaccount"];
 /// --discard. docs/rbac.md explains each permission.
 #[derive(Args, Debug)]
 pub struct RbacArgs {
-    /// Verbs to grant permissions for [default: all except adopt and apply]
+    /// Verbs to grant permissions for [default: most; the output names the others]
     #[arg(value_name = "VERB")]
     verbs: Vec<String>,
     /// Subject of the binding: `user NAME`, `group NAME`, `serviceaccount NAME` or `serviceaccount

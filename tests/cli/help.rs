@@ -189,7 +189,7 @@ fn of_rbac() {
     Usage: kubectl zk rbac [OPTIONS] [VERB]...
 
     Arguments:
-      [VERB]...  Verbs to grant permissions for [default: all except adopt and apply]
+      [VERB]...  Verbs to grant permissions for [default: most; the output names the others]
 
     Options:
           --for <KIND> [NAME]  Subject of the binding: `user NAME`, `group NAME`, `serviceaccount NAME`
@@ -204,7 +204,7 @@ fn of_rbac() {
       -h, --help               Print help
 
     Examples:
-      # Grant a user the permissions for all verbs except adopt and apply
+      # Grant a user the permissions for most verbs
       kubectl zk rbac --for user jane | kubectl apply -f -
 
       # Print the Role and binding that let a group run status and exec

@@ -48,7 +48,7 @@ impl From<&Manifest> for Candidate {
 
 /// Deletes the backups that `keep` does not retain. `made` is the backup just written to `place`.
 /// A dry run has written none, and only names them. `is_uncompared` says that a tree could not be
-/// compared although the Role allows it.
+/// compared.
 pub(super) async fn prune(
     ui: &Ui,
     place: &BackupDestination<'_>,

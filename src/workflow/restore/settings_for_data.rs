@@ -28,7 +28,7 @@ use crate::plan::guard::Review;
 use crate::plan::guard::Transition;
 use crate::ui::Ui;
 
-/// Raises the settings of a new ensemble. A value that the user gave in `flags` is never changed.
+/// Raises the settings of a new ensemble. A size that the user gave in `flags` is never changed.
 pub(super) fn adapt_settings(
     ui: &Ui,
     data: &DataProfile,
