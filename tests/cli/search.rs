@@ -215,6 +215,21 @@ fn stalled_before(pair: &str, words: &str) -> (Schedule, Run) {
     (schedule, run)
 }
 
+/// The update deletes the configuration that the older template names.
+#[test]
+fn a_stalled_creation_does_not_overwrite_the_template_of_an_update() {
+    let apply = "patch statefulsets/zk-server-2 fieldManager=kubectl-zk fieldValidation";
+    for verb in ["create-new", "create"] {
+        let (schedule, run) = stalled_before(&format!("3; {verb}; setting;; hour"), apply);
+        let report = format_run(&schedule, &run);
+        let delayed = run.of(0).find(|it| it.text.contains(apply)).unwrap();
+        assert!(
+            delayed.text.ends_with("409") && run.faults.is_empty(),
+            "{report}"
+        );
+    }
+}
+
 #[test]
 fn a_user_gets_no_password_whose_acls_a_restore_has_replaced() {
     let write = "patch secrets/zk-user-app";

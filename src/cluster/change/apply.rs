@@ -6,11 +6,13 @@ mod rollback;
 
 use http::Request;
 use http::StatusCode;
+use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use kube::ResourceExt as _;
+use kube::api::ListParams;
 use kube::api::Patch;
 use kube::api::PatchParams;
 use kube::api::PostParams;
@@ -27,6 +29,7 @@ use crate::cluster::change::apply::options::Precondition;
 use crate::cluster::change::concurrent_writes::write_all;
 use crate::cluster::change::service_ip_config_map::create_at_former_address;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::lists;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels;
 use crate::manifest::Objects;
@@ -39,6 +42,9 @@ use crate::observation::object_facts::qualified_name;
 /// No stored object has this version, because it is that of an empty etcd. An apply that names it
 /// creates a missing object, and conflicts with an existing one.
 const NO_VERSION: &str = "1";
+
+/// How often a StatefulSet is applied again after a conflict, which each status update can cause.
+const CONFLICT_RETRIES: usize = 8;
 
 impl Cluster {
     /// Creates the intent, which reserves the ensemble's name. The second of two concurrent
@@ -135,9 +141,34 @@ impl Cluster {
             let next = made
                 .last()
                 .map_or(apply_options, |last| apply_options.after(last));
-            made.push(self.apply_and_report(set, before, next).await?);
+            made.push(self.apply_stateful_set(set, before, next).await?);
         }
         Ok(made)
+    }
+
+    /// Applies a StatefulSet with a precondition. Otherwise a delayed request could bring back a
+    /// template whose configuration a later `update` has deleted.
+    async fn apply_stateful_set(
+        &self,
+        set: &StatefulSet,
+        before: &Versions,
+        mut options: ApplyOptions<'_>,
+    ) -> Result<AppliedObject, Fault> {
+        options.precondition = if options.dry_run {
+            Precondition::None
+        } else if before.contains_key(&qualified_name(set)) {
+            Precondition::Unchanged
+        } else {
+            Precondition::Absent
+        };
+        for _ in 0..CONFLICT_RETRIES {
+            match self.apply_and_report(set, before, options).await {
+                Err(fault) if fault.is_stale() && !self.has_ended(options.held).await => {}
+                result => return result,
+            }
+            options.precondition = Precondition::Unchanged;
+        }
+        self.apply_and_report(set, before, options).await
     }
 
     /// Checks the fence, unless it was just checked. Fails with [`Fault::Conflict`] if the change
@@ -253,7 +284,7 @@ impl Cluster {
             Some(pinned)
         } else {
             self.check_fence_before_apply(apply_options).await?;
-            None
+            (apply_options.precondition == Precondition::Absent).then(|| pinned_to(object, None))
         };
         let applied = self
             .server_side_apply(pinned.as_deref().unwrap_or(object), &params)
@@ -271,24 +302,36 @@ impl Cluster {
         object: &K,
         params: &PatchParams,
     ) -> Result<Box<K>, Fault> {
-        // The released Roles may patch EndpointSlices, but not get them.
+        // The released Roles may patch EndpointSlices and list StatefulSets, but not get them.
         let live = if K::kind(&()) == "EndpointSlice" {
             let (live, is_missing) = self
                 .server_side_apply(object, &params.clone().dry_run())
                 .await?;
             (!is_missing).then_some(live)
+        } else if K::kind(&()) == "StatefulSet" {
+            let named =
+                ListParams::default().fields(&format!("metadata.name={}", object.name_any()));
+            lists::list(&self.api::<K>(), &named)
+                .await?
+                .first()
+                .map(|it| it.meta().clone())
         } else {
             self.get::<K>(&object.name_any())
                 .await?
                 .map(|it| it.meta().clone())
         };
-        let (mut pinned, live) = (Box::new(object.clone()), live.unwrap_or_default());
-        pinned.meta_mut().uid = live.uid;
-        pinned.meta_mut().resource_version = live
-            .resource_version
-            .or_else(|| Some(NO_VERSION.to_owned()));
-        Ok(pinned)
+        Ok(pinned_to(object, live))
     }
+}
+
+/// Returns the object with the precondition that `live` is stored, or nothing if it is `None`.
+fn pinned_to<K: Object>(object: &K, live: Option<ObjectMeta>) -> Box<K> {
+    let (mut pinned, live) = (Box::new(object.clone()), live.unwrap_or_default());
+    pinned.meta_mut().uid = live.uid;
+    pinned.meta_mut().resource_version = live
+        .resource_version
+        .or_else(|| Some(NO_VERSION.to_owned()));
+    pinned
 }
 
 /// The only part of the response that is needed.

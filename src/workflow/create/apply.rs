@@ -135,7 +135,7 @@ async fn apply_servers(
             .apply_servers(objects, versions, apply_options)
             .await?,
     );
-    // A delayed StatefulSet write may have overwritten the template of an `update`.
+    // Another change may have taken over during the last write.
     let next = made
         .last()
         .map_or(apply_options, |last| apply_options.after(last));

@@ -227,3 +227,17 @@ async fn no_fault_anywhere_is_a_false_success() {
         assert_eq!(world.api.names(), whole.api.names(), "{how:?} at {k}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_status_update_of_a_stateful_set_does_not_fail_its_apply() {
+    let world = World::with_zk().await;
+    let update = ApiFault::Meanwhile(|store| {
+        store.change("statefulsets", "zk-server-2", |set| {
+            set["metadata"]["resourceVersion"] = "99999".into();
+        });
+    });
+    let apply = "patch statefulsets/zk-server-2";
+    world.api.fault(Trigger::Once(apply), update);
+    world.zk("create zk").await.succeeded();
+    assert_eq!(world.api.log().matches(apply).count(), 2);
+}

@@ -23,6 +23,8 @@ pub(crate) enum Precondition {
     None,
     /// Nobody has changed or created it since just before the fence was checked.
     Unchanged,
+    /// It does not exist.
+    Absent,
 }
 
 impl ApplyOptions<'_> {
