@@ -27,12 +27,12 @@ pub(crate) fn all_of_kind(kind: &str) -> ObjectKey {
     (kind.to_owned(), String::new())
 }
 
-/// The cache key of a request.
+/// The cache key of a request. Its text alone hides the hash in the name of a configuration.
 pub(crate) fn question(asked: &ApiRequest, text: &str) -> String {
     if asked.is_dry_run() {
         format!("{text} {}", asked.body)
     } else {
-        text.to_owned()
+        format!("{text} {:?}", asked.name)
     }
 }
 
