@@ -250,6 +250,12 @@ fn change_tls_mode(trial: &mut Trial<'_>) {
         "only"
     };
     trial.change(&format!("update zk --tls={mode}"));
+    // An adopted ensemble is degraded until the names that lead to its closed port are retired.
+    let status = trial.zk.status().to_string();
+    if let Some((_, advice)) = status.split_once("retire them with `") {
+        assert_eq!(mode, "only", "{status}");
+        trial.shell(advice.split('`').next().unwrap());
+    }
 }
 
 fn change_required_login(trial: &mut Trial<'_>) {
