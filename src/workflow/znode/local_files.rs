@@ -238,6 +238,7 @@ fn write_file(path: &Path, data: &[u8], is_private: bool, state: FileState) -> i
     };
     let directory = path.parent().unwrap_or(&path);
     fs::create_dir_all(directory)?;
+    #[cfg_attr(not(unix), expect(unused_mut, reason = "only Unix has file modes"))]
     let mut builder = tempfile::Builder::new();
     if !is_private {
         #[cfg(unix)]
