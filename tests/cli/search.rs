@@ -231,6 +231,25 @@ fn a_stalled_creation_does_not_overwrite_the_template_of_an_update() {
 }
 
 #[test]
+fn a_stalled_apply_overwrites_no_object_that_a_later_command_has_written() {
+    let overwritten: Vec<_> = [
+        ("up; up", "statefulsets/zk-server-4"),
+        ("up; up", "services/zk-peer-4"),
+        ("create; up", "poddisruptionbudgets/zk"),
+        ("create-new; setting", "networkpolicies/zk"),
+    ]
+    .into_iter()
+    .filter(|(pair, object)| {
+        let apply = format!("patch {object} fieldManager=kubectl-zk fieldValidation");
+        let (schedule, run) = stalled_before(&format!("3; {pair};; hour"), &apply);
+        let delayed = run.of(0).nth(schedule.switches[0]).unwrap();
+        !delayed.text.ends_with("409")
+    })
+    .collect();
+    assert_eq!(overwritten, []);
+}
+
+#[test]
 fn a_user_gets_no_password_whose_acls_a_restore_has_replaced() {
     let write = "patch secrets/zk-user-app";
     let (schedule, run) = stalled_before("1; user-passwd; restore;; hour", write);

@@ -6,7 +6,6 @@ mod rollback;
 
 use http::Request;
 use http::StatusCode;
-use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::api::core::v1::Service;
@@ -43,7 +42,7 @@ use crate::observation::object_facts::qualified_name;
 /// creates a missing object, and conflicts with an existing one.
 const NO_VERSION: &str = "1";
 
-/// How often a StatefulSet is applied again after a conflict, which each status update can cause.
+/// How often an object is applied again after a conflict, which each status update can cause.
 const CONFLICT_RETRIES: usize = 8;
 
 impl Cluster {
@@ -141,34 +140,9 @@ impl Cluster {
             let next = made
                 .last()
                 .map_or(apply_options, |last| apply_options.after(last));
-            made.push(self.apply_stateful_set(set, before, next).await?);
+            made.push(self.apply_and_report(set, before, next).await?);
         }
         Ok(made)
-    }
-
-    /// Applies a StatefulSet with a precondition. Otherwise a delayed request could bring back a
-    /// template whose configuration a later `update` has deleted.
-    async fn apply_stateful_set(
-        &self,
-        set: &StatefulSet,
-        before: &Versions,
-        mut options: ApplyOptions<'_>,
-    ) -> Result<AppliedObject, Fault> {
-        options.precondition = if options.dry_run {
-            Precondition::None
-        } else if before.contains_key(&qualified_name(set)) {
-            Precondition::Unchanged
-        } else {
-            Precondition::Absent
-        };
-        for _ in 0..CONFLICT_RETRIES {
-            match self.apply_and_report(set, before, options).await {
-                Err(fault) if fault.is_stale() && !self.has_ended(options.held).await => {}
-                result => return result,
-            }
-            options.precondition = Precondition::Unchanged;
-        }
-        self.apply_and_report(set, before, options).await
     }
 
     /// Checks the fence, unless it was just checked. Fails with [`Fault::Conflict`] if the change
@@ -210,13 +184,8 @@ impl Cluster {
     ) -> Result<(), Fault> {
         let taken_back = self.revert_drift_if_forced(object, apply_options).await?;
         let existing: Option<K> = self.get(&object.name_any()).await?;
-        let mut object = object.clone();
-        if let Some(existing) = existing {
-            let metadata = object.meta_mut();
-            metadata.uid = existing.uid();
-            metadata.resource_version = existing.resource_version();
-        }
-        self.apply_one(&object, apply_options).await?;
+        let pinned = pinned_to(object, existing.map(|it| it.meta().clone()));
+        self.apply_one(&*pinned, apply_options).await?;
         if taken_back {
             Box::pin(self.remove_revert_manager::<K>(&object.name_any(), apply_options.held))
                 .await?;
@@ -246,7 +215,12 @@ impl Cluster {
     ) -> Result<AppliedObject, Fault> {
         let name = qualified_name(object);
         let taken_back = self.revert_drift_if_forced(object, apply_options).await?;
-        let (after, created) = self.apply_one(object, apply_options).await?;
+        let options = if before.contains_key(&name) {
+            apply_options
+        } else {
+            apply_options.for_new_object()
+        };
+        let (after, created) = self.apply_one(object, options).await?;
         if taken_back {
             Box::pin(self.remove_revert_manager::<K>(&object.name_any(), apply_options.held))
                 .await?;
@@ -276,24 +250,52 @@ impl Cluster {
             force: apply_options.force,
             ..PatchParams::apply(labels::MANAGER).validation_strict()
         };
-        let pinned = if apply_options.precondition == Precondition::Unchanged
+        let needs_precondition = !apply_options.dry_run
             && object.meta().resource_version.is_none()
-        {
-            let pinned = Box::pin(self.at_live_version(object, &params)).await?;
-            self.check_optional_fence(apply_options.held).await?;
-            Some(pinned)
+            && (apply_options.held.is_some() || apply_options.precondition != Precondition::Fenced);
+        let applied = if needs_precondition {
+            Box::pin(self.apply_with_precondition(object, &params, apply_options)).await
         } else {
             self.check_fence_before_apply(apply_options).await?;
-            (apply_options.precondition == Precondition::Absent).then(|| pinned_to(object, None))
+            self.server_side_apply(object, &params).await
         };
-        let applied = self
-            .server_side_apply(pinned.as_deref().unwrap_or(object), &params)
-            .await;
         let (after, created) = applied.map_err(|fault| fault.about(&qualified_name(object)))?;
         if let Some(held) = apply_options.held.filter(|_| created) {
             self.roll_back_if_preempted(object, &after, held).await?;
         }
         Ok((after, created))
+    }
+
+    /// Applies an object only to the version that was stored before the fence was checked, so that
+    /// a delayed request cannot undo what a later change has written.
+    async fn apply_with_precondition<K: Object>(
+        &self,
+        object: &K,
+        params: &PatchParams,
+        options: ApplyOptions<'_>,
+    ) -> Result<(ObjectMeta, bool), Fault> {
+        let mut conflicts = 0;
+        loop {
+            let pinned = if options.precondition == Precondition::Absent && conflicts == 0 {
+                self.check_fence_before_apply(options).await?;
+                pinned_to(object, None)
+            } else {
+                let pinned = self.at_live_version(object, params).await?;
+                self.check_optional_fence(options.held).await?;
+                pinned
+            };
+            match self.server_side_apply(&*pinned, params).await {
+                // Only the fence can tell that the object is still wanted.
+                Err(fault)
+                    if fault.is_stale()
+                        && options.held.is_some()
+                        && conflicts < CONFLICT_RETRIES =>
+                {
+                    conflicts += 1
+                }
+                result => return result,
+            }
+        }
     }
 
     /// Returns the object with the preconditions that only the currently stored version meets.
@@ -302,13 +304,14 @@ impl Cluster {
         object: &K,
         params: &PatchParams,
     ) -> Result<Box<K>, Fault> {
-        // The released Roles may patch EndpointSlices and list StatefulSets, but not get them.
+        // The released Roles may patch EndpointSlices and list Services and StatefulSets, but some
+        // may not get them.
         let live = if K::kind(&()) == "EndpointSlice" {
             let (live, is_missing) = self
                 .server_side_apply(object, &params.clone().dry_run())
                 .await?;
             (!is_missing).then_some(live)
-        } else if K::kind(&()) == "StatefulSet" {
+        } else if matches!(&*K::kind(&()), "Service" | "StatefulSet") {
             let named =
                 ListParams::default().fields(&format!("metadata.name={}", object.name_any()));
             lists::list(&self.api::<K>(), &named)

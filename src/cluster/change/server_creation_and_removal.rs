@@ -45,10 +45,11 @@ impl Cluster {
     ) -> Result<(), Fault> {
         let objects = filter_servers(manifest::build(ensemble), ids);
         self.apply_one(&objects.config, apply_options).await?;
-        write_all(&objects.services, |it| self.apply_one(it, apply_options)).await?;
+        let new = apply_options.for_new_object();
+        write_all(&objects.services, |it| self.apply_one(it, new)).await?;
         self.write_addresses(ensemble, apply_options).await?;
         for set in &objects.stateful_sets {
-            self.apply_one(set, apply_options).await?;
+            self.apply_one(set, new).await?;
         }
         Ok(())
     }

@@ -91,7 +91,7 @@ impl Cluster {
     }
 
     /// Updates the addresses ConfigMap if it is out of date, overwriting external edits. A
-    /// concurrent write causes a conflict.
+    /// concurrent write to the existing ConfigMap causes a conflict.
     pub(crate) async fn write_addresses(
         &self,
         ensemble: &Ensemble,
@@ -107,7 +107,7 @@ impl Cluster {
             wanted.metadata.resource_version = existing.and_then(ResourceExt::resource_version);
             let apply_options = ApplyOptions {
                 force: true,
-                ..apply_options
+                ..apply_options.for_new_object()
             };
             let (_, created) = self.apply_one(&wanted, apply_options).await?;
             change = if created {

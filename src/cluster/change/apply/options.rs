@@ -19,15 +19,24 @@ pub struct ApplyOptions<'a> {
 /// What an apply requires of the stored object, unless the applied object names a version itself.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Precondition {
+    /// `Unchanged` within a fence, and otherwise nothing.
     #[default]
-    None,
+    Fenced,
     /// Nobody has changed or created it since just before the fence was checked.
     Unchanged,
-    /// It does not exist.
+    /// It does not exist, which saves a read. If it does, `Unchanged` applies.
     Absent,
 }
 
 impl ApplyOptions<'_> {
+    /// Returns the options for an object that is expected to be missing.
+    pub(crate) fn for_new_object(mut self) -> Self {
+        if self.precondition == Precondition::Fenced && self.held.is_some() {
+            self.precondition = Precondition::Absent;
+        }
+        self
+    }
+
     /// Returns the options for the next apply. The fence is checked after each creation, so the
     /// next check can be skipped.
     pub(crate) fn after(self, made: &AppliedObject) -> Self {
