@@ -1,7 +1,6 @@
 //! Finds the ensemble that a verb targets, with the same errors for all verbs.
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
-use kube::ResourceExt as _;
 
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::ProbeOptions;
@@ -205,8 +204,9 @@ fn pod_name_hint(seen: &Observed, name: &EnsembleName) -> Option<String> {
 async fn has_retained_disks(context: &Context<'_>, name: &EnsembleName) -> bool {
     let claims = context.cluster.list_own::<PersistentVolumeClaim>(name);
     claims.await.unwrap_or_default().iter().any(|claim| {
+        let annotations = claim.metadata.annotations.as_ref();
         claim.metadata.deletion_timestamp.is_none()
-            && claim.annotations().contains_key(labels::FOUNDED)
+            && annotations.is_some_and(|it| it.contains_key(labels::FOUNDED))
     })
 }
 
