@@ -130,7 +130,15 @@ async fn check_pair(first: &str, second: &str) -> bool {
     assert!(is_refused || !is_loss, "{cautious}");
     if is_refused {
         assert_eq!(world.api.applied_changes(), "", "{cautious}");
-        apply(&world, second, WAIVERS).await.succeeded();
+        let insistent = apply(&world, second, WAIVERS).await;
+        // No flag lets a single server give up its disk for a smaller one.
+        if is_removed(&"storage") && [first, second].iter().all(|it| it.contains("replicas: 1")) {
+            let said = &insistent.failed().stderr;
+            assert!(said.contains("fewer than three voters"), "{insistent}");
+            assert_eq!(world.api.applied_changes(), "", "{insistent}");
+            return true;
+        }
+        insistent.succeeded();
     }
     let (actual, expected) = (state(&world), state(&created(second).await));
     for key in actual.keys().chain(expected.keys()) {
