@@ -185,7 +185,7 @@ impl Cluster {
         let taken_back = self.revert_drift_if_forced(object, apply_options).await?;
         let existing: Option<K> = self.get(&object.name_any()).await?;
         let pinned = pinned_to(object, existing.map(|it| it.meta().clone()));
-        self.apply_one(&*pinned, apply_options).await?;
+        self.apply_one(&pinned, apply_options).await?;
         if taken_back {
             Box::pin(self.remove_revert_manager::<K>(&object.name_any(), apply_options.held))
                 .await?;
@@ -284,14 +284,14 @@ impl Cluster {
                 self.check_optional_fence(options.held).await?;
                 pinned
             };
-            match self.server_side_apply(&*pinned, params).await {
+            match self.server_side_apply(&pinned, params).await {
                 // Only the fence can tell that the object is still wanted.
                 Err(fault)
                     if fault.is_stale()
                         && options.held.is_some()
                         && conflicts < CONFLICT_RETRIES =>
                 {
-                    conflicts += 1
+                    conflicts += 1;
                 }
                 result => return result,
             }
@@ -303,7 +303,7 @@ impl Cluster {
         &self,
         object: &K,
         params: &PatchParams,
-    ) -> Result<Box<K>, Fault> {
+    ) -> Result<K, Fault> {
         // The released Roles may patch EndpointSlices and list Services and StatefulSets, but some
         // may not get them.
         let live = if K::kind(&()) == "EndpointSlice" {
@@ -328,8 +328,8 @@ impl Cluster {
 }
 
 /// Returns the object with the precondition that `live` is stored, or nothing if it is `None`.
-fn pinned_to<K: Object>(object: &K, live: Option<ObjectMeta>) -> Box<K> {
-    let (mut pinned, live) = (Box::new(object.clone()), live.unwrap_or_default());
+fn pinned_to<K: Object>(object: &K, live: Option<ObjectMeta>) -> K {
+    let (mut pinned, live) = (object.clone(), live.unwrap_or_default());
     pinned.meta_mut().uid = live.uid;
     pinned.meta_mut().resource_version = live
         .resource_version

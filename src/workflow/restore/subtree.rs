@@ -154,7 +154,8 @@ pub(crate) async fn run(
     let is_root = usize::from(wanted[0].path.is_empty());
     let rest = existing.len() - created - others - is_root;
     context.ui.status(&format!(
-        "ensemble/{}: znodes created: {created}, overwritten: {others}, unchanged (including parents): {rest}",
+        "ensemble/{}: znodes created: {created}, overwritten: {others}, unchanged \
+         (including parents): {rest}",
         options.name
     ));
     Ok(Exit::Success)
