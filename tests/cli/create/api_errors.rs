@@ -220,8 +220,15 @@ async fn no_fault_anywhere_is_a_false_success() {
         // In this namespace, discovery serves only a warning.
         let harmless =
             asked.starts_with("create selfsubjectreviews") || asked.starts_with("get discovery");
+        // An apply that conflicts is sent again.
+        let retried = matches!(how, ApiFault::Status(409, _))
+            && asked.starts_with("patch ")
+            && log.lines().skip(k).any(|it| it == asked);
         assert!(made || outcome.exit as u8 == 1, "{how:?} at {k}: {outcome}");
-        assert!(making < k || !made || harmless, "{how:?} at {k}: {outcome}");
+        assert!(
+            making < k || !made || harmless || retried,
+            "{how:?} at {k}: {outcome}"
+        );
         world.api.reset();
         world.zk("create zk").await.succeeded();
         assert_eq!(world.api.names(), whole.api.names(), "{how:?} at {k}");
