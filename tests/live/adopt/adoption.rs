@@ -209,7 +209,7 @@ pub(super) fn assert_old_names_serve(source: &Source<'_>, written: &Written) {
 }
 
 /// Asserts that the new ensemble is healthy, lists the inherited names and matches its intent, and
-/// that no old pod is on a node.
+/// that no old pod can run.
 #[track_caller]
 pub(super) fn assert_taken_over(source: &Source<'_>, zk: &Ensemble<'_>) {
     let status = await_some("the new ensemble is healthy", || {
@@ -241,9 +241,13 @@ pub(super) fn assert_taken_over(source: &Source<'_>, zk: &Ensemble<'_>) {
     assert_eq!(zk.namespace.zk(&["diff", zk.name]).ok(), "");
     for pod in list(zk.namespace, "pod") {
         let is_new = pod["metadata"]["labels"]["app.kubernetes.io/managed-by"] == "kubectl-zk";
+        // The kubelet reports a deleted pod's terminal phase some time before it removes the pod.
+        let phase = &pod["status"]["phase"];
+        let has_ended = pod["metadata"]["deletionTimestamp"].is_string()
+            && (phase == "Succeeded" || phase == "Failed");
         assert!(
-            is_new || pod["spec"]["nodeName"].is_null(),
-            "{} runs",
+            is_new || pod["spec"]["nodeName"].is_null() || has_ended,
+            "{} is in the phase {phase}",
             pod["metadata"]["name"]
         );
     }
