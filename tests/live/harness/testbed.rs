@@ -336,17 +336,22 @@ fn environment(command: &mut Command) -> &mut Command {
     command.env("PATH", env!("PATH"))
 }
 
-/// Builds the writer example, which Cargo does not build for a single test target. The package
-/// variables that Cargo set for this test would make it rebuild ring every time.
+/// Builds the writer example, which Cargo does not build for a single test target. The variables
+/// that Cargo and `build.rs` set for this test would make it rebuild ring and the plugin every time.
 fn build_writer() -> PathBuf {
     let target = std::env::current_exe().unwrap();
     let profile = target.parent().and_then(Path::parent).unwrap();
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["build", "--quiet", "--example", "writer"]);
     let told = |name: &str| {
-        ["CARGO_PKG_", "CARGO_MANIFEST_", "OUT_DIR"]
-            .iter()
-            .any(|it| name.starts_with(it))
+        [
+            "CARGO_PKG_",
+            "CARGO_MANIFEST_",
+            "OUT_DIR",
+            "KUBECTL_ZK_COMMIT",
+        ]
+        .iter()
+        .any(|it| name.starts_with(it))
     };
     for (name, _) in std::env::vars().filter(|(name, _)| told(name)) {
         cargo.env_remove(name);
