@@ -55,15 +55,19 @@ def build() -> Build:
     """Builds the plugin as the tests do, so that their dependencies are reused."""
     output = run("cargo", "test", "--locked", "--no-run", "--test=rust_api", "--message-format=json")
     artifacts = [it for it in map(json.loads, output.splitlines()) if it["reason"] == "compiler-artifact"]
-    libraries = {it["package_id"]: file for it in artifacts for file in it["filenames"] if file.endswith(".rlib")}
+    built = [(it["package_id"], file) for it in artifacts for file in it["filenames"] if file.endswith(".rlib")]
     host = run("rustc", "--print=host-tuple").strip()
     graph = json.loads(run("cargo", "metadata", "--locked", "--format-version=1", "--filter-platform", host))["resolve"]
+    library = dict(built)[graph["root"]]
+    # A dependency that a macro also uses is built twice. Prefer the build that the library links.
+    linked = run("rustc", "-Zls=root", library, RUSTC_BOOTSTRAP="1")
+    libraries = dict(sorted(built, key=lambda it: Path(it[1]).stem.removeprefix("lib") in linked))
     direct = next(it["deps"] for it in graph["nodes"] if it["id"] == graph["root"])
     direct = [it for it in direct if any(each["kind"] is None for each in it["dep_kinds"])]
     flags = [f"--extern={it['name']}={libraries[it['pkg']]}" for it in direct]
     flags += ["--edition=2024", f"-Ldependency={Path(libraries[direct[0]['pkg']]).parent}"]
     binary = next(it["executable"] for it in artifacts if it["target"]["kind"] == ["bin"])
-    return Build(Path.cwd(), binary, libraries[graph["root"]], flags)
+    return Build(Path.cwd(), binary, library, flags)
 
 
 def rust_api(release: Build) -> Iterator[str]:
