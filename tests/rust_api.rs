@@ -41,6 +41,15 @@ mod release_34f17e07 {
     include!("releases/34f17e07/rust_api.rs");
 }
 
+#[allow(warnings, clippy::all, clippy::pedantic, reason = "it is generated")]
+mod a5971786 {
+    use crate::Auto;
+    use crate::any;
+    use crate::is;
+
+    include!("releases/a5971786/rust_api.rs");
+}
+
 /// Some types of f68acf43 have no public path, but a program can reach their members through a
 /// public item. The generated program has `_` for these types, so their members are listed here.
 #[expect(dead_code, reason = "type-checking is the test")]

@@ -6,10 +6,11 @@ mod exit_codes;
 mod json_output;
 mod roles;
 mod stored_files;
+mod unfinished_update;
 
 use std::fs;
 
-const RELEASES: [&str; 3] = ["2efd1db", "f68acf43", "34f17e07"];
+const RELEASES: [&str; 4] = ["2efd1db", "f68acf43", "34f17e07", "a5971786"];
 
 /// The `KEY: VALUE` lines of a release's fixture.
 fn entries(release: &str, file: &str) -> impl Iterator<Item = (&'static str, &'static str)> {

@@ -2,6 +2,7 @@
 //! earlier releases created. Each new release adds its objects.
 
 mod applied;
+mod interrupted;
 mod recorded;
 mod secured;
 

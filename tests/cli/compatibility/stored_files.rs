@@ -1,4 +1,4 @@
-//! The ensemble file, the chart's values and the encrypted backup of 34f17e07 keep their meaning.
+//! The ensemble file, the chart's values and the encrypted backup of a release keep their meaning.
 //! `tests/live/releases/applied.rs` runs them against all recorded objects and disks.
 
 use std::fs;
@@ -10,6 +10,7 @@ use crate::apply::with_file;
 use crate::backup::samples::BACKUP;
 use crate::backup::samples::Scratch;
 use crate::backup::samples::tree;
+use crate::compatibility::RELEASES;
 use crate::fake::World;
 use crate::fake::members::Members;
 
@@ -74,8 +75,11 @@ async fn the_file_keeps_the_recorded_intent_and_defaults() {
 fn the_chart_accepts_the_values() {
     let schema: Value =
         serde_json::from_slice(&fs::read("chart/values.schema.json").unwrap()).unwrap();
-    let values: Value = serde_saphyr::from_str(&read("values.yaml")).unwrap();
-    jsonschema::validate(&schema, &values).unwrap();
+    for release in &RELEASES[2..] {
+        let text = fs::read_to_string(format!("tests/releases/{release}/values.yaml")).unwrap();
+        let values: Value = serde_saphyr::from_str(&text).unwrap();
+        jsonschema::validate(&schema, &values).unwrap();
+    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -109,17 +113,19 @@ async fn the_encrypted_backup_restores_its_secrets() {
 
 #[test]
 fn the_encrypted_backup_keeps_its_data_and_acls() {
-    let release = format!("'{}/{RELEASE}'", env!("CARGO_MANIFEST_DIR"));
-    let scratch = Scratch::new(
-        BACKUP,
-        &format!("age -d -i {release}/backup-key.txt {release}/backup.tgz.age >out"),
-    );
-    let znodes = tree(scratch.path("out")).unwrap();
-    for user in ["kafka", "solr"] {
-        let (znode, acl) = &znodes[&format!("/{user}")];
-        assert_eq!(znode.data, Some(format!("private to {user}").into_bytes()));
-        let schemes: Vec<&str> = acl.iter().map(|it| it.scheme.as_str()).collect();
-        assert_eq!(schemes, ["digest", "sasl", "x509"]);
+    for release in &RELEASES[2..] {
+        let release = format!("'{}/tests/releases/{release}'", env!("CARGO_MANIFEST_DIR"));
+        let scratch = Scratch::new(
+            BACKUP,
+            &format!("age -d -i {release}/backup-key.txt {release}/backup.tgz.age >out"),
+        );
+        let znodes = tree(scratch.path("out")).unwrap();
+        for user in ["kafka", "solr"] {
+            let (znode, acl) = &znodes[&format!("/{user}")];
+            assert_eq!(znode.data, Some(format!("private to {user}").into_bytes()));
+            let schemes: Vec<&str> = acl.iter().map(|it| it.scheme.as_str()).collect();
+            assert_eq!(schemes, ["digest", "sasl", "x509"]);
+        }
     }
 }
 

@@ -66,7 +66,7 @@ fn of_34f17e07() {
 }
 
 #[track_caller]
-fn assert_served(zk: &Ensemble<'_>, kafka_password: &str) {
+pub(super) fn assert_served(zk: &Ensemble<'_>, kafka_password: &str) {
     let kafka = Client::new(zk).sasl("kafka", kafka_password);
     let values = ["/kafka", "/solr"].map(|path| kafka.get(path));
     let _data = DataCheck;

@@ -12,6 +12,7 @@ use serde_json::json;
 
 use crate::harness::ensemble::Ensemble;
 use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::await_until;
 use crate::harness::subprocess::run;
 use crate::harness::testbed;
 
@@ -37,6 +38,8 @@ struct Replay<'a> {
     namespace: &'a Namespace,
     /// Each recorded value, with the one that this cluster assigned in its place.
     replacements: Vec<(String, String)>,
+    /// The previous pod template of each StatefulSet whose pod still ran it.
+    outdated: Value,
 }
 
 /// Creates the objects, fills the disks, and then starts the servers.
@@ -49,7 +52,9 @@ pub(super) fn replay<'a>(namespace: &'a Namespace, release: &str) -> Ensemble<'a
     let (sets, others): (Vec<&str>, Vec<&str>) = objects
         .lines()
         .partition(|it| serde_json::from_str::<Value>(it).unwrap()["kind"] == "StatefulSet");
+    let outdated = fs::read_to_string(format!("{directory}/outdated.json"));
     let mut replay = Replay {
+        outdated: outdated.map_or(Value::Null, |it| it.parse().unwrap()),
         namespace,
         replacements: vec![(RECORDED_NAMESPACE.to_owned(), namespace.name.clone())],
     };
@@ -109,12 +114,31 @@ impl Replay<'_> {
         {
             address.take();
         }
+        let name = recorded["metadata"]["name"].as_str().unwrap();
+        if let Some(template) = self.outdated.get(name) {
+            object["spec"]["template"] = template.clone();
+        }
         let kubectl = |args: &[&str]| {
             self.namespace
                 .kubectl_with(args, Some(&object.to_string()))
                 .ok()
         };
         let created = kubectl(&["create", "--validate=false", "-f=-", "-o=json"]);
+        if self.outdated.get(name).is_some() {
+            await_until("the outdated pod exists", || {
+                let pods = self.namespace.kubectl(&["get", "pods", "-o=name"]).ok();
+                pods.contains(name)
+            });
+            let template = &recorded["spec"]["template"];
+            let patch = json!([{"op": "replace", "path": "/spec/template", "value": template}]);
+            kubectl(&[
+                "patch",
+                "-f=-",
+                "--type=json",
+                "--patch",
+                &patch.to_string(),
+            ]);
+        }
         // The plugin tells its own fields from external edits by their manager.
         let managers =
             json!({"metadata": {"managedFields": recorded["metadata"]["managedFields"]}});
