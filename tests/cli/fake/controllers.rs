@@ -33,6 +33,8 @@ pub(crate) struct Controllers {
     fates: BTreeMap<String, PodOutcome>,
     /// By image.
     images: BTreeMap<String, PodOutcome>,
+    /// The outcome of pods with a later template, and the length of each history before it.
+    later: Option<(PodOutcome, BTreeMap<String, usize>)>,
     /// The template history of each StatefulSet, starting with revision r1.
     revisions: BTreeMap<String, Vec<Value>>,
     /// The names of all pods and claims ever created.
@@ -64,7 +66,27 @@ impl Controllers {
         self.images.insert(image.to_owned(), fate);
     }
 
+    /// Sets the outcome for pods of any template that their StatefulSet has not had yet.
+    pub(crate) fn set_new_template_outcome(&mut self, fate: PodOutcome) {
+        let lengths = self.revisions.iter();
+        let lengths = lengths.map(|(set, all)| (set.clone(), all.len()));
+        self.later = Some((fate, lengths.collect()));
+    }
+
+    /// Returns the StatefulSets that have had such a template.
+    pub(crate) fn sets_with_new_template(&self) -> Vec<String> {
+        let lengths = self.later.iter().flat_map(|(_, lengths)| lengths);
+        let grown = lengths.filter(|(set, length)| **length < self.revisions[*set].len());
+        grown.map(|(set, _)| set.clone()).collect()
+    }
+
     fn fate(&self, set: &str, object: &Value) -> PodOutcome {
+        if let Some((fate, lengths)) = &self.later
+            && let Some(&length) = lengths.get(set)
+            && !self.revisions[set][..length].contains(&object["spec"]["template"])
+        {
+            return fate.clone();
+        }
         let image = &object["spec"]["template"]["spec"]["containers"][0]["image"];
         let of_image = image.as_str().and_then(|image| self.images.get(image));
         let fate = of_image.or_else(|| self.fates.get(set));

@@ -48,6 +48,8 @@ pub(crate) enum Behaviour {
     Serves,
     /// It is in leader election for this many probes, then serves.
     Electing(usize),
+    /// It is in leader election until enough voters are up.
+    LacksQuorum,
     /// Nothing listens.
     Refuses,
     /// It accepts and never responds.
@@ -240,10 +242,12 @@ impl FakeServers {
         match (inner.members.clone(), id(pod).parse()) {
             (Some(members), Ok(id)) => {
                 inner.running.insert(id);
-                Server {
-                    late: inner.late(&members),
-                    ..members.server(id, inner.running.len())
+                let mut server = members.server(id, inner.running.len());
+                server.late = inner.late(&members);
+                if members.needs_quorum && usize::from(server.voters) <= 2 * server.late {
+                    server.behaviour = Behaviour::LacksQuorum;
                 }
+                server
             }
             _ => Server::of(pod),
         }

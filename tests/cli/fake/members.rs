@@ -16,6 +16,8 @@ pub(crate) struct Members {
     pub(crate) votes: BTreeMap<u8, bool>,
     pub(crate) version: u64,
     pub(crate) leader: u8,
+    /// Whether the servers serve only while a majority of the voters is up.
+    pub(crate) needs_quorum: bool,
     /// Error codes to return for the next reconfigurations.
     pub(crate) refusals: Vec<i32>,
     /// The next reconfiguration succeeds, but its response is lost.
@@ -38,6 +40,7 @@ impl Members {
                 .collect(),
             version: 0x1_0000_0000,
             leader,
+            needs_quorum: false,
             refusals: Vec::new(),
             drops_answer: false,
             listed_on_loopback: BTreeSet::new(),

@@ -31,7 +31,10 @@ pub(crate) fn answer(server: &Server, word: &str) -> Vec<u8> {
     if server.unlisted.contains(&word) {
         return format!("{word} is not executed because it is not in the whitelist.\n").into();
     }
-    let looks = matches!(server.behaviour, Behaviour::Electing(_));
+    let looks = matches!(
+        server.behaviour,
+        Behaviour::Electing(_) | Behaviour::LacksQuorum
+    );
     if looks && !["ruok", "envi", "isro"].contains(&word) {
         return NOT_SERVING.into();
     }
