@@ -30,6 +30,7 @@ pub mod service_routing;
 pub mod third_party;
 pub mod tls_client_credentials;
 pub mod trouble;
+mod update_progress;
 pub(crate) mod user_logins;
 
 use std::collections::BTreeMap;

@@ -19,6 +19,7 @@ use crate::ensemble::observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::extension::UpdateProgress;
 use crate::ensemble::observed::inheritance::RETIRED;
 use crate::manifest::config_maps;
 use crate::manifest::peer_address_config_map;
@@ -137,6 +138,11 @@ pub(crate) fn assemble_ensemble(
         let retired = named(seen.name.intent()).flatten().map(retired_services);
         seen.extension_mut().retired_services = retired.unwrap_or_default();
         seen.extension_mut().applied = named(seen.name.intent()).flatten().and_then(applied_record);
+        let updated = named(seen.name.intent())
+            .flatten()
+            .filter(|_| seen.updating);
+        seen.extension_mut().update_progress = updated.and_then(update_progress);
+        seen.extension_mut().intent_before_update = updated.and_then(previous_intent);
     } else {
         add_manual_members(&mut seen, listed);
     }
@@ -152,6 +158,14 @@ pub(crate) fn is_updating(map: &ConfigMap) -> bool {
     let annotations = map.metadata.annotations.as_ref();
     annotations.is_some_and(|all| all.contains_key(labels::UPDATING))
         || matches!(intent(Some(map)), Intent::Known(it) if it.security.tls_goal.is_some())
+}
+
+pub(crate) fn update_progress(map: &ConfigMap) -> Option<UpdateProgress> {
+    serde_json::from_str(map.metadata.annotations.as_ref()?.get(labels::UPDATING)?).ok()
+}
+
+fn previous_intent(map: &ConfigMap) -> Option<Box<Ensemble>> {
+    serde_json::from_str(map.data.as_ref()?.get(config_maps::BEFORE)?).ok()
 }
 
 /// Returns the record of the last `apply`. An unreadable one is empty, because it still shows that a

@@ -47,9 +47,10 @@ use crate::observation::object_facts::stateful_set::template_users;
 use crate::observation::object_facts::stateful_set::workload;
 
 /// The ConfigMap keys that a summary retains.
-const RETAINED_KEYS: [&str; 4] = [
+const RETAINED_KEYS: [&str; 5] = [
     "zoo.cfg",
     config_maps::INTENT,
+    config_maps::BEFORE,
     peer_address_config_map::ADDRESSES,
     scheduled_backup_objects::LAST_BACKUP_KEY,
 ];

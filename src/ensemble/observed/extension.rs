@@ -5,9 +5,13 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
+use serde::Deserialize;
+use serde::Serialize;
+
 use crate::ensemble::ServerId;
 use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::declaration::AppliedRecord;
+use crate::ensemble::intent::Ensemble;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::data_comparison::Comparison;
@@ -64,10 +68,25 @@ pub struct ObservedExtension {
     pub(crate) inheritance: Option<Inheritance>,
     /// The inherited Services that the user has declared retired, or not retired.
     pub(crate) retired_services: BTreeMap<String, bool>,
+    /// The record of an unfinished update. Earlier releases wrote none.
+    pub(crate) update_progress: Option<UpdateProgress>,
+    /// The previous intent. Observed only during an update.
+    pub(crate) intent_before_update: Option<Box<Ensemble>>,
     /// The record of the last `apply`.
     pub(crate) applied: Option<AppliedRecord>,
     /// The runs of the chart's CronJob. Only reports have this.
     pub(crate) daily_runs: Option<Fact<Option<Backups>>>,
     /// Whether the StorageClass allows expansion. Observed only if the disks are too small.
     pub(crate) can_expand_disks: Option<bool>,
+}
+
+/// The value of the annotation that marks an unfinished update. Earlier releases only test whether
+/// it exists, and reset it with every new intent, so it never describes another update.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub(crate) struct UpdateProgress {
+    /// The servers whose StatefulSets have yet to get the new pod template.
+    pub(crate) pending: BTreeSet<ServerId>,
+    /// Whether a server has served with it, even if none does now.
+    pub(crate) has_served: bool,
 }

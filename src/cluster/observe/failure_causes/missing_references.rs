@@ -19,13 +19,18 @@ use crate::ensemble::observed::Pod;
 impl Cluster {
     /// Records the missing objects on each pod that has the current template and has not started.
     pub(super) async fn explain_references(&self, seen: &mut Observed) {
+        let starting = seen.members.values().filter(|it| awaits_start(seen, it));
+        let starting: Vec<_> = starting.map(|it| it.id).collect();
         let template = seen.ensemble().and_then(|it| it.pod_template.as_ref());
-        let Some(template) = template.filter(|_| seen.members.values().any(awaits_start)) else {
+        let Some(template) = template.filter(|_| !starting.is_empty()) else {
             return;
         };
         for reference in references::required(&template.over(json!({}), SERVER)) {
             let exists = self.exists(&seen.namespace, &reference).await;
-            let waiting = seen.members.values_mut().filter(|it| awaits_start(it));
+            let waiting = seen
+                .members
+                .values_mut()
+                .filter(|it| starting.contains(&it.id));
             for pod in waiting.filter_map(|it| it.pod.as_mut()) {
                 let is_missing = match exists {
                     Some(exists) => !exists,
@@ -90,7 +95,7 @@ impl Cluster {
     }
 }
 
-fn awaits_start(member: &Member) -> bool {
+fn awaits_start(seen: &Observed, member: &Member) -> bool {
     let waits = |pod: &Pod| pod.never_ran() && !pod.deleting;
-    !member.has_outdated_pod() && member.pod.as_ref().is_some_and(waits)
+    !seen.awaits_update(member) && member.pod.as_ref().is_some_and(waits)
 }
