@@ -127,7 +127,10 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
             }
         }),
         Step::Barrier { .. } | Step::Grow { .. } => {}
-        Step::WriteIntent { desired, .. } => seen.intent = Intent::Known(desired.clone()),
+        Step::WriteIntent { desired, .. } => {
+            seen.intent = Intent::Known(desired.clone());
+            seen.extension_mut().update_progress = None;
+        }
         Step::Mark { servers } => bump_revision(seen, servers),
         Step::Apply { servers, same, .. } => {
             bump_revision(seen, servers);
@@ -197,9 +200,18 @@ fn recreate_pod(member: &mut Member) {
     let revision = member.workload.as_ref().and_then(|it| it.revision.clone());
     member.probe = Probe::NotAsked;
     if let Some(pod) = &mut member.pod {
-        (pod.revision, pod.running, pod.ready, pod.deleting) = (revision, false, false, false);
-        (pod.waiting, pod.last_end, pod.unschedulable) = (None, None, None);
-        pod.created = None;
+        // The new pod inherits none of the faults of the old one.
+        *pod = Pod {
+            name: pod.name.clone(),
+            uid: pod.uid.clone(),
+            image: pod.image.clone(),
+            node: pod.node.clone(),
+            node_trouble: pod.node_trouble.clone(),
+            has_no_disk: pod.has_no_disk,
+            security: pod.security.clone(),
+            revision,
+            ..Pod::default()
+        };
         pod.security.tls = member
             .workload
             .as_ref()
