@@ -136,10 +136,19 @@ pub(crate) async fn refusal_error(
                 Some(fix) => error.hint(in_namespace(&fix)),
                 None => error,
             };
+            let has_bad_disk = |id| seen.members.get(id).is_some_and(|it| it.has_bad_disk(seen));
+            let next = if seen.updating && stuck.iter().all(|(id, _)| has_bad_disk(id)) {
+                format!(
+                    "the settings are not the cause; afterwards, {}",
+                    attempt.resume_hint
+                )
+            } else {
+                attempt.stuck_hint.clone()
+            };
             error
                 .caused_by(Setback::StuckServer)
                 .hint(status)
-                .hint(attempt.stuck_hint.clone())
+                .hint(next)
         }
         Refusal::Scaling => error.hint(status).hint("finish that first, as status says"),
         Refusal::NoMajority { voters: 1 | 2, .. } => {

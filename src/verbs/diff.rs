@@ -239,6 +239,12 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
         let text = format!("the intent of ensemble {} cannot be read", args.name);
         return Err(Error::new(Kind::Refused, text));
     };
+    if seen.updating {
+        let update = context.in_namespace(&seen.continue_update_command());
+        context.ui.warning(&format!(
+            "an update is not finished, so objects may still have the earlier settings; to continue: {update}"
+        ));
+    }
     let detection = args
         .change
         .policy

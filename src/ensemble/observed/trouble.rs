@@ -15,6 +15,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
 use crate::ensemble::max_buffer_errors::raise_limit;
+use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
@@ -87,6 +88,33 @@ impl Member {
                 (Probe::NotServing, _) => Some(self.diagnose_election(pod, seen)),
                 _ => None,
             })
+    }
+
+    /// Whether the server is down for a fault of its disk that no setting can have caused.
+    pub(crate) fn has_bad_disk(&self, seen: &Observed) -> bool {
+        let pod = self
+            .pod
+            .as_ref()
+            .filter(|it| !it.is_running_stably(seen.now));
+        let update = seen.intent_before_update().zip(seen.ensemble());
+        let is_bad = |end: &ContainerExit| match end.load_error() {
+            Some(DataLoadError::Damaged(_)) => true,
+            // A lower `jute.maxbuffer` has the same effect.
+            Some(DataLoadError::NoValidSnapshot(_)) => update.is_none_or(|(old, new)| {
+                old.jvm_flags == new.jvm_flags && old.pod_template == new.pod_template
+            }),
+            // So has another user or another mount.
+            _ => {
+                end.blames_disk()
+                    && update.is_none_or(|(old, new)| {
+                        old.placement.run_as_user == new.placement.run_as_user
+                            && old.pod_template == new.pod_template
+                    })
+            }
+        };
+        self.answer().is_none()
+            && (self.claim.as_ref().is_some_and(|it| it.phase == "Lost")
+                || pod.and_then(|it| it.last_end.as_ref()).is_some_and(is_bad))
     }
 
     fn diagnose_missing_labels(&self, workload: &Workload, seen: &Observed) -> Trouble {

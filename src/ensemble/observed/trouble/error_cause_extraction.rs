@@ -163,6 +163,17 @@ impl ContainerExit {
         })
     }
 
+    /// Whether the start script or the server could not write to the disk, or not read it.
+    pub(super) fn blames_disk(&self) -> bool {
+        let phrases = [
+            UNWRITABLE,
+            "is the disk full",
+            "No space left on device",
+            "Input/output error",
+        ];
+        phrases.iter().any(|it| self.message.contains(it))
+    }
+
     /// Whether the server ran out of Java heap or container memory.
     pub(crate) fn is_out_of_memory(&self) -> bool {
         self.reason == "OOMKilled" || self.is_out_of_heap()
