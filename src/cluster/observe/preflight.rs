@@ -52,6 +52,8 @@ pub(crate) struct Preflight {
     pub versions: Versions,
     /// Terminating objects, which cannot be recreated until they are gone.
     pub terminating: Vec<String>,
+    /// The existing StatefulSets from which an unfinished update withholds its pod template.
+    pub withheld: Vec<String>,
     /// What a restore has left for a new identity.
     pub restored: IdentityRecords,
 }
@@ -134,7 +136,12 @@ impl Cluster {
             rivals: conflicting_services(&all_services, others, &objects, &finder),
             strangers: finder.strangers,
         };
+        let progress = ours.and_then(assemble::update_progress).unwrap_or_default();
+        let withheld = progress.pending.iter().map(|id| name.stateful_set(*id));
         Ok(Preflight {
+            withheld: withheld
+                .filter(|it| sets.iter().any(|set| set.name_any() == *it))
+                .collect(),
             restored: restored_records(&claims),
             ensemble,
             objects,

@@ -129,10 +129,13 @@ async fn apply_servers(
     mut made: Vec<AppliedObject>,
     apply_options: ApplyOptions<'_>,
 ) -> Result<Vec<AppliedObject>, Fault> {
-    let (objects, versions) = (&found.objects, &found.versions);
+    let (mut objects, versions) = (found.objects.clone(), &found.versions);
+    let is_withheld = |name: &String| found.withheld.contains(name);
+    let sets = &mut objects.stateful_sets;
+    sets.retain(|it| !it.metadata.name.as_ref().is_some_and(is_withheld));
     made.extend(
         cluster
-            .apply_servers(objects, versions, apply_options)
+            .apply_servers(&objects, versions, apply_options)
             .await?,
     );
     // Another change may have taken over during the last write.
