@@ -29,7 +29,6 @@ use crate::plan::apply::Stage;
 use crate::plan::apply::consent;
 use crate::plan::apply::consent::Risk;
 use crate::plan::apply::ownership::foreign_change;
-use crate::plan::apply::ownership::is_own;
 use crate::ui::PromptError;
 use crate::workflow::apply::hold;
 use crate::workflow::apply::hold::way_to_enforce;
@@ -70,24 +69,14 @@ pub(super) async fn check_flags(
 ) -> Result<Vec<Risk>, Error> {
     let (current, desired) = (survey.origin(), &survey.declaration.ensemble);
     let (cluster, seen) = (context.cluster, survey.seen.as_ref());
-    let previous = if seen.is_some_and(|it| it.updating && is_own(it)) {
-        cluster.previous_intent(&desired.name).await?
-    } else {
-        None
-    };
+    let previous = seen.and_then(|it| consent::baseline(it, desired));
     let moves_disks = seen.is_some_and(Observed::is_moving_disks)
         || current.storage != desired.storage
             && !survey.has_unused_claims
             && !Box::pin(cluster.disks_to_replace(desired))
                 .await?
                 .is_empty();
-    let mut risks = consent::risks(
-        previous.as_ref(),
-        current,
-        desired,
-        &survey.users,
-        moves_disks,
-    );
+    let mut risks = consent::risks(previous, current, desired, &survey.users, moves_disks);
     risks.extend_from_slice(&survey.weakenings);
     let given = flags.consent();
     let refused: Vec<&Risk> = risks

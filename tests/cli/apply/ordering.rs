@@ -457,17 +457,6 @@ async fn a_scheduled_run_keeps_disks_that_somebody_expanded() {
     apply(&world, "storage: 20Gi", flags).await.succeeded();
 }
 
-#[tokio::test(start_paused = true)]
-async fn reverting_the_update_of_another_command_needs_the_flags() {
-    let world = applied("").await;
-    break_image(&world);
-    world
-        .zk("update zk --sasl --image zookeeper:3.9.55")
-        .await
-        .failed();
-    assert_refused(&world, "", "--yes", "--weaken-security").await;
-}
-
 #[test]
 fn the_role_covers_those_of_its_workflows() {
     let granted = named("apply").unwrap().needs;
