@@ -280,8 +280,12 @@ pub(crate) enum Setback {
     OtherRun,
     /// A Secret or a claim that a controller may yet create does not exist.
     MissingDependency,
-    /// A server does not start or does not admit clients, and waiting will not help.
+    /// A server does not start, and waiting will not help.
     StuckServer,
+    /// A restarted server does not admit clients.
+    RefusedClients,
+    /// The server for whose failure an update is being reverted serves after all.
+    RecoveredServer,
 }
 #[cfg(test)]
 mod tests {

@@ -29,6 +29,7 @@ use crate::engine::driver::state::show_wait_reason;
 use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::executor::StepOptions;
 use crate::engine::executor::StepOutcome;
+use crate::engine::executor::outcome_of_intent_write;
 use crate::engine::executor::perform;
 use crate::engine::four_letter::require_probe_permission;
 use crate::engine::lease;
@@ -43,9 +44,11 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::observed::extension::UpdateProgress;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::error::Setback;
 use crate::plan::members::scale::PERSIST_DELAY;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::client_checks::ClientChecks;
@@ -72,6 +75,9 @@ const CLIENT_RETRY_DELAY: Duration = Duration::from_secs(2);
 /// which the member list must be stable before a server is stopped, so by then any reconfig decided
 /// by another run has completed or been abandoned.
 const MAX_OBSERVATION_AGE: Duration = Duration::from_secs(PERSIST_DELAY.unsigned_abs() - 1);
+
+/// Returns the progress of an update for each real observation, or an error that ends the run.
+pub(crate) type Track<'a> = &'a dyn Fn(&Observed, &Run) -> Result<Option<UpdateProgress>, Error>;
 
 /// Previews or runs a planner against one ensemble.
 pub(crate) struct Drive<'a, N> {
@@ -145,14 +151,17 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
 
     /// Runs the plan until it completes or another change preempts it.
     pub(crate) async fn run(&self, lease: &ChangeLease<'_>) -> Result<DriveResult, Error> {
-        self.run_checked(lease, async |_: &Observed, _: &Step| Ok(true))
-            .await
+        self.run_checked(lease, &|_, _| Ok(None), async |_: &Observed, _: &Step| {
+            Ok(true)
+        })
+        .await
     }
 
     /// Like `run`, but performs a step only if `is_cleared` agrees, and otherwise observes again.
     pub(crate) async fn run_checked(
         &self,
         lease: &ChangeLease<'_>,
+        track: Track<'_>,
         is_cleared: impl AsyncFn(&Observed, &Step) -> Result<bool, Error>,
     ) -> Result<DriveResult, Error> {
         let state = RefCell::new(DriverState::default());
@@ -160,6 +169,8 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
         let reconciler = EnsembleReconciler {
             drive: self,
             is_cleared,
+            track,
+            recorded: None,
             lease,
             pace: &pace,
             state: &state,
@@ -273,6 +284,9 @@ impl DriveResult {
 struct EnsembleReconciler<'a, N, C> {
     drive: &'a Drive<'a, N>,
     is_cleared: C,
+    track: Track<'a>,
+    /// The progress that this run has stored last. A partial observation may not show it yet.
+    recorded: Option<UpdateProgress>,
     lease: &'a ChangeLease<'a>,
     pace: &'a Pace,
     state: &'a RefCell<DriverState>,
@@ -307,10 +321,28 @@ impl<N, C> EnsembleReconciler<'_, N, C> {
                         refusal_error(context, seen, &refusal, &self.drive.attempt).await;
                     let logs = command!("kubectl zk logs {} --id {}", seen.name, id);
                     error.hints.insert(0, context.in_namespace(&logs));
-                    return Err(error);
+                    return Err(error.caused_by(Setback::RefusedClients));
                 }
             }
         }
+    }
+
+    /// Stores the progress of an update for other commands. Returns whether the run may go on.
+    async fn record_progress(&mut self, seen: &Observed) -> Result<bool, Error> {
+        if let Some((current, progress)) = seen.ensemble().zip(seen.update_progress())
+            && seen.updating
+            && self.lease.is_held_in(seen)
+            && self.recorded.as_ref() != Some(progress)
+        {
+            let cluster = self.drive.context.cluster;
+            let written = cluster.record_progress(seen, current, progress).await;
+            if let StepOutcome::Unconfirmed(why) = outcome_of_intent_write(written)? {
+                self.state.borrow_mut().last = why;
+                return Ok(false);
+            }
+            self.recorded = Some(progress.clone());
+        }
+        Ok(true)
     }
 
     async fn try_as_client(&mut self, seen: &Observed, members: Vec<&Member>) {
@@ -320,7 +352,7 @@ impl<N, C> EnsembleReconciler<'_, N, C> {
             Some((
                 it.id,
                 pod,
-                trial.run(seen, pod, it.has_outdated_pod()).await,
+                trial.run(seen, pod, seen.awaits_update(it)).await,
             ))
         });
         let mut reason = None;
@@ -363,12 +395,24 @@ where
             (drive.next)(seen, &state.run)
         };
         let decided = self.poller.observe_and_decide(state, pace.is_quiet(), plan);
-        let Some(Decided { seen, looked, next }) = decided.await? else {
+        let Some(Decided {
+            mut seen,
+            looked,
+            next,
+        }) = decided.await?
+        else {
             return Ok(Decision::Wait);
         };
         pace.record_state(stage_fingerprint(&seen));
         let next = drive.check_lease(self.lease, &seen, next).await;
-        if !Box::pin(self.check_clients(&seen, &next)).await? {
+        let progress = (self.track)(&seen, &state.borrow().run)?;
+        let is_new = progress.is_some() && progress.as_ref() != seen.update_progress();
+        if is_new {
+            seen.extension_mut().update_progress = progress;
+        }
+        if !Box::pin(self.check_clients(&seen, &next)).await?
+            || is_new && next != Next::Done && !Box::pin(self.record_progress(&seen)).await?
+        {
             return Ok(Decision::Wait);
         }
         if !matches!(next, Next::Refuse(_)) {

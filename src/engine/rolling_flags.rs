@@ -19,7 +19,7 @@ use crate::plan::step::Step;
 use crate::ui::Format;
 
 /// How to show a rolling change, and how long it may take.
-#[derive(Args, Debug)]
+#[derive(Args, Clone, Debug)]
 pub(crate) struct RollingFlags {
     /// Only show the steps that would be taken, and change nothing
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]

@@ -39,6 +39,9 @@ pub(crate) struct History {
     pub(crate) down_before: Option<BTreeSet<u8>>,
     /// The update of the recorded file that was given up, and the reason.
     pub(crate) failed_update: Option<(ChangeGoal, String)>,
+    /// The revisions of the pod templates with which servers were down when it was given up.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) failed_revisions: BTreeSet<String>,
     /// The sizes that the disks have had, in MiB.
     pub(crate) disk_sizes: BTreeSet<u64>,
     /// The size at which the disks stay although the file asks for less, in MiB.
@@ -136,6 +139,7 @@ impl History {
     /// Lets a run that repeats no other try this file, even if it has failed before.
     pub(crate) fn try_again(&mut self, file: &str) {
         self.failed_update = None;
+        self.failed_revisions.clear();
         self.failed_file.take_if(|it| it == file);
     }
 

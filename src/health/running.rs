@@ -11,7 +11,10 @@ use crate::ensemble::adoption::server_config::ServerConfig;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::launch::Launch;
+use crate::health::danger::OLD_TTL;
 use crate::health::danger::TTL;
+use crate::health::danger::allows_old_ttl;
+use crate::health::danger::allows_ttl;
 
 /// Returns the settings that each server runs with. One without a pod is about to run its template.
 pub(crate) fn servers(seen: &Observed) -> BTreeMap<ServerId, Ensemble> {
@@ -20,15 +23,30 @@ pub(crate) fn servers(seen: &Observed) -> BTreeMap<ServerId, Ensemble> {
         .collect()
 }
 
-/// Like `servers`, without those that an unfinished update has broken. Going back must stay
-/// possible although they cannot be asked for their data, which `keys_kept_by_undo` protects.
-pub(crate) fn servers_before_undo(seen: &Observed) -> BTreeMap<ServerId, Ensemble> {
-    let is_alive = |member: &Member| {
-        matches!(member.probe, Probe::Answered(_) | Probe::NotServing)
-            || member.pod.as_ref().is_some_and(|it| it.ready)
-    };
+/// Like `servers`, but a pod that an unfinished update has broken is no evidence of what the servers
+/// need, so it counts with the settings before that update. It may have served unobserved, so the
+/// keys that protect TTL znodes stay, unless the change `goes_back`: `keys_kept_by_undo` then decides.
+pub(crate) fn proven_servers(seen: &Observed, goes_back: bool) -> BTreeMap<ServerId, Ensemble> {
     let mut all = servers(seen);
-    all.retain(|id, _| !seen.updating || seen.members.get(id).is_some_and(is_alive));
+    let Some(before) = seen.intent_before_update() else {
+        return all;
+    };
+    for (id, settings) in &mut all {
+        let member = &seen.members[id];
+        let is_alive = matches!(member.probe, Probe::NotServing)
+            || member.pod.as_ref().is_some_and(|it| it.ready);
+        let never_served = seen.is_update_unproven() && !seen.awaits_update(member);
+        if member.answer().is_none() && (never_served || goes_back && !is_alive) {
+            let keys = [
+                (TTL, allows_ttl(settings)),
+                (OLD_TTL, allows_old_ttl(settings)),
+            ];
+            *settings = with_external_flags(seen, before);
+            for (key, _) in keys.into_iter().filter(|(_, is_on)| *is_on && !goes_back) {
+                settings.config.insert(key.to_owned(), "true".to_owned());
+            }
+        }
+    }
     all
 }
 

@@ -4,12 +4,13 @@
 //! Down servers go first, then followers and observers, and the leader last. A serving server is
 //! restarted only while all others are in sync, starting with any that is losing its disk.
 
+pub(crate) mod canary;
 pub(crate) mod client_checks;
 pub(crate) mod image_trial;
 pub(crate) mod move_disks;
 pub mod replace;
 pub mod restart;
-mod unresponsive;
+pub(crate) mod unresponsive;
 pub mod update;
 
 use std::collections::BTreeSet;
@@ -129,7 +130,8 @@ impl Rollout<'_> {
             return Some(Next::Refuse(refusal));
         }
         Some(
-            self.wait_for_termination()
+            self.next_beside_lost_server(&old)
+                .or_else(|| self.wait_for_termination())
                 .or_else(|| self.check_stuck(&old))
                 .or_else(|| self.wait_for_startup(&old))
                 .or_else(|| self.next_unresponsive(&old))

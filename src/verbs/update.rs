@@ -83,6 +83,7 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
     } = args;
     let options = UpdateOptions {
         held: None,
+        goes_back: false,
         limits: WaitLimits::default(),
         name,
         undo,

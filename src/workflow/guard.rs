@@ -16,6 +16,7 @@ use tokio::time::Instant;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::driver::DriveResult;
+use crate::engine::driver::Track;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::lease::ChangeLease;
 use crate::ensemble::Ensemble;
@@ -238,6 +239,16 @@ impl<'a> Guard<'a> {
         drive: &Drive<'_, impl Fn(&Observed, &Run) -> Next>,
         lease: &ChangeLease<'_>,
     ) -> Result<DriveResult, Error> {
+        self.run_tracked(drive, lease, &|_, _| Ok(None)).await
+    }
+
+    /// Like `run`, and records the progress of an update.
+    pub(crate) async fn run_tracked(
+        &self,
+        drive: &Drive<'_, impl Fn(&Observed, &Run) -> Next>,
+        lease: &ChangeLease<'_>,
+        track: Track<'_>,
+    ) -> Result<DriveResult, Error> {
         let cleared: RefCell<Option<(Step, Instant)>> = RefCell::default();
         let (goal, checked) = (lease.change().aim, RefCell::new(None));
         let is_cleared = async |seen: &Observed, step: &Step| {
@@ -267,7 +278,7 @@ impl<'a> Guard<'a> {
             cleared.replace(Some((step.clone(), Instant::now())));
             Ok::<bool, Error>(false)
         };
-        Box::pin(drive.run_checked(lease, is_cleared)).await
+        Box::pin(drive.run_checked(lease, track, is_cleared)).await
     }
 
     async fn inherited_services(&self, seen: &Observed, transition: &Transition) -> Vec<String> {

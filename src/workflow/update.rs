@@ -34,14 +34,19 @@ use crate::ensemble::formatting::hex;
 use crate::ensemble::notation::Notation;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::error::Kind;
+use crate::error::Setback;
 use crate::manifest;
 use crate::plan::apply::at_size_of;
+use crate::plan::apply::ownership::is_own;
+use crate::plan::apply::unattended::WaitLimits;
+use crate::plan::apply::unattended::has_recovered;
 use crate::plan::apply::unattended::limit_wait;
 use crate::plan::guard::restarts;
 use crate::plan::rolling::move_disks;
 use crate::plan::rolling::move_disks::OldDisks;
-use crate::plan::rolling::update;
 use crate::plan::rolling::update::Changes;
+use crate::plan::rolling::update::Pass;
 use crate::plan::run_state::Run;
 use crate::plan::simulate;
 use crate::plan::simulate::Plan;
@@ -73,6 +78,7 @@ pub(crate) async fn run(
 ) -> Result<Exit, Error> {
     if let Some(result) = Box::pin(run_without_output(context, options, first, desired)).await? {
         print_result(context, &options.how.output, &result, result_word(options)).await?;
+        follow_up::warn_of_down_servers(context, &result);
         follow_up::advise(context, first, desired);
     }
     Ok(Exit::Success)
@@ -86,23 +92,24 @@ pub(crate) async fn run_without_output(
     desired: &Ensemble,
 ) -> Result<Option<DriveResult>, Error> {
     let desired = &Box::pin(disk_move::with_named_class(context, first, desired)).await?;
+    let aim = aim(options, desired);
+    let (options, desired) = &undo::resolve(context, options, first, desired);
     let disks = Box::pin(DiskMove::find(context, options, first, desired)).await?;
     let old_disks = disks.old_disks();
-    let guard =
-        Guard::new(context, "update", options.route(first, desired)).updating_to(Some(desired));
+    let guard = Guard::new(context, "update", options.route()).updating_to(Some(desired));
     let pass = Box::pin(preflight::check(context, options, &guard, first, desired)).await?;
     let (found, templates) = Box::pin(changes(context, options, first, &pass, &old_disks)).await?;
     // Until a changed setting is stored, `--undo` would revert the previous update.
     let begun = attempt(context, options, first.updating || !found.intent.is_empty());
-    let planned = RefCell::new(found);
-    let aim = aim(options, desired);
+    let planned = RefCell::new(Pass::new(found, first, |id| {
+        options.limits.was_down(first, id)
+    }));
     let mut drive = Drive {
         context,
         name: &options.name,
         attempt: attempt(context, options, first.updating),
         next: |seen: &Observed, run: &Run| {
-            let next = next(&planned.borrow(), &old_disks, seen, run);
-            limit_wait(next, seen, run, &options.limits)
+            next(&planned.borrow(), &old_disks, &options.limits, seen, run)
         },
         desired: &|stored| stored.with_kept_config(desired.kept_config()),
         apply_options: ApplyOptions {
@@ -114,9 +121,9 @@ pub(crate) async fn run_without_output(
     };
     let (seen, plan) = drive.preview(&aim, first).await?;
     drive.attempt = begun;
-    let steps = foreseen_steps(&plan.steps, &planned.borrow(), &old_disks);
+    let steps = foreseen_steps(&plan.steps, &planned.borrow().changes, &old_disks);
     guard.check_findings(&seen, &steps, &aim).await?;
-    let may_repair = options.undo || seen.members.values().any(|it| it.answer().is_none());
+    let may_repair = options.goes_back || seen.members.values().any(|it| it.answer().is_none());
     let empties_serving = old_disks.keys().any(|id| seen.response_of(*id).is_some());
     let pods = PodChange {
         seen: &seen,
@@ -196,10 +203,11 @@ pub(crate) async fn check(
     desired: &Ensemble,
     is_next: bool,
 ) -> Result<(), Error> {
+    let aim = aim(options, desired);
+    let (options, desired) = &undo::resolve(context, options, seen, desired);
     let disks = Box::pin(DiskMove::find(context, options, seen, desired)).await?;
     let mut old_disks = disks.old_disks();
-    let guard =
-        Guard::new(context, "update", options.route(seen, desired)).updating_to(Some(desired));
+    let guard = Guard::new(context, "update", options.route()).updating_to(Some(desired));
     let mut pass = Box::pin(preflight::check(context, options, &guard, seen, desired)).await?;
     if let Some(smaller) = seen
         .ensemble()
@@ -209,25 +217,19 @@ pub(crate) async fn check(
         old_disks.retain(|id, _| pass.roles().contains_key(id));
     }
     let (found, templates) = Box::pin(changes(context, options, seen, &pass, &old_disks)).await?;
+    let found = Pass::new(found, seen, |id| options.limits.was_down(seen, id));
     let drive = Drive {
         context,
         name: &options.name,
         attempt: attempt(context, options, seen.updating),
-        next: |seen: &Observed, run: &Run| {
-            limit_wait(
-                next(&found, &old_disks, seen, run),
-                seen,
-                run,
-                &options.limits,
-            )
-        },
+        next: |seen: &Observed, run: &Run| next(&found, &old_disks, &options.limits, seen, run),
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout: options.how.timeout,
         output: &options.how.output,
     };
     let plan = if is_next {
-        Some(drive.preview(&aim(options, desired), seen).await?.1)
+        Some(drive.preview(&aim, seen).await?.1)
     } else {
         simulate::plan(seen.clone(), Run::default(), drive.next).ok()
     };
@@ -236,14 +238,12 @@ pub(crate) async fn check(
         steps: &plan.map(|it| it.steps).unwrap_or_default(),
         desired: &pass,
         templates: &templates,
-        is_corrective: seen.members.values().any(|it| it.answer().is_none()),
+        is_corrective: options.goes_back || seen.members.values().any(|it| it.answer().is_none()),
         follows_changes: options.follows_changes,
         missing_rights: options.missing_rights,
     };
-    let steps = foreseen_steps(pods.steps, &found, &old_disks);
-    guard
-        .check_findings(seen, &steps, &aim(options, desired))
-        .await?;
+    let steps = foreseen_steps(pods.steps, &found.changes, &old_disks);
+    guard.check_findings(seen, &steps, &aim).await?;
     pod_admission::check(context, &pods).await?;
     Box::pin(disks.check_ahead(seen)).await
 }
@@ -272,13 +272,23 @@ async fn run_passes(
     (drive, guard): (&Drive<'_, impl Fn(&Observed, &Run) -> Next>, &Guard<'_>),
     lease: &ChangeLease<'_>,
     options: &UpdateOptions,
-    planned: &RefCell<Changes>,
+    planned: &RefCell<Pass>,
     (first, mut pass): (&Observed, Ensemble),
     desired: &Ensemble,
     old_disks: &OldDisks,
 ) -> Result<DriveResult, Error> {
     let context = drive.context;
     let (mut have, mut steps) = (first.ensemble().cloned(), Vec::new());
+    let track = |seen: &Observed, run: &Run| {
+        if options.undo && is_own(seen) && has_recovered(seen) {
+            let error = Error::new(
+                Kind::Refused,
+                "a server serves with the new settings after all",
+            );
+            return Err(error.caused_by(Setback::RecoveredServer));
+        }
+        Ok(planned.borrow().progress(seen, run))
+    };
     loop {
         // `have` is from before this observation, so that a concurrent change is detected.
         let seen = require_managed(context, &options.name, "update").await?;
@@ -291,11 +301,13 @@ async fn run_passes(
                 tls_migration::describe(stage)
             ));
         }
-        planned.replace(Changes {
+        let changes = Changes {
             have: have.map(Box::new),
             ..fresh
-        });
-        let result = Box::pin(guard.run(drive, lease)).await?;
+        };
+        let was_down = |id| steps.is_empty() && options.limits.was_down(first, id);
+        planned.replace(Pass::new(changes, &seen, was_down));
+        let result = Box::pin(guard.run_tracked(drive, lease, &track)).await?;
         steps.extend(result.steps);
         if pass == *desired {
             return Ok(DriveResult {
@@ -317,17 +329,27 @@ async fn run_passes(
 }
 
 /// Decides the next step of a pass. The disks stay until the TLS mode has reached its goal.
-fn next(changes: &Changes, old_disks: &OldDisks, seen: &Observed, run: &Run) -> Next {
-    match &changes.desired {
-        Some(pass) if pass.security.tls_goal.is_some() => update::next(changes, seen, run),
-        _ => move_disks::next(changes, old_disks, seen, run),
-    }
+fn next(
+    pass: &Pass,
+    old_disks: &OldDisks,
+    limits: &WaitLimits,
+    seen: &Observed,
+    run: &Run,
+) -> Next {
+    let next = match &pass.changes.desired {
+        Some(desired) if desired.security.tls_goal.is_some() => pass.next(seen, run),
+        _ => move_disks::next(pass, old_disks, seen, run),
+    };
+    // The stored progress lags behind this run, and a dry run stores none.
+    let mut seen = seen.clone();
+    seen.extension_mut().update_progress = pass.progress(&seen, run);
+    limit_wait(next, &seen, run, limits)
 }
 
 fn attempt(context: &Context<'_>, options: &UpdateOptions, has_way_back: bool) -> Attempt<'static> {
     let stuck_hint = if options.held.is_some() || !options.undo && !has_way_back {
         format!("once the cause is fixed, {}", resume_hint(context, options))
-    } else if options.undo {
+    } else if options.goes_back {
         format!(
             "once the cause is fixed: {}",
             resume_command(context, options)
@@ -354,6 +376,11 @@ async fn with_later_passes(
     old_disks: &OldDisks,
 ) -> Result<Plan, Error> {
     let (mut pass, mut performed) = (next_pass(&seen, desired), 0);
+    // The restart of a single server is the last step, even if no quorum shows the member list.
+    let has_restarted = matches!(plan.steps.last(), Some(Step::Restart { .. }));
+    if has_restarted && seen.members.len() == 1 && pass == *desired {
+        plan.waits = None;
+    }
     while pass != *desired && plan.waits.is_none() {
         simulate::complete(&mut seen, &plan.steps[performed..]);
         performed = plan.steps.len();
@@ -375,8 +402,9 @@ async fn with_later_passes(
             templates: seen.members.keys().copied().collect(),
             ..Changes::default()
         };
+        let later = Pass::new(changes, &seen, |_| false);
         match simulate::plan(seen.clone(), Run::default(), |seen, run| {
-            next(&changes, old_disks, seen, run)
+            next(&later, old_disks, &options.limits, seen, run)
         }) {
             Ok(later) => {
                 plan.steps.extend(later.steps);

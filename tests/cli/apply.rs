@@ -7,6 +7,7 @@ mod chart;
 mod consent;
 mod export;
 mod file_format;
+mod going_back;
 mod health;
 mod holds;
 mod ordering;

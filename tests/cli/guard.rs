@@ -188,9 +188,9 @@ async fn no_verb_rolls_out_a_pending_template_that_deletes_znodes() {
         TTL_OFF,
         "update zk",
         "restart zk",
-        "restart zk --id 3",
+        "restart zk --id 2",
         "scale zk --replicas 5",
-        "replace zk --id 3 --yes",
+        "replace zk --id 2 --yes",
         "user create zk app --yes",
         "user passwd zk --superuser --yes",
     ] {

@@ -18,11 +18,13 @@ use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::apply_history::HISTORY;
 use crate::ensemble::intent::labels;
+use crate::ensemble::observed::extension::UpdateProgress;
 use crate::manifest::config_maps;
 use crate::manifest::identity_secret;
 use crate::observation::assemble;
 use crate::observation::object_facts;
 use crate::plan::apply::hold;
+use crate::plan::apply::unattended::is_rollback_target;
 
 /// The result of a compare-and-set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,16 +53,29 @@ impl Cluster {
             .await
     }
 
-    /// Writes the intent if it is unchanged, and saves the observed one for rollback. An intent
-    /// whose own update did not finish is not a rollback target, so its predecessor is kept.
+    /// Writes the intent if it is unchanged, and saves the observed one for rollback if it is a
+    /// target for that. Otherwise, its predecessor is kept.
     pub(crate) async fn write_desired(
         &self,
         seen: &Observed,
         desired: &Ensemble,
     ) -> Result<Written, Fault> {
-        let before = seen.ensemble().filter(|_| !seen.updating);
+        let before = seen
+            .ensemble()
+            .filter(|_| is_rollback_target(seen, desired));
         self.write_intent(seen, desired, before, json!({labels::UPDATING: "true"}))
             .await
+    }
+
+    /// Records how far the update to the observed intent has come, if that has not changed since.
+    pub(crate) async fn record_progress(
+        &self,
+        seen: &Observed,
+        desired: &Ensemble,
+        progress: &UpdateProgress,
+    ) -> Result<Written, Fault> {
+        let record = json!({labels::UPDATING: json!(progress).to_string()});
+        self.write_intent(seen, desired, None, record).await
     }
 
     /// Records that all servers run the observed intent, if it has not changed since.

@@ -1,105 +1,184 @@
-//! Decides when an update by `apply` stops waiting for a server, and whether it is then reverted.
+//! Decides when an update stops waiting for a server, and whether an unattended one is then reverted.
 
 use std::collections::BTreeSet;
 
+use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
-use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
-use crate::ensemble::declaration::AppliedRecord;
+use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::observed::Member;
 use crate::plan::apply::ownership::is_own;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::has_quorum_without;
+use crate::plan::rolling::unresponsive::is_loading;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 
-/// How long a pod may wait for a node or an image. It leaves time to revert within six minutes.
+/// How long a pod may wait for a node, an image or a Secret. It leaves time to revert within six
+/// minutes.
 const PATIENCE_SECONDS: i64 = 210;
 
-/// Returns the servers that were down when the update began, or are down before a new one. That is
-/// unknown for the update of another command.
-pub(crate) fn down_before(seen: &Observed) -> Option<BTreeSet<u8>> {
-    if seen.updating {
-        return seen
-            .apply_history()?
-            .down_before
-            .clone()
-            .filter(|_| is_own(seen));
-    }
-    let down = seen.members.values().filter(|it| it.answer().is_none());
-    Some(down.map(|it| it.id.get()).collect())
+/// Returns the servers that are down through no fault of the next or the unfinished update.
+pub(crate) fn down_before(seen: &Observed) -> BTreeSet<u8> {
+    let history = seen
+        .apply_history()
+        .filter(|_| seen.updating && is_own(seen));
+    let recorded = history.and_then(|it| it.down_before.clone());
+    let down =
+        down(seen).filter(|it| !seen.updating || seen.is_going_back() || it.has_bad_disk(seen));
+    down.map(|it| it.id.get())
+        .chain(recorded.unwrap_or_default())
+        .collect()
+}
+
+fn down(seen: &Observed) -> impl Iterator<Item = &Member> {
+    seen.members.values().filter(|it| it.answer().is_none())
 }
 
 /// The default sets no limits, as for the verb `update`.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct WaitLimits {
     /// The servers without which the update may finish.
     pub(crate) down_before: BTreeSet<u8>,
-    /// Whether the earlier settings are restored if the first server fails.
+    /// Whether the earlier settings are restored if no server serves with the new ones.
     pub(crate) reverts: bool,
+    /// Whether the run continues an update unattended, and so is no new beginning.
+    pub(crate) is_retry: bool,
 }
 
-/// Returns the only server that has the new settings, if it served before.
-fn first_restarted(seen: &Observed) -> Option<&Member> {
-    let mut restarted = seen.members.values().filter(|it| !it.has_outdated_pod());
-    let first = restarted.next()?;
-    (seen.updating && restarted.next().is_none() && !down_before(seen)?.contains(&first.id.get()))
-        .then_some(first)
+impl WaitLimits {
+    /// Going back does not depend on any server that is down.
+    pub(crate) fn for_going_back(seen: &Observed) -> Self {
+        Self {
+            down_before: down(seen).map(|it| it.id.get()).collect(),
+            ..Self::default()
+        }
+    }
+
+    /// Whether a server was down when the change began. `first` is this run's first observation.
+    pub(crate) fn was_down(&self, first: &Observed, id: ServerId) -> bool {
+        first.response_of(id).is_none() && (!self.is_retry || self.down_before.contains(&id.get()))
+    }
 }
 
-/// Returns the record and the goal of an update that must be reverted, unless it belongs to a file
-/// other than `own_files`. A server that is not stuck has failed only if it does not serve.
-pub(crate) fn failed_update<'a>(
-    seen: &'a Observed,
-    is_stuck: bool,
-    own_files: [Option<&str>; 2],
-) -> Option<(&'a AppliedRecord, &'a ChangeGoal)> {
-    let record = seen.applied_record()?;
-    let goal = record.pending.as_ref()?;
-    let first = first_restarted(seen)?;
-    let has_failed = is_stuck || first.answer().is_none();
-    (has_failed && goal.verb == Operation::Update && own_files.contains(&Some(&record.file)))
-        .then_some((record, goal))
+/// Whether the earlier settings must be restored after an update by `apply` has failed. A server
+/// that `refuses_clients` responds to the probes, but has not served.
+pub(crate) fn must_revert(seen: &Observed, refuses_clients: bool) -> bool {
+    let goal = seen.applied_record().and_then(|it| it.pending.as_ref());
+    let updated: Vec<&Member> = seen.updated_members().collect();
+    let is_blameless = |it: &&Member| it.has_bad_disk(seen) || is_loading(it);
+    let down_before = down_before(seen);
+    seen.updating
+        && is_own(seen)
+        && goal.is_some_and(|it| it.verb == Operation::Update)
+        && !seen.is_going_back()
+        && (seen.is_update_unproven() || refuses_clients && updated.len() == 1)
+        && (updated.is_empty() || !updated.iter().all(is_blameless))
+        // The settings before an outage may be its cause.
+        && seen.members.keys().any(|id| !down_before.contains(&id.get()))
+}
+
+/// Whether going back from `desired` must lead to the stored intent. That of an unfinished update
+/// qualifies only for `apply`, and only if it is what all serving servers run.
+pub(crate) fn is_rollback_target(seen: &Observed, desired: &Ensemble) -> bool {
+    !seen.updating
+        || is_own(seen)
+            && !seen.is_way_back(desired)
+            && seen
+                .ensemble()
+                .is_some_and(|it| it.security.tls_goal.is_none())
+            && seen.update_progress().is_some()
+            && seen.leader().is_some()
+            && seen
+                .serving()
+                .all(|(it, _)| it.serves_clients() && !seen.awaits_update(it))
+}
+
+/// Returns the revisions of the new templates with which servers are down.
+pub(crate) fn failed_revisions(seen: &Observed) -> BTreeSet<String> {
+    let failed = seen.updated_members().filter(|it| it.answer().is_none());
+    failed
+        .filter_map(|it| it.template_revision().cloned())
+        .collect()
+}
+
+/// Whether a server serves with the template for whose failure `apply` is reverting an update.
+pub(crate) fn has_recovered(seen: &Observed) -> bool {
+    let mut revisions = seen.serving().filter_map(|(it, _)| {
+        it.pod
+            .as_ref()
+            .filter(|pod| !pod.deleting)?
+            .revision
+            .as_ref()
+    });
+    seen.apply_history()
+        .is_some_and(|history| revisions.any(|it| history.failed_revisions.contains(it)))
 }
 
 /// Adjusts the update planner's decision.
 pub(crate) fn limit_wait(next: Next, seen: &Observed, run: &Run, limits: &WaitLimits) -> Next {
-    if matches!(
-        next,
-        Next::Wait(Reason::Unsynced(..)) | Next::Refuse(Refusal::Stuck(_))
-    ) && lacks_only_earlier_failures(seen, run, &limits.down_before)
+    let is_stuck = matches!(next, Next::Refuse(Refusal::Stuck(_)));
+    if (is_stuck || matches!(next, Next::Wait(Reason::Unsynced(..))))
+        && let Some(next) = without_earlier_failures(seen, run, &limits.down_before)
     {
-        return Next::Done;
+        return next;
     }
     // An autoscaler, and a server that loads or copies a snapshot, get the whole timeout.
+    let is_waiting = |it: &&Member| {
+        it.pod.as_ref().is_some_and(|pod| {
+            !pod.missing.is_empty()
+                || !is_stuck && it.waits_for_cluster() && it.is_stuck(seen) && !pod.makes_room
+        })
+    };
     if limits.reverts
-        && matches!(next, Next::Wait(_))
-        && PATIENCE_SECONDS < run.elapsed
-        && let Some(member) =
-            first_restarted(seen).filter(|it| it.waits_for_cluster() && it.is_stuck(seen))
-        && member.pod.as_ref().is_some_and(|it| !it.makes_room)
+        && (is_stuck || matches!(next, Next::Wait(_)))
+        && seen.is_update_unproven()
+        && let Some(member) = seen.updated_members().find(is_waiting)
         && let Some(trouble) = member.trouble(seen)
     {
-        return Next::Refuse(Refusal::Stuck(vec![(member.id, trouble.what)]));
+        return if PATIENCE_SECONDS < run.elapsed {
+            Next::Refuse(Refusal::Stuck(vec![(member.id, trouble.what)]))
+        } else {
+            Next::Wait(Reason::Unsynced(member.id, Some(trouble.what)))
+        };
     }
     next
 }
 
-/// Whether all pods are up to date, and the quorum lacks only servers that were down before.
-fn lacks_only_earlier_failures(seen: &Observed, run: &Run, down_before: &BTreeSet<u8>) -> bool {
+/// Once all pods are up to date, ends the update without the servers that were down before, if the
+/// others have a quorum. Waits for those others if they can have one.
+fn without_earlier_failures(
+    seen: &Observed,
+    run: &Run,
+    down_before: &BTreeSet<u8>,
+) -> Option<Next> {
+    if seen.is_moving_disks() || seen.members.values().any(|it| seen.awaits_update(it)) {
+        return None;
+    }
     let is_excused = |it: &Member| {
         down_before.contains(&it.id.get())
-            && has_quorum_without(seen, it.id)
             && (it.is_stuck(seen) || PATIENCE_SECONDS < run.elapsed)
             // The end of an update marks every disk as holding the data.
             && it.claim.as_ref().is_none_or(|claim| claim.marked)
     };
+    let is_spared = |id: &ServerId| {
+        has_quorum_without(seen, *id) && seen.members.get(id).is_some_and(is_excused)
+    };
     let late = seen.unconverged_members();
-    !late.is_empty()
-        && !seen.is_moving_disks()
-        && !seen.members.values().any(Member::has_outdated_pod)
-        && late
-            .iter()
-            .all(|id| seen.members.get(id).is_some_and(is_excused))
+    if !late.is_empty() && late.iter().all(is_spared) {
+        return Some(Next::Done);
+    }
+    let (stuck, starting): (Vec<&Member>, Vec<&Member>) =
+        down(seen).partition(|it| it.is_stuck(seen));
+    let voters = seen.ensemble()?.replicas;
+    let able = voters
+        .ids()
+        .filter(|id| stuck.iter().all(|it| it.id != *id));
+    let can_finish =
+        quorum(voters.get().into()) <= able.count() && stuck.into_iter().all(is_excused);
+    let awaited = starting.first().filter(|_| can_finish)?;
+    let why = awaited.trouble(seen).map(|it| it.what);
+    Some(Next::Wait(Reason::Unsynced(awaited.id, why)))
 }

@@ -70,6 +70,16 @@ impl ClientChecks {
             Next::Do(Step::Restart { server, .. } | Step::Empty { server, .. }) => {
                 seen.members.get(server)
             }
+            // The canaries must admit clients before the other servers get their template.
+            Next::Do(Step::Apply { servers, .. })
+                if !seen.is_going_back() && renewed(seen).is_some_and(|it| !it.is_empty()) =>
+            {
+                let mut members = servers.iter().filter_map(|id| seen.members.get(id));
+                let Some(next) = members.find(|it| it.answer().is_some()) else {
+                    return Verdict::Proceed;
+                };
+                Some(next)
+            }
             Next::Done => None,
             _ => return Verdict::Proceed,
         };
@@ -133,7 +143,7 @@ fn renewed(seen: &Observed) -> Option<Vec<&Member>> {
     let goal = &seen.change.as_ref()?.aim;
     let is_target = |id| goal.servers.is_empty() || goal.servers.contains(&id);
     let serving = seen.serving().map(|(member, _)| member);
-    let renewed = serving.filter(|it| is_target(it.id) && !it.has_outdated_pod());
+    let renewed = serving.filter(|it| is_target(it.id) && !seen.awaits_update(it));
     matches!(
         goal.verb,
         Operation::Restart | Operation::Update | Operation::Undo

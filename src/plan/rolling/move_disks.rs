@@ -14,8 +14,7 @@ use crate::plan::refusal::Refusal;
 use crate::plan::rolling::Rollout;
 use crate::plan::rolling::replace;
 use crate::plan::rolling::restart::Targets;
-use crate::plan::rolling::update;
-use crate::plan::rolling::update::Changes;
+use crate::plan::rolling::update::Pass;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
@@ -26,8 +25,8 @@ pub(crate) type OldDisks = BTreeMap<ServerId, String>;
 
 /// Decides the next step. The update goes first, and the disks are replaced when it is done.
 /// An unusable disk is replaced earlier, because the update would wait for its server for ever.
-pub(crate) fn next(changes: &Changes, old: &OldDisks, seen: &Observed, run: &Run) -> Next {
-    let update_step = update::next(changes, seen, run);
+pub(crate) fn next(pass: &Pass, old: &OldDisks, seen: &Observed, run: &Run) -> Next {
+    let update_step = pass.next(seen, run);
     let has_old_disk = |member: &&Member| {
         // The update first recreates a StatefulSet that an interrupted move has deleted.
         let claim = member.workload.as_ref().and(member.claim.as_ref());
@@ -59,9 +58,10 @@ pub(crate) fn next(changes: &Changes, old: &OldDisks, seen: &Observed, run: &Run
         Next::Do(Step::WriteIntent { .. }) => {
             refuse_if_unhealthy(&rollout, &unmoved).unwrap_or(update_step)
         }
-        // The StatefulSets have the new claim template by now, so a new claim is right.
+        // A new claim is right only if its StatefulSet has the new claim template.
         Next::Wait(_) | Next::Do(Step::Restart { .. }) | Next::Refuse(Refusal::Stuck(_)) => {
-            replace_unusable_disk(&rollout, &unmoved, run).unwrap_or(update_step)
+            let updated = &unmoved - &pass.canaries.pending(seen, run);
+            replace_unusable_disk(&rollout, &updated, run).unwrap_or(update_step)
         }
         Next::Done => replace_unusable_disk(&rollout, &unmoved, run)
             .unwrap_or_else(|| replace_serving_disk(&rollout, &unmoved)),

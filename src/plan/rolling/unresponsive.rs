@@ -40,6 +40,24 @@ impl Rollout<'_> {
         }
     }
 
+    /// Replaces the pods that an earlier update has broken without waiting for a server that is lost,
+    /// because the quorum may need them.
+    pub(super) fn next_beside_lost_server(&self, old: &BTreeSet<ServerId>) -> Option<Next> {
+        let seen = self.seen;
+        let is_lost = |it: &Member| match &it.pod {
+            Some(pod) if pod.deleting => pod.due.is_some_and(|due| due < seen.now),
+            _ => !old.contains(&it.id) && it.is_stuck(seen),
+        };
+        if !(self.changes_settings && seen.updating && seen.members.values().any(is_lost)) {
+            return None;
+        }
+        let is_broken = |id: &ServerId| {
+            self.member_and_pod(*id)
+                .is_some_and(|(_, pod)| !pod.deleting && (!pod.running || seen.is_going_back()))
+        };
+        self.next_unresponsive(&old.iter().copied().filter(is_broken).collect())
+    }
+
     /// Returns whether a running server responds neither to the plugin nor to its kubelet, which
     /// rules out a fault of the plugin's connection. It may still vote.
     pub(super) fn answers_nobody(&self, id: ServerId) -> bool {
@@ -155,6 +173,14 @@ impl Rollout<'_> {
         let member = self.seen.members.get(&id)?;
         Some((member, member.pod.as_ref()?))
     }
+}
+
+/// Returns whether a server has run without a crash, and has yet to finish loading its data.
+pub(crate) fn is_loading(member: &Member) -> bool {
+    let runs = |pod: &Pod| pod.running && pod.last_end.is_none();
+    matches!(member.probe, Probe::Unreachable(_) | Probe::Refused)
+        && member.pod.as_ref().is_some_and(runs)
+        && !has_loaded(member)
 }
 
 /// Returns whether a silent server is known to have loaded its data. With TLS it uses Netty, which

@@ -4,12 +4,16 @@
 use std::collections::BTreeSet;
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::client_addresses;
 use crate::ensemble::intent::roles::Roles;
+use crate::ensemble::observed::extension::UpdateProgress;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::Rollout;
+use crate::plan::rolling::canary::CanaryPlan;
+use crate::plan::rolling::canary::Candidates;
 use crate::plan::rolling::restart::Targets;
 use crate::plan::run_state::Run;
 use crate::plan::run_state::observation_refusal;
@@ -40,8 +44,64 @@ pub struct Changes {
     pub disks: Option<(BTreeSet<ServerId>, String)>,
 }
 
-/// Decides the next step.
+/// One rolling restart of an update: its changes, and the servers that try them first.
+#[derive(Clone, Debug)]
+pub(crate) struct Pass {
+    pub(crate) changes: Changes,
+    pub(super) canaries: CanaryPlan,
+}
+
+impl Pass {
+    /// `was_down` says whether a server was down when the change began.
+    pub(crate) fn new(
+        changes: Changes,
+        seen: &Observed,
+        was_down: impl Fn(ServerId) -> bool,
+    ) -> Self {
+        let desired = changes.desired.as_deref();
+        let roles = desired.map(Ensemble::roles).unwrap_or_default();
+        let others = &changes.templates | &changes.left;
+        let new = seen.members.values();
+        let new = new.filter(|it| roles.contains_key(&it.id) && !others.contains(&it.id));
+        let has_new_pod = |it: &&Member| {
+            changes.same.contains(&it.id)
+                || it.template_revision().is_some() && !it.has_outdated_pod()
+        };
+        let candidates = Candidates {
+            old: &changes.templates,
+            started: new.clone().filter(has_new_pod).collect(),
+            new: new.collect(),
+        };
+        let goes_back = desired.is_some_and(|it| seen.is_way_back(it));
+        let canaries = CanaryPlan::choose(seen, &candidates, was_down, goes_back);
+        Self { changes, canaries }
+    }
+
+    /// Returns `None` until the pass has stored its settings, and has anything to record about them.
+    pub(crate) fn progress(&self, seen: &Observed, run: &Run) -> Option<UpdateProgress> {
+        let Changes {
+            desired,
+            objects,
+            templates,
+            ..
+        } = &self.changes;
+        let is_known = run.applied || objects.is_empty() || !templates.is_empty();
+        (is_known && desired.as_deref() == seen.ensemble())
+            .then(|| self.canaries.progress(seen, run))
+    }
+
+    /// Decides the next step.
+    pub(crate) fn next(&self, seen: &Observed, run: &Run) -> Next {
+        decide(&self.changes, &self.canaries, seen, run)
+    }
+}
+
+/// Decides the next step of an update that changes all pod templates at once.
 pub fn next(changes: &Changes, seen: &Observed, run: &Run) -> Next {
+    decide(changes, &CanaryPlan::default(), seen, run)
+}
+
+fn decide(changes: &Changes, canaries: &CanaryPlan, seen: &Observed, run: &Run) -> Next {
     let roll = Rollout {
         seen,
         targets: targets(changes, seen),
@@ -70,7 +130,8 @@ pub fn next(changes: &Changes, seen: &Observed, run: &Run) -> Next {
         .or_else(|| roll.seal())
         .or_else(|| write_intent(changes, seen))
         .or_else(|| grow(changes, run))
-        .or_else(|| apply(changes, run))
+        .or_else(|| apply(changes, canaries, seen).filter(|_| !run.applied))
+        .or_else(|| canaries.next(&roll))
         .or_else(|| roll.next())
         .or_else(|| {
             let settles = run.acted || seen.updating;
@@ -132,13 +193,17 @@ fn grow(changes: &Changes, run: &Run) -> Option<Next> {
     (!run.grown).then_some(Next::Do(Step::Grow { servers, size }))
 }
 
-fn apply(changes: &Changes, run: &Run) -> Option<Next> {
-    let apply = || Step::Apply {
-        objects: changes.objects.clone(),
-        servers: changes.templates.clone(),
-        same: changes.same.clone(),
-    };
-    (!changes.objects.is_empty() && !run.applied).then(|| Next::Do(apply()))
+/// Applies all objects but the StatefulSets that wait for a canary.
+fn apply(changes: &Changes, canaries: &CanaryPlan, seen: &Observed) -> Option<Next> {
+    let (mut objects, withheld) = (changes.objects.clone(), canaries.withheld_objects(seen));
+    objects.retain(|it| !withheld.contains(it));
+    (!objects.is_empty()).then(|| {
+        Next::Do(Step::Apply {
+            objects,
+            servers: &changes.templates - canaries.withheld(),
+            same: changes.same.clone(),
+        })
+    })
 }
 
 #[cfg(test)]

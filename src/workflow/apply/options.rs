@@ -16,6 +16,7 @@ use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers::duration;
 use crate::plan::apply::consent::ANY;
 use crate::plan::apply::consent::GivenFlags;
+use crate::plan::apply::ownership::is_own;
 use crate::plan::apply::unattended::WaitLimits;
 use crate::plan::apply::unattended::down_before;
 use crate::plan::members::scale::Goal;
@@ -125,6 +126,8 @@ impl ApplyFlags {
     pub(super) fn for_update(&self, seen: &Observed, desired: &Ensemble) -> UpdateOptions {
         let current = seen.ensemble().unwrap_or(desired);
         let how = RollingFlags::with_timeout(self.timeout).with_dry_run(self.dry_run);
+        let release = seen.apply_history().and_then(|it| it.current_release());
+        let has_begun = release.is_some() && release == self.release.as_deref();
         UpdateOptions {
             force: self.force,
             force_conflicts: self.force_conflicts,
@@ -134,7 +137,8 @@ impl ApplyFlags {
             sets_disk_size: current.disk_size() != desired.disk_size(),
             follows_changes: false,
             limits: WaitLimits {
-                down_before: down_before(seen).unwrap_or_default(),
+                down_before: down_before(seen),
+                is_retry: seen.updating && is_own(seen) && (self.scheduled || has_begun),
                 reverts: self.is_unattended(),
             },
             missing_rights: MissingRights::Named,

@@ -1,4 +1,4 @@
-//! Restores the earlier settings after the first server of an unattended update has failed.
+//! Restores the earlier settings after an unattended update has failed before any server served.
 
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -10,7 +10,9 @@ use crate::error::Kind;
 use crate::error::Setback;
 use crate::flags::ensemble_file::EnsembleFile;
 use crate::plan::apply::ownership::is_own;
-use crate::plan::apply::unattended::failed_update;
+use crate::plan::apply::unattended::failed_revisions;
+use crate::plan::apply::unattended::has_recovered;
+use crate::plan::apply::unattended::must_revert;
 use crate::workflow::apply::desired;
 use crate::workflow::apply::hold::way_to_enforce;
 use crate::workflow::apply::lookup::observe;
@@ -50,15 +52,18 @@ pub(super) async fn decide(
     error: &Error,
 ) -> Result<bool, Error> {
     let (name, hash) = (&file.name, desired::hash(&file.spec));
-    let is_stuck = error.find_cause() == Some(&Setback::StuckServer);
-    if !flags.is_unattended() || flags.is_dry_run() || !is_stuck && error.kind != Kind::Deadline {
+    if !flags.is_unattended() || flags.is_dry_run() {
         return Ok(false);
     }
     let Some(seen) = observe(context, name).await? else {
         return Ok(false);
     };
-    let failed = failed_update(&seen, is_stuck, [Some(&hash), known_file]);
-    let (Some((stored, goal)), Some(current)) = (failed, seen.ensemble()) else {
+    let refuses_clients = error.find_cause() == Some(&Setback::RefusedClients);
+    let stored = seen.applied_record().filter(|it| {
+        [Some(&*hash), known_file].contains(&Some(&it.file)) && must_revert(&seen, refuses_clients)
+    });
+    let goal = stored.and_then(|it| it.pending.as_ref());
+    let (Some(stored), Some(goal), Some(current)) = (stored, goal, seen.ensemble()) else {
         return Ok(false);
     };
     // A file that has only changed the disks, or that is itself the revert, leaves nothing to restore.
@@ -81,6 +86,7 @@ pub(super) async fn decide(
     }
     record.history.failed_file = Some(record.file.clone());
     record.history.failed_update = Some((goal.clone(), error.message.clone()));
+    record.history.failed_revisions = failed_revisions(&seen);
     context
         .cluster
         .write_applied_record(name, Some(stored), &record)
@@ -88,12 +94,30 @@ pub(super) async fn decide(
     Ok(true)
 }
 
+/// Returns whether the earlier settings are back. The revert is dropped if its reason is gone.
 pub(super) async fn run(
     context: &Context<'_>,
     flags: &ApplyFlags,
     seen: &Observed,
     current: &Ensemble,
-) -> Result<(), Error> {
+) -> Result<bool, Error> {
+    if let Some(stored) = seen.applied_record().filter(|_| has_recovered(seen)) {
+        let text = "a server serves with the new settings after all, so the update continues";
+        context.ui.status(text);
+        let mut record = stored.clone();
+        record.pending = seen
+            .change
+            .as_ref()
+            .map(|it| it.aim.clone())
+            .or(record.pending);
+        record.history.try_again(&stored.file);
+        record.history.held.clear();
+        let cluster = context.cluster;
+        cluster
+            .write_applied_record(&seen.name, Some(stored), &record)
+            .await?;
+        return Ok(false);
+    }
     let previous = previous_intent(context, seen, current, false).await?;
     let kept = Box::pin(scripts::to_keep(context, seen, &previous)).await?;
     let previous = previous.with_kept_config(kept.as_ref());
@@ -106,7 +130,10 @@ pub(super) async fn run(
     ))
     .await;
     context.ui.assume_yes(false);
-    result.map(drop)
+    match result {
+        Err(error) if error.find_cause() == Some(&Setback::RecoveredServer) => Ok(false),
+        result => result.map(|_| true),
+    }
 }
 
 fn options(flags: &ApplyFlags, seen: &Observed, previous: &Ensemble) -> UpdateOptions {

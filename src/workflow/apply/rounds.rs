@@ -155,10 +155,7 @@ impl Run<'_> {
                     self.context.ui.warning(&format!("{error}; waiting for it"));
                     poll::pause(Duration::from_secs(10)).await?;
                 }
-                Err(error) if Box::pin(self.gives_up(&error)).await => {
-                    self.is_repeated = Some(true);
-                }
-                Err(error) if !Box::pin(self.has_lost_race(&error)).await => return Err(error),
+                Err(error) if !Box::pin(self.goes_on_after(&error)).await => return Err(error),
                 _ => {}
             }
         }
@@ -175,18 +172,24 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// A run that has only waited for another leaves the decision to it.
-    async fn gives_up(&self, error: &Error) -> bool {
-        (error.kind != Kind::Deadline || self.attempted.is_some())
-            && revert::decide(
-                self.context,
-                self.flags,
-                self.file,
-                self.known_file.as_deref(),
-                error,
-            )
-            .await
-            .unwrap_or(false)
+    /// Returns whether another round follows a failure, to try again or to revert. A run that has
+    /// only waited for another leaves that decision to it, unless a server has failed.
+    async fn goes_on_after(&mut self, error: &Error) -> bool {
+        if let Some(Setback::StuckServer | Setback::RefusedClients) = error.find_cause() {
+            return self.gives_up(error).await || self.has_lost_race(error).await;
+        }
+        let may_revert = self.attempted.is_some() && !self.is_cancelled && !is_stopped(error);
+        self.has_lost_race(error).await || may_revert && self.gives_up(error).await
+    }
+
+    async fn gives_up(&mut self, error: &Error) -> bool {
+        let known_file = self.known_file.as_deref();
+        let decided = revert::decide(self.context, self.flags, self.file, known_file, error);
+        let reverts = Box::pin(decided).await.unwrap_or(false);
+        if reverts {
+            self.is_repeated = Some(true);
+        }
+        reverts
     }
 
     fn awaits_dependency(&self, error: &Error) -> bool {
@@ -220,7 +223,8 @@ impl Run<'_> {
         }
     }
 
-    /// Whether another run may have caused the failure, by taking the lease or doing the same work.
+    /// Whether another run may have caused the failure, by taking the lease or doing the same work,
+    /// or whether a stuck server has started since.
     async fn has_lost_race(&mut self, error: &Error) -> bool {
         if !matches!(error.kind, Kind::Refused | Kind::Cluster | Kind::NotFound)
             || error.lacks.is_some()
@@ -246,7 +250,10 @@ impl Run<'_> {
             return false;
         };
         // Two runs that fail for the same reason must not take turns for ever.
-        if is_held(&seen) {
+        let has_recovered = self.flags.is_unattended()
+            && error.find_cause() == Some(&Setback::StuckServer)
+            && seen.serving().count() == seen.members.len();
+        if is_held(&seen) || has_recovered {
             self.collisions += 1;
             return self.collisions <= MAX_COLLISIONS;
         }
@@ -288,8 +295,10 @@ impl Run<'_> {
                 && !flags.is_dry_run()
                 && let Some(current) = seen.ensemble()
             {
-                Box::pin(revert::run(context, flags, seen, current)).await?;
-                return revert::error(seen).map_or(Ok(false), Err);
+                let is_reverted = Box::pin(revert::run(context, flags, seen, current)).await?;
+                return revert::error(seen)
+                    .filter(|_| is_reverted)
+                    .map_or(Ok(false), Err);
             }
             preflight::check_other_change(context, flags, seen).await?;
         } else if self.known_file.is_some() {

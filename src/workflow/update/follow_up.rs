@@ -1,12 +1,24 @@
-//! Says what the user must still do for the clients after an update.
+//! Says what the user must still do after an update.
 
 use crate::engine::Context;
+use crate::engine::driver::DriveResult;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::health::running;
+
+/// Going back does not wait for the servers that were down.
+pub(super) fn warn_of_down_servers(context: &Context<'_>, result: &DriveResult) {
+    let DriveResult { seen, steps } = result;
+    let down = seen.members.values().filter(|it| it.answer().is_none());
+    for member in down.filter(|_| !steps.is_empty()) {
+        let status = context.in_namespace(&command!("kubectl zk status {}", seen.name));
+        let text = format!("server {} is still down; to see why: {status}", member.id);
+        context.ui.warning(&text);
+    }
+}
 
 /// Compares with what the servers ran `before`, because an interrupted run has saved the intent.
 pub(crate) fn advise(context: &Context<'_>, before: &Observed, desired: &Ensemble) {

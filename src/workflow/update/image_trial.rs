@@ -30,7 +30,7 @@ pub(super) async fn run(
     seen: &Observed,
     desired: &Ensemble,
 ) -> Result<(), Error> {
-    if options.undo || options.force || !image_trial::is_needed(seen, desired) {
+    if options.goes_back || options.force || !image_trial::is_needed(seen, desired) {
         return Ok(());
     }
     let (Ensemble { name, image, .. }, marker) = (desired, desired.name.image_trial());

@@ -3,20 +3,20 @@
 use crate::engine::Context;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::engine::rolling_flags::RollingFlags;
-use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::Observed;
 use crate::ensemble::announcement::Announcement;
-use crate::ensemble::announcement::Operation;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::plan::apply::unattended::WaitLimits;
 use crate::workflow::guard::verdict::Route;
 use crate::workflow::pod_admission::MissingRights;
 
+#[derive(Clone)]
 pub(crate) struct UpdateOptions {
     pub(crate) name: EnsembleName,
     pub(crate) undo: bool,
+    /// Whether the update returns to earlier settings, by whatever means. `undo::resolve` sets it.
+    pub(crate) goes_back: bool,
     pub(crate) force_conflicts: bool,
     /// Whether to continue although clients are cut off, or the data may not fit.
     pub(crate) force: bool,
@@ -39,6 +39,7 @@ impl UpdateOptions {
         Self {
             name,
             undo: false,
+            goes_back: false,
             force_conflicts: false,
             force: false,
             replace_disks: false,
@@ -51,18 +52,13 @@ impl UpdateOptions {
         }
     }
 
-    pub(super) fn route(&self, seen: &Observed, desired: &Ensemble) -> Route {
-        let continues_undo = seen.ensemble() == Some(desired)
-            && seen
-                .change
-                .as_ref()
-                .is_some_and(|it| it.aim.verb == Operation::Undo);
+    pub(super) fn route(&self) -> Route {
         if self.follows_changes {
             Route::Pending
         } else {
             Route::Update {
                 force: self.force,
-                undo: self.undo || continues_undo,
+                undo: self.goes_back,
             }
         }
     }

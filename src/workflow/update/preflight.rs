@@ -33,7 +33,7 @@ pub(super) async fn check(
         .await?;
     let leaves_bad_secret = current.security.tls_secret.is_some()
         && desired.security.tls_secret != current.security.tls_secret
-        && (options.undo || !desired.security.tls.is_on())
+        && (options.goes_back || !desired.security.tls.is_on())
         && required_secrets::require_mountable(context, Some(current))
             .await
             .is_err();
@@ -81,11 +81,7 @@ pub(super) fn transition(
     seen: &Observed,
     desired: &Ensemble,
 ) -> Transition {
-    let mut running = if options.undo {
-        running::servers_before_undo(seen)
-    } else {
-        running::servers(seen)
-    };
+    let mut running = running::proven_servers(seen, options.goes_back);
     // If all StatefulSets are gone, only the intent says with which settings the disks were written.
     if let Some(current) = seen.ensemble().filter(|_| seen.members.is_empty()) {
         running = Transition::between(current, desired).running;

@@ -1,15 +1,18 @@
-//! Computes the settings to which a rollback returns.
+//! Computes the settings to which a rollback returns, and treats every way of going back alike.
 
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
+use crate::ensemble::announcement::Operation;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::plan::apply::unattended::WaitLimits;
 use crate::plan::guard::data::keys_kept_by_undo;
+use crate::workflow::update::options::UpdateOptions;
 
 /// Returns the previous intent with the current number of servers.
 pub(crate) async fn previous_intent(
@@ -36,7 +39,31 @@ pub(crate) async fn previous_intent(
     if !replace_disks {
         desired = on_present_disks(context, seen, current, desired).await?;
     }
-    Ok(with_needed_ttl_keys(context, seen, desired))
+    Ok(desired)
+}
+
+/// Returns the options and the settings with which an update runs. They differ from the given ones if
+/// it goes back, whether by `--undo`, by flags, by a file or by the automatic revert.
+pub(super) fn resolve(
+    context: &Context<'_>,
+    options: &UpdateOptions,
+    seen: &Observed,
+    desired: &Ensemble,
+) -> (UpdateOptions, Ensemble) {
+    let (mut options, announced) = (options.clone(), seen.change.as_ref());
+    let continues_undo = seen.ensemble() == Some(desired)
+        && announced.is_some_and(|it| it.aim.verb == Operation::Undo);
+    let is_way_back = !options.follows_changes && seen.is_way_back(desired);
+    options.goes_back = options.undo || continues_undo || is_way_back;
+    if is_way_back {
+        options.limits = WaitLimits::for_going_back(seen);
+    }
+    let desired = if options.goes_back {
+        with_needed_ttl_keys(context, seen, desired.clone())
+    } else {
+        desired.clone()
+    };
+    (options, desired)
 }
 
 /// Keeps the settings without which the servers might delete TTL znodes, and says so.

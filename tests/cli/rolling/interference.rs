@@ -138,11 +138,12 @@ async fn a_field_conflict_needs_force() {
     )
     .await;
     insta::assert_snapshot!(taken.succeeded().stderr, @r"
-    (1 of 5) save the settings: memory: 1Gi -> 2Gi, serviceAnnotations.a/b: <none> -> c
-    (2 of 5) apply 1 service, 3 statefulsets
-    (3 of 5) restart server 2
-    (4 of 5) restart server 3
-    (5 of 5) restart server 1, the leader
+    (1 of 6) save the settings: memory: 1Gi -> 2Gi, serviceAnnotations.a/b: <none> -> c
+    (2 of 6) apply service/zk-client, statefulset.apps/zk-server-2
+    (3 of 6) restart server 2
+    (4 of 6) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-3
+    (5 of 6) restart server 3
+    (6 of 6) restart server 1, the leader
     ensemble/zk updated
     ");
     assert_eq!(restarted(&world, &before), [1, 2, 3]);
@@ -206,9 +207,9 @@ async fn the_intent_was_changed_while_it_rolls() {
     let before = pods(&world);
     let outcome = updated(&world, "--memory 2Gi").await;
     insta::assert_snapshot!(outcome.failed().stderr, @r"
-    (1 of 5) save the settings: memory: 1Gi -> 2Gi
-    (2 of 5) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3
-    (3 of 5) restart server 2
+    (1 of 6) save the settings: memory: 1Gi -> 2Gi
+    (2 of 6) apply statefulset.apps/zk-server-2
+    (3 of 6) restart server 2
     error: cannot update ensemble zk: someone else changed the ensemble's intent while this command was running
     hint: kubectl zk status zk -n default
     ");

@@ -28,9 +28,9 @@ async fn the_limit_is_raised_and_no_disk_is_given_up() {
     let world = ensemble(3, 0).await;
     decide(&world, "zk-server-2", PodOutcome::Ended(1, SAID));
     insta::assert_snapshot!(world.zk("update zk --memory 2Gi").await.failed().stderr, @r"
-    (1 of 5) save the settings: memory: 1Gi -> 2Gi
-    (2 of 5) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3
-    (3 of 5) restart server 2
+    (1 of 6) save the settings: memory: 1Gi -> 2Gi
+    (2 of 6) apply statefulset.apps/zk-server-2
+    (3 of 6) restart server 2
     server 2: crashed: its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 3000090
     waiting: server 2: its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 3000090
     error: cannot update ensemble zk: server 2: its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 3000090

@@ -29,9 +29,9 @@ async fn an_image_that_cannot_be_pulled() {
     --- stdout
     --- stderr
     pull image zookeeper:3.9.55 in a temporary pod
-    (1 of 5) save the settings: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.55
-    (2 of 5) apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 3 statefulsets
-    (3 of 5) restart server 2
+    (1 of 6) save the settings: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.55
+    (2 of 6) apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 1 statefulset
+    (3 of 6) restart server 2
     server 2: preparing: image zookeeper:3.9.55 cannot be pulled: it is not found
     waiting: server 2: image zookeeper:3.9.55 cannot be pulled: it is not found
     error: cannot update ensemble zk: server 2: image zookeeper:3.9.55 cannot be pulled: it is not found
@@ -44,7 +44,7 @@ async fn an_image_that_cannot_be_pulled() {
     let back = updated(&world, "--undo").await;
     insta::assert_snapshot!(said(&back), @r"
     (1 of 3) save the settings: image: zookeeper:3.9.55 -> docker.io/library/zookeeper:3.9.7
-    (2 of 3) apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 3 statefulsets
+    (2 of 3) apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 1 statefulset
     (3 of 3) restart server 2, which is not serving
     ensemble/zk rolled back
     ");
@@ -127,8 +127,9 @@ async fn downgrades_and_unsafe_releases_cause_warnings() {
     exit 0
     --- stdout
     save the settings: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.3
-    apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 3 statefulsets
+    apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 1 statefulset
     restart server 2
+    apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-3
     restart server 3
     restart server 1, the leader
     --- stderr
@@ -165,11 +166,12 @@ async fn risky_settings_warn_only_when_they_change() {
     insta::assert_snapshot!(said(&outcome), @r"
     Warning: a NodePort Service opens the ensemble to everyone who can reach it, and ZooKeeper does not authenticate clients: restrict it with --load-balancer-source-range or a firewall
     Warning: ZooKeeper 3.9 documents no setting my.own: it will be set as the system property zookeeper.my.own
-    (1 of 5) save the settings: config[my.own]: <none> -> 1, serviceType: ClusterIP -> NodePort
-    (2 of 5) apply 1 service, 1 configmap, 3 statefulsets
-    (3 of 5) restart server 2
-    (4 of 5) restart server 3
-    (5 of 5) restart server 1, the leader
+    (1 of 6) save the settings: config[my.own]: <none> -> 1, serviceType: ClusterIP -> NodePort
+    (2 of 6) apply service/zk-client, configmap/zk-config-HASH, statefulset.apps/zk-server-2
+    (3 of 6) restart server 2
+    (4 of 6) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-3
+    (5 of 6) restart server 3
+    (6 of 6) restart server 1, the leader
     configmap/zk-config-HASH deleted: no server runs it any more
     ensemble/zk updated
     ");

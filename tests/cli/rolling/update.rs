@@ -40,11 +40,12 @@ async fn image() {
     3        follower   serving   zk-server-3-0   node-3   0     1         3.7ms     3d1h
     --- stderr
     pull image zookeeper:3.9.7-jre-17 in a temporary pod
-    (1 of 5) save the settings: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.7-jre-17
-    (2 of 5) apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 3 statefulsets
-    (3 of 5) restart server 2
-    (4 of 5) restart server 3
-    (5 of 5) restart server 1, the leader
+    (1 of 6) save the settings: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.7-jre-17
+    (2 of 6) apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 1 statefulset
+    (3 of 6) restart server 2
+    (4 of 6) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-3
+    (5 of 6) restart server 3
+    (6 of 6) restart server 1, the leader
     ensemble/zk updated
     ");
     insta::assert_snapshot!(done(&world), @"
@@ -56,6 +57,7 @@ async fn image() {
     create pods/zk-image-trial-32 fieldManager=kubectl-zk
     delete configmaps/zk-image-trial uid=configmaps/zk-image-trial#1
     patch configmaps/zk fieldManager=kubectl-zk
+    patch configmaps/zk fieldManager=kubectl-zk
     patch poddisruptionbudgets/zk fieldManager=kubectl-zk fieldValidation=Strict
     patch networkpolicies/zk fieldManager=kubectl-zk fieldValidation=Strict
     patch services/zk-peer-1 fieldManager=kubectl-zk fieldValidation=Strict
@@ -65,11 +67,13 @@ async fn image() {
     patch services/zk-peer-3 fieldManager=kubectl-zk fieldValidation=Strict
     patch services/zk-election-3 fieldManager=kubectl-zk fieldValidation=Strict
     patch services/zk-client fieldManager=kubectl-zk fieldValidation=Strict
-    patch statefulsets/zk-server-1 fieldManager=kubectl-zk fieldValidation=Strict
     patch statefulsets/zk-server-2 fieldManager=kubectl-zk fieldValidation=Strict
-    patch statefulsets/zk-server-3 fieldManager=kubectl-zk fieldValidation=Strict
+    patch configmaps/zk fieldManager=kubectl-zk
     create pods/zk-server-2-0/eviction uid=pods/zk-server-2-0#1
     patch pods/zk-server-2-0
+    patch statefulsets/zk-server-1 fieldManager=kubectl-zk fieldValidation=Strict
+    patch statefulsets/zk-server-3 fieldManager=kubectl-zk fieldValidation=Strict
+    patch configmaps/zk fieldManager=kubectl-zk
     create pods/zk-server-3-0/eviction uid=pods/zk-server-3-0#1
     patch pods/zk-server-3-0
     create pods/zk-server-1-0/eviction uid=pods/zk-server-1-0#1
@@ -99,8 +103,9 @@ async fn dry_run() {
     exit 0
     --- stdout
     save the settings: config.tickTime: <none> -> 3000, memory: 1Gi -> 2Gi
-    apply 1 configmap, 3 statefulsets
+    apply configmap/zk-config-HASH, statefulset.apps/zk-server-2
     restart server 2
+    apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-3
     restart server 3
     restart server 1, the leader
     --- stderr
@@ -174,11 +179,12 @@ async fn settings() {
     let world = ensemble(3, 0).await;
     let set = updated(&world, "--config tickTime=3000 --config syncLimit=8").await;
     insta::assert_snapshot!(said(&set), @r"
-    (1 of 5) save the settings: config.syncLimit: <none> -> 8, config.tickTime: <none> -> 3000
-    (2 of 5) apply 1 configmap, 3 statefulsets
-    (3 of 5) restart server 2
-    (4 of 5) restart server 3
-    (5 of 5) restart server 1, the leader
+    (1 of 6) save the settings: config.syncLimit: <none> -> 8, config.tickTime: <none> -> 3000
+    (2 of 6) apply configmap/zk-config-HASH, statefulset.apps/zk-server-2
+    (3 of 6) restart server 2
+    (4 of 6) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-3
+    (5 of 6) restart server 3
+    (6 of 6) restart server 1, the leader
     configmap/zk-config-HASH deleted: no server runs it any more
     ensemble/zk updated
     ");
@@ -188,11 +194,12 @@ async fn settings() {
     assert!(end.starts_with("patch configmaps/zk "), "{end}");
     let removed = updated(&world, "--config syncLimit-").await;
     insta::assert_snapshot!(said(&removed), @r"
-    (1 of 5) save the settings: config.syncLimit: 8 -> <none>
-    (2 of 5) apply 1 configmap, 3 statefulsets
-    (3 of 5) restart server 2
-    (4 of 5) restart server 3
-    (5 of 5) restart server 1, the leader
+    (1 of 6) save the settings: config.syncLimit: 8 -> <none>
+    (2 of 6) apply configmap/zk-config-HASH, statefulset.apps/zk-server-2
+    (3 of 6) restart server 2
+    (4 of 6) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-3
+    (5 of 6) restart server 3
+    (6 of 6) restart server 1, the leader
     configmap/zk-config-HASH deleted: no server runs it any more
     ensemble/zk updated
     ");
@@ -200,11 +207,12 @@ async fn settings() {
     assert_eq!(intent["config"], serde_json::json!({"tickTime": "3000"}));
     let unset = updated(&world, "--unset config").await;
     insta::assert_snapshot!(said(&unset), @"
-    (1 of 5) save the settings: config.tickTime: 3000 -> <none>
-    (2 of 5) apply 1 configmap, 3 statefulsets
-    (3 of 5) restart server 2
-    (4 of 5) restart server 3
-    (5 of 5) restart server 1, the leader
+    (1 of 6) save the settings: config.tickTime: 3000 -> <none>
+    (2 of 6) apply configmap/zk-config-HASH, statefulset.apps/zk-server-2
+    (3 of 6) restart server 2
+    (4 of 6) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-3
+    (5 of 6) restart server 3
+    (6 of 6) restart server 1, the leader
     configmap/zk-config-HASH deleted: no server runs it any more
     ensemble/zk updated
     ");
@@ -235,11 +243,12 @@ async fn while_a_server_is_down() {
     let before = pods(&world);
     let rolled = updated(&world, "--memory 2Gi").await;
     insta::assert_snapshot!(said(&rolled), @r"
-    (1 of 5) save the settings: memory: 1Gi -> 2Gi
-    (2 of 5) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3
-    (3 of 5) restart server 3, which is not serving
-    (4 of 5) restart server 2
-    (5 of 5) restart server 1, the leader
+    (1 of 6) save the settings: memory: 1Gi -> 2Gi
+    (2 of 6) apply statefulset.apps/zk-server-3
+    (3 of 6) restart server 3, which is not serving
+    (4 of 6) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-2
+    (5 of 6) restart server 2
+    (6 of 6) restart server 1, the leader
     ensemble/zk updated
     ");
     assert_eq!(restarted(&world, &before), [1, 2, 3]);

@@ -38,7 +38,7 @@ async fn each_server_has_one_handshake_before_and_one_after_its_restart() {
     all.sort();
     insta::assert_snapshot!(all.join("\n"), @r#"
     zk-server-1-0 {1: "both", 2: "both", 3: "both"}
-    zk-server-1-0 {1: "only", 2: "both", 3: "both"}
+    zk-server-1-0 {1: "only", 2: "both", 3: "only"}
     zk-server-2-0 {1: "only", 2: "both", 3: "only"}
     zk-server-2-0 {1: "only", 2: "only", 3: "only"}
     zk-server-3-0 {1: "only", 2: "both", 3: "both"}

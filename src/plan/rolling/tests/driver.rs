@@ -6,7 +6,7 @@ use crate::plan::rolling::tests::invariants::InvariantChecker;
 use crate::plan::rolling::tests::model::World;
 use crate::plan::rolling::tests::request::Request;
 use crate::plan::rolling::tests::update_invariants::PendingUpdate;
-use crate::plan::rolling::update::Changes;
+use crate::plan::rolling::update::Pass;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
@@ -16,7 +16,7 @@ use crate::plan::tests::TestDriver;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Rollout {
-    pub(crate) changes: Changes,
+    pub(crate) pass: Pass,
     checker: InvariantChecker,
 }
 
@@ -27,9 +27,12 @@ impl Model for World {
     const TURNS: usize = 600;
 
     fn begin_run(&self, goal: &Request) -> (Rollout, usize) {
-        let changes = self.changes_of(goal);
-        let checker = InvariantChecker::new(goal.clone(), PendingUpdate::new(changes.clone()));
-        (Rollout { changes, checker }, self.patience())
+        let pass = self.changes_of(goal);
+        let checker = InvariantChecker::new(
+            goal.clone(),
+            PendingUpdate::new(pass.changes.clone(), &self.seen),
+        );
+        (Rollout { pass, checker }, self.patience())
     }
 
     fn observation(&self) -> (&Observed, i64) {
@@ -42,8 +45,8 @@ impl Model for World {
 
     fn checked_next(&self, driver: &mut TestDriver<Self>, elapsed: i64) -> Next {
         driver.state.checker.look(&self.seen, elapsed);
-        let Rollout { changes, checker } = &driver.state;
-        let next = driver.goal.next(changes, &self.seen, &driver.run);
+        let Rollout { pass, checker } = &driver.state;
+        let next = driver.goal.next(pass, &self.seen, &driver.run);
         if let Next::Do(step) = &next {
             driver.assert_holds(self, step, checker.check(&self.seen, step));
         }

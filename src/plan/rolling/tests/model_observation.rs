@@ -61,6 +61,7 @@ impl World {
             ready: self.leader.is_some() && self.can_serve(id) && server.unready == 0,
             deleting: server.is_ending(),
             revision: Some(server.made_from.revision()),
+            image: server.made_from.image.clone(),
             created: Some(BEGAN + server.born),
             ..Pod::default()
         };

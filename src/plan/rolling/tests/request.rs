@@ -20,8 +20,8 @@ use crate::plan::rolling::tests::model_server::Server;
 use crate::plan::rolling::tests::model_server::Template;
 use crate::plan::rolling::tests::quorum_queries::leader;
 use crate::plan::rolling::tests::quorum_queries::missing;
-use crate::plan::rolling::update;
 use crate::plan::rolling::update::Changes;
+use crate::plan::rolling::update::Pass;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 
@@ -75,14 +75,14 @@ pub(crate) fn move_with(image: &str, world: &World) -> Request {
 
 impl Request {
     /// Calls the planner for this request.
-    pub(crate) fn next(&self, changes: &Changes, seen: &Observed, run: &Run) -> Next {
+    pub(crate) fn next(&self, pass: &Pass, seen: &Observed, run: &Run) -> Next {
         match self {
             Self::Restart(whom) => restart::next(whom, seen, run),
-            Self::Update(_) => update::next(changes, seen, run),
+            Self::Update(_) => pass.next(seen, run),
             Self::Replace(goal) => replace::next(*goal, seen, run),
             Self::Move(_) => {
                 let old = seen.members.keys().map(|id| (*id, "1".to_owned()));
-                move_disks::next(changes, &old.collect(), seen, run)
+                move_disks::next(pass, &old.collect(), seen, run)
             }
         }
     }
@@ -181,7 +181,7 @@ impl World {
             .into_iter()
             .collect();
         let sets = same.union(&templates);
-        objects.extend(sets.map(|id| format!("statefulset/{id}")));
+        objects.extend(sets.map(|id| format!("statefulset.apps/zk-server-{id}")));
         let intent = self.intent().differences(desired);
         let small = &self.small;
         Changes {
@@ -196,11 +196,12 @@ impl World {
         }
     }
 
-    pub(crate) fn changes_of(&self, order: &Request) -> Changes {
-        match order {
+    pub(crate) fn changes_of(&self, order: &Request) -> Pass {
+        let changes = match order {
             Request::Update(desired) | Request::Move(desired) => self.changes(desired),
             _ => Changes::default(),
-        }
+        };
+        Pass::new(changes, &self.seen, |_| true)
     }
 }
 

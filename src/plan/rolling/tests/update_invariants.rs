@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
 use crate::plan::members::scale::tests::invariants::InvariantResult;
 use crate::plan::members::scale::tests::invariants::holds;
 use crate::plan::rolling::update::Changes;
@@ -13,20 +14,27 @@ use crate::plan::step::Step;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PendingUpdate {
     changes: Changes,
+    /// The servers that served with an old template when the run began.
+    served: BTreeSet<ServerId>,
 }
 
 impl PendingUpdate {
-    pub(crate) fn new(changes: Changes) -> Self {
-        Self { changes }
+    pub(crate) fn new(changes: Changes, seen: &Observed) -> Self {
+        let mut served = changes.templates.clone();
+        served.retain(|id| seen.response_of(*id).is_some());
+        Self { changes, served }
     }
 
     pub(crate) fn did(&mut self, step: &Step) {
         match step {
             Step::WriteIntent { .. } => self.changes.intent.clear(),
             Step::Grow { .. } => self.changes.disks = None,
-            Step::Apply { .. } => {
-                self.changes.objects = Vec::new();
-                (self.changes.templates, self.changes.same) = (BTreeSet::new(), BTreeSet::new());
+            Step::Apply {
+                objects, servers, ..
+            } => {
+                self.changes.objects.retain(|it| !objects.contains(it));
+                self.changes.templates.retain(|id| !servers.contains(id));
+                self.changes.same.clear();
             }
             _ => {}
         }
@@ -52,10 +60,19 @@ impl PendingUpdate {
             } => {
                 self.is_intended(seen)?;
                 holds(self.changes.disks.is_none(), "disks grow first")?;
-                let rest = !objects.is_empty() && *objects == self.changes.objects;
+                let rest = !objects.is_empty()
+                    && objects.iter().all(|it| self.changes.objects.contains(it));
                 holds(rest, "what differs is applied once")?;
-                let told = *servers == self.changes.templates && *same == self.changes.same;
-                holds(told, "whose pods are old is told")
+                let told = servers.is_subset(&self.changes.templates) && *same == self.changes.same;
+                holds(told, "whose pods are old is told")?;
+                let reached = &self.served - &(&self.changes.templates - servers);
+                let image = seen.ensemble().map(|it| &it.image);
+                let mut pods = seen.serving().filter_map(|(it, _)| it.pod.as_ref());
+                let has_served = pods.any(|it| Some(&it.image) == image);
+                holds(
+                    reached.len() <= 1 || has_served,
+                    "one serving server tries a template first",
+                )
             }
             _ => Err("this is no step of an update"),
         }
@@ -72,6 +89,7 @@ impl PendingUpdate {
         let rest = &self.changes;
         holds(rest.intent.is_empty(), "the intent comes before restarts")?;
         holds(rest.disks.is_none(), "disks grow before restarts")?;
-        holds(rest.objects.is_empty(), "objects come before restarts")
+        let only_templates = rest.objects.len() == rest.templates.len();
+        holds(only_templates, "other objects come before restarts")
     }
 }

@@ -289,7 +289,7 @@ impl Run<'_> {
         {
             history.record_displaced(&other.file);
         }
-        history.down_before = down_before(seen).filter(|_| !survey.stages.is_empty());
+        history.down_before = (!survey.stages.is_empty()).then(|| down_before(seen));
         history
             .disk_sizes
             .extend(grown_disks::size_of(survey.origin()).filter(|_| !survey.stages.is_empty()));

@@ -84,7 +84,7 @@ fn external_template_edits_are_not_rolled_out() {
         let next = next(changes, &seen, &Run::default());
         matches!(next, Next::Do(Step::Restart { .. }))
     };
-    let same = world.changes_of(&update_to(IMAGE, &world));
+    let same = world.changes_of(&update_to(IMAGE, &world)).changes;
     let without = Changes {
         left: ids(&[2]),
         ..same.clone()
@@ -215,7 +215,7 @@ fn completed_steps_are_not_repeated() {
     }
     assert_eq!(kinds, [1, 2, 3]);
     world.pace.late = 2;
-    let changes: &Changes = &plan.state.changes;
+    let changes: &Changes = &plan.state.pass.changes;
     assert!(!changes.intent.is_empty() && !changes.objects.is_empty());
     plan.run_to_goal(&mut world);
 }
