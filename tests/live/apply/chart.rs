@@ -232,6 +232,35 @@ fn bad_releases(helm: &str) {
     writers.stop("after five bad releases");
 }
 
+#[live_test(tier = full, area = apply, minutes = 9)]
+fn bad_releases_with_a_second_lost_pod() {
+    let user = Checkout::new("chart-second-pod", "3");
+    let zk = user.namespace.ensemble("shop-zk");
+    user.run("release install spec.replicas=3").ok();
+    let writers = zk.start_writers(1..=3);
+    for (mistake, way_back) in [
+        // No check can foresee that Java does not find this agent.
+        ("spec.jvmFlags=-javaagent:/absent.jar", "await_failure"),
+        ("spec.memory=640Gi", "helm rollback shop 1 && await_release"),
+        ("spec.nodeSelector.pool=absent", "await_failure"),
+    ] {
+        let (before, began) = (user.run("revisions").ok(), Instant::now());
+        user.run(&format!(
+            "lose_second_pod_in_release spec.replicas=3 {mistake}"
+        ))
+        .ok();
+        let during = user.run("revisions").ok();
+        let reached = during.lines().filter(|it| !before.contains(it));
+        assert_eq!(reached.count(), 1, "{mistake}");
+        user.run(way_back).ok();
+        zk.await_healthy();
+        assert_eq!(user.run("revisions").ok(), before, "{mistake}");
+        eprintln!("{mistake}: healthy after {:.0?}", began.elapsed());
+        writers.lap(mistake);
+    }
+    writers.stop("after three bad releases");
+}
+
 #[live_test(tier = full, area = apply, minutes = 3)]
 fn the_jobs_are_admitted_where_the_servers_are() {
     let user = Checkout::new("chart-strict", "3");

@@ -41,6 +41,20 @@ atomic_upgrade() { helm upgrade shop parent --atomic --timeout 12m "${@/#/--set=
 # Waits for the Job of the deployed revision, as Helm does not after a rollback.
 await_release() { await_job "$(helm get manifest shop | kubectl get -f - -o name | grep '^job')"; }
 
+await_failure() { ! (await_release); }
+
+revisions() { kubectl get statefulsets --no-headers -o custom-columns=:.status.updateRevision; }
+
+# lose_second_pod_in_release VALUE...: begins a release, and deletes another server's pod as soon as one has the new template.
+lose_second_pod_in_release() {
+    local old pods
+    old=$(revisions | paste -sd,)
+    helm upgrade shop parent --no-hooks "${@/#/--set=zookeeper.}"
+    until [[ $(kubectl get pods -l "name=zookeeper-pod,controller-revision-hash notin ($old)" -o name) ]]; do sleep 1; done
+    mapfile -t pods < <(kubectl get pods -l "controller-revision-hash in ($old)" -o name)
+    kubectl delete "${pods[0]}" --wait=false
+}
+
 # sync_rendered VALUE...: applies and prunes the chart's objects as the namespace's administrator, waits for the Job, and prints its name.
 sync_rendered() {
     local job
