@@ -123,7 +123,7 @@ pub(crate) async fn run_without_output(
     drive.attempt = begun;
     let steps = foreseen_steps(&plan.steps, &planned.borrow().changes, &old_disks);
     guard.check_findings(&seen, &steps, &aim).await?;
-    let may_repair = options.goes_back || seen.members.values().any(|it| it.answer().is_none());
+    let may_repair = options.undo || seen.members.values().any(|it| it.answer().is_none());
     let empties_serving = old_disks.keys().any(|id| seen.response_of(*id).is_some());
     let pods = PodChange {
         seen: &seen,
@@ -238,7 +238,7 @@ pub(crate) async fn check(
         steps: &plan.map(|it| it.steps).unwrap_or_default(),
         desired: &pass,
         templates: &templates,
-        is_corrective: options.goes_back || seen.members.values().any(|it| it.answer().is_none()),
+        is_corrective: seen.members.values().any(|it| it.answer().is_none()),
         follows_changes: options.follows_changes,
         missing_rights: options.missing_rights,
     };
@@ -347,18 +347,19 @@ fn next(
 }
 
 fn attempt(context: &Context<'_>, options: &UpdateOptions, has_way_back: bool) -> Attempt<'static> {
-    let stuck_hint = if options.held.is_some() || !options.undo && !has_way_back {
-        format!("once the cause is fixed, {}", resume_hint(context, options))
-    } else if options.goes_back {
-        format!(
-            "once the cause is fixed: {}",
-            resume_command(context, options)
-        )
-    } else if Notation::is_declarative() {
-        "correct or revert the file, and apply it again".to_owned()
-    } else {
-        context.in_namespace(&options.command().args(["--undo"]).purpose("to go back"))
-    };
+    let stuck_hint =
+        if options.held.is_some() || !options.undo && (options.goes_back || !has_way_back) {
+            format!("once the cause is fixed, {}", resume_hint(context, options))
+        } else if options.undo {
+            format!(
+                "once the cause is fixed: {}",
+                resume_command(context, options)
+            )
+        } else if Notation::is_declarative() {
+            "correct or revert the file, and apply it again".to_owned()
+        } else {
+            context.in_namespace(&options.command().args(["--undo"]).purpose("to go back"))
+        };
     Attempt {
         action: "update",
         stuck_hint,

@@ -89,4 +89,6 @@ pub(crate) struct UpdateProgress {
     pub(crate) pending: BTreeSet<ServerId>,
     /// Whether a server has served with it, even if none does now.
     pub(crate) has_served: bool,
+    /// The servers that were down when the update began.
+    pub(crate) down_before: BTreeSet<ServerId>,
 }

@@ -4,6 +4,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
+use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::observed::extension::UpdateProgress;
 use crate::ensemble::settings;
 use crate::ensemble::settings::servers::OBSERVERS;
@@ -42,6 +43,15 @@ impl Observed {
             && !self.updated_members().any(Member::serves_clients)
     }
 
+    /// Whether all servers have served with an earlier stage of the unfinished TLS migration.
+    pub(crate) fn has_passed_tls_stage(&self) -> bool {
+        let before = self.intent_before_update().map(|it| it.security.tls);
+        before.zip(self.ensemble()).is_some_and(|(before, now)| {
+            let level = |stage: TlsStage| stage.min(TlsStage::Both) as u8;
+            1 < level(before).abs_diff(level(now.security.tls))
+        })
+    }
+
     /// Whether `desired` returns from an unfinished update to the settings before it. The numbers
     /// of servers and the disks may stay as they are.
     pub(crate) fn is_way_back(&self, desired: &Ensemble) -> bool {
@@ -53,7 +63,7 @@ impl Observed {
             let (before, other) = (in_effect(before), in_effect(other));
             settings::differing(&before, &other).all(|it| stays.contains(&it.name))
         };
-        // An update of nothing but the disks or the users must not count as its own way back.
+        // A move to new disks or a change of the users must not count as its own way back.
         is_as_before(desired)
             && (!is_as_before(current)
                 || desired.security.sasl_users == before.security.sasl_users

@@ -7,7 +7,6 @@ use crate::ensemble::Observed;
 use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
-use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::notation::Consent;
 use crate::ensemble::settings::weakenings;
 use crate::plan::apply::ownership::is_own;
@@ -43,12 +42,9 @@ impl Risk {
 /// Returns the intent before an unfinished update that `apply` began, or with which no server has
 /// served. Reverting that update needs no flag for what it has added.
 pub(crate) fn baseline<'a>(seen: &'a Observed, desired: &Ensemble) -> Option<&'a Ensemble> {
-    let before = seen.intent_before_update()?;
-    // Servers have served with the earlier stages of a TLS migration.
-    let is_first_stage =
-        before.security.tls.is_on() || seen.ensemble()?.security.tls <= TlsStage::Accepting;
-    (is_own(seen) || seen.is_update_unproven() && is_first_stage && seen.is_way_back(desired))
-        .then_some(before)
+    let never_served = seen.is_update_unproven() && !seen.has_passed_tls_stage();
+    seen.intent_before_update()
+        .filter(|_| is_own(seen) || never_served && seen.is_way_back(desired))
 }
 
 /// `previous` is the [`baseline`].

@@ -6,8 +6,8 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
-use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::observed::Member;
+use crate::ensemble::observed::Pod;
 use crate::plan::apply::ownership::is_own;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::has_quorum_without;
@@ -20,16 +20,29 @@ use crate::plan::step::Reason;
 /// minutes.
 const PATIENCE_SECONDS: i64 = 210;
 
-/// Returns the servers that are down through no fault of the next or the unfinished update.
-pub(crate) fn down_before(seen: &Observed) -> BTreeSet<u8> {
-    let history = seen
-        .apply_history()
-        .filter(|_| seen.updating && is_own(seen));
-    let recorded = history.and_then(|it| it.down_before.clone());
-    let down =
-        down(seen).filter(|it| !seen.updating || seen.is_going_back() || it.has_bad_disk(seen));
-    down.map(|it| it.id.get())
-        .chain(recorded.unwrap_or_default())
+/// Returns the servers that are down through no fault of the next or the unfinished update. A retry
+/// is no new beginning, so it keeps the recorded ones.
+pub(crate) fn down_before(seen: &Observed, is_retry: bool) -> BTreeSet<u8> {
+    let history = seen.apply_history().filter(|_| is_own(seen));
+    let recorded = history
+        .and_then(|it| it.down_before.clone())
+        .unwrap_or_default();
+    if is_retry {
+        return recorded;
+    }
+    let is_unrelated = |it: &&Member| {
+        !seen.updating
+            || seen.is_going_back()
+            || seen.awaits_update(it)
+            || it.has_bad_disk(seen)
+            || recorded.contains(&it.id.get())
+            || seen
+                .update_progress()
+                .is_some_and(|update| update.down_before.contains(&it.id))
+    };
+    down(seen)
+        .filter(is_unrelated)
+        .map(|it| it.id.get())
         .collect()
 }
 
@@ -49,10 +62,10 @@ pub(crate) struct WaitLimits {
 }
 
 impl WaitLimits {
-    /// Going back does not depend on any server that is down.
+    /// Going back does not depend on the servers that are down for other reasons.
     pub(crate) fn for_going_back(seen: &Observed) -> Self {
         Self {
-            down_before: down(seen).map(|it| it.id.get()).collect(),
+            down_before: down_before(seen, false),
             ..Self::default()
         }
     }
@@ -68,16 +81,24 @@ impl WaitLimits {
 pub(crate) fn must_revert(seen: &Observed, refuses_clients: bool) -> bool {
     let goal = seen.applied_record().and_then(|it| it.pending.as_ref());
     let updated: Vec<&Member> = seen.updated_members().collect();
-    let is_blameless = |it: &&Member| it.has_bad_disk(seen) || is_loading(it);
-    let down_before = down_before(seen);
+    let has_served = seen.update_progress().is_some_and(|it| it.has_served);
+    let may_be_at_fault = match &updated[..] {
+        [] => !seen.has_passed_tls_stage(),
+        all => !all.iter().all(|it| it.has_bad_disk(seen)) && !is_any_loading(seen),
+    };
+    let down_before = down_before(seen, true);
     seen.updating
         && is_own(seen)
         && goal.is_some_and(|it| it.verb == Operation::Update)
         && !seen.is_going_back()
-        && (seen.is_update_unproven() || refuses_clients && updated.len() == 1)
-        && (updated.is_empty() || !updated.iter().all(is_blameless))
+        && (seen.is_update_unproven() || refuses_clients && (!has_served || updated.len() == 1))
+        && may_be_at_fault
         // The settings before an outage may be its cause.
         && seen.members.keys().any(|id| !down_before.contains(&id.get()))
+}
+
+fn is_any_loading(seen: &Observed) -> bool {
+    seen.updated_members().any(|it| is_loading(it, seen.now))
 }
 
 /// Whether going back from `desired` must lead to the stored intent. That of an unfinished update
@@ -98,7 +119,7 @@ pub(crate) fn is_rollback_target(seen: &Observed, desired: &Ensemble) -> bool {
 
 /// Returns the revisions of the new templates with which servers are down.
 pub(crate) fn failed_revisions(seen: &Observed) -> BTreeSet<String> {
-    let failed = seen.updated_members().filter(|it| it.answer().is_none());
+    let failed = seen.updated_members().filter(|it| !it.serves_clients());
     failed
         .filter_map(|it| it.template_revision().cloned())
         .collect()
@@ -106,13 +127,11 @@ pub(crate) fn failed_revisions(seen: &Observed) -> BTreeSet<String> {
 
 /// Whether a server serves with the template for whose failure `apply` is reverting an update.
 pub(crate) fn has_recovered(seen: &Observed) -> bool {
-    let mut revisions = seen.serving().filter_map(|(it, _)| {
-        it.pod
-            .as_ref()
-            .filter(|pod| !pod.deleting)?
-            .revision
-            .as_ref()
-    });
+    // The pod of a server that has just started is not ready yet.
+    let is_up = |pod: &&Pod| !pod.deleting && (pod.ready || !pod.is_running_stably(seen.now));
+    let mut revisions = seen
+        .serving()
+        .filter_map(|(it, _)| it.pod.as_ref().filter(is_up)?.revision.as_ref());
     seen.apply_history()
         .is_some_and(|history| revisions.any(|it| history.failed_revisions.contains(it)))
 }
@@ -135,6 +154,7 @@ pub(crate) fn limit_wait(next: Next, seen: &Observed, run: &Run, limits: &WaitLi
     if limits.reverts
         && (is_stuck || matches!(next, Next::Wait(_)))
         && seen.is_update_unproven()
+        && !is_any_loading(seen)
         && let Some(member) = seen.updated_members().find(is_waiting)
         && let Some(trouble) = member.trouble(seen)
     {
@@ -148,7 +168,8 @@ pub(crate) fn limit_wait(next: Next, seen: &Observed, run: &Run, limits: &WaitLi
 }
 
 /// Once all pods are up to date, ends the update without the servers that were down before, if the
-/// others have a quorum. Waits for those others if they can have one.
+/// others have a quorum. Waits for those others if they can have one, and always when going back,
+/// because a refusal would keep the preview from restoring any template.
 fn without_earlier_failures(
     seen: &Observed,
     run: &Run,
@@ -158,7 +179,7 @@ fn without_earlier_failures(
         return None;
     }
     let is_excused = |it: &Member| {
-        down_before.contains(&it.id.get())
+        (down_before.contains(&it.id.get()) || seen.is_going_back() && it.has_bad_disk(seen))
             && (it.is_stuck(seen) || PATIENCE_SECONDS < run.elapsed)
             // The end of an update marks every disk as holding the data.
             && it.claim.as_ref().is_none_or(|claim| claim.marked)
@@ -176,9 +197,9 @@ fn without_earlier_failures(
     let able = voters
         .ids()
         .filter(|id| stuck.iter().all(|it| it.id != *id));
-    let can_finish =
-        quorum(voters.get().into()) <= able.count() && stuck.into_iter().all(is_excused);
-    let awaited = starting.first().filter(|_| can_finish)?;
+    let waits = (seen.is_going_back() || voters.quorum() <= able.count())
+        && stuck.into_iter().all(is_excused);
+    let awaited = starting.first().filter(|_| waits)?;
     let why = awaited.trouble(seen).map(|it| it.what);
     Some(Next::Wait(Reason::Unsynced(awaited.id, why)))
 }

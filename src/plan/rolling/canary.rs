@@ -23,6 +23,8 @@ pub(crate) struct CanaryPlan {
     old_revisions: BTreeMap<ServerId, Option<String>>,
     /// The servers that keep their templates until a canary has served.
     withheld: BTreeSet<ServerId>,
+    /// The servers that are down through no fault of this or an unfinished update.
+    down_before: BTreeSet<ServerId>,
 }
 
 /// The servers of one pass, by what they need.
@@ -65,7 +67,13 @@ impl CanaryPlan {
         {
             withheld.remove(&canary);
         }
+        let is_unrelated = |it: &&Member| {
+            let stored = seen.update_progress();
+            !seen.updating || stored.is_some_and(|update| update.down_before.contains(&it.id))
+        };
+        let down = seen.members.values().filter(|it| is_down(it));
         Self {
+            down_before: down.filter(is_unrelated).map(|it| it.id).collect(),
             old_revisions: old_revisions.collect(),
             withheld,
         }
@@ -89,6 +97,7 @@ impl CanaryPlan {
         UpdateProgress {
             pending,
             has_served,
+            down_before: self.down_before.clone(),
         }
     }
 

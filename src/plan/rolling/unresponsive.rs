@@ -176,11 +176,18 @@ impl Rollout<'_> {
 }
 
 /// Returns whether a server has run without a crash, and has yet to finish loading its data.
-pub(crate) fn is_loading(member: &Member) -> bool {
-    let runs = |pod: &Pod| pod.running && pod.last_end.is_none();
-    matches!(member.probe, Probe::Unreachable(_) | Probe::Refused)
-        && member.pod.as_ref().is_some_and(runs)
-        && !has_loaded(member)
+/// One that never opens its port may as well be hung, so it gets only the usual time.
+pub(crate) fn is_loading(member: &Member, now: i64) -> bool {
+    let pod = member
+        .pod
+        .as_ref()
+        .filter(|it| it.running && it.last_end.is_none());
+    !has_loaded(member)
+        && pod.is_some_and(|pod| match member.probe {
+            Probe::Unreachable(_) => true,
+            Probe::Refused => pod.may_be_loading(now),
+            _ => false,
+        })
 }
 
 /// Returns whether a silent server is known to have loaded its data. With TLS it uses Netty, which

@@ -91,6 +91,13 @@ impl ApplyFlags {
         self.scheduled || self.release.is_some()
     }
 
+    /// Whether the run continues, unattended, an update that another run has begun.
+    pub(super) fn is_retry(&self, seen: &Observed) -> bool {
+        let release = seen.apply_history().and_then(|it| it.current_release());
+        let has_begun = release.is_some() && release == self.release.as_deref();
+        seen.updating && is_own(seen) && (self.scheduled || has_begun)
+    }
+
     /// Retained disks start with their own settings, so that the guard of the update sees the servers.
     pub(super) fn for_create(&self, must_exist: bool) -> CreateOptions {
         CreateOptions {
@@ -126,8 +133,6 @@ impl ApplyFlags {
     pub(super) fn for_update(&self, seen: &Observed, desired: &Ensemble) -> UpdateOptions {
         let current = seen.ensemble().unwrap_or(desired);
         let how = RollingFlags::with_timeout(self.timeout).with_dry_run(self.dry_run);
-        let release = seen.apply_history().and_then(|it| it.current_release());
-        let has_begun = release.is_some() && release == self.release.as_deref();
         UpdateOptions {
             force: self.force,
             force_conflicts: self.force_conflicts,
@@ -137,8 +142,8 @@ impl ApplyFlags {
             sets_disk_size: current.disk_size() != desired.disk_size(),
             follows_changes: false,
             limits: WaitLimits {
-                down_before: down_before(seen),
-                is_retry: seen.updating && is_own(seen) && (self.scheduled || has_begun),
+                down_before: down_before(seen, self.is_retry(seen)),
+                is_retry: self.is_retry(seen),
                 reverts: self.is_unattended(),
             },
             missing_rights: MissingRights::Named,

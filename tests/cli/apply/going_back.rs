@@ -263,4 +263,26 @@ async fn a_release_that_began_in_an_outage_has_nothing_to_restore() {
         .await
         .failed();
     assert!(intent(&world).contains("2Gi"));
+    // Once the cure works, it is what the next release returns to.
+    world.api.store(|it| it.start_pod(&pod_key(1)));
+    apply(&world, "replicas: 1, memory: 3Gi", "--release 3")
+        .await
+        .failed();
+    assert!(intent(&world).contains("2Gi"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn going_back_fails_only_for_a_server_that_served_before() {
+    for (was_down, exit) in [(true, Exit::Success), (false, Exit::Failure)] {
+        let world = serving(3, "").await;
+        if was_down {
+            lose_pod(&world, 2, CRASHES);
+        }
+        world
+            .api
+            .store(|it| it.controllers.set_outcome("zk-server-2", CRASHES));
+        world.zk("update zk --memory 2Gi").await.failed();
+        let back = world.zk("update zk --memory 1Gi").await;
+        assert_eq!(back.exit, exit, "{back}");
+    }
 }

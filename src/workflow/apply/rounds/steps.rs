@@ -289,7 +289,8 @@ impl Run<'_> {
         {
             history.record_displaced(&other.file);
         }
-        history.down_before = (!survey.stages.is_empty()).then(|| down_before(seen));
+        history.down_before =
+            (!survey.stages.is_empty()).then(|| down_before(seen, self.flags.is_retry(seen)));
         history
             .disk_sizes
             .extend(grown_disks::size_of(survey.origin()).filter(|_| !survey.stages.is_empty()));
