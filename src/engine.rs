@@ -19,6 +19,7 @@ pub(crate) mod member_lookup;
 pub(crate) mod observation_for_reports;
 pub(crate) mod output_path_checks;
 pub(crate) mod plan_output;
+pub(crate) mod pod_references;
 pub(crate) mod policy_detection;
 pub mod quorum_wait;
 pub(crate) mod refusal_hints;

@@ -9,6 +9,7 @@ pub(crate) mod guard;
 pub(crate) mod helper_admission;
 pub(crate) mod monitoring;
 mod new_server_quota;
+mod next_pods;
 pub(crate) mod permissions;
 pub(crate) mod pod_admission;
 pub(crate) mod restore;

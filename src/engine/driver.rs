@@ -34,6 +34,7 @@ use crate::engine::executor::perform;
 use crate::engine::four_letter::require_probe_permission;
 use crate::engine::lease;
 use crate::engine::lease::ChangeLease;
+use crate::engine::pod_references;
 use crate::engine::quorum_wait::stage_fingerprint;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::refusal_hints::RUN_AGAIN;
@@ -176,6 +177,7 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
             state: &state,
             trial: ClientTrial::new(self.context),
             client_checks: ClientChecks::default(),
+            checked_step: None,
             poller: DriverPoller::new(self.context, self.name),
             progress: RefCell::new(Progress::new(self.context.ui)),
             began: Instant::now(),
@@ -237,7 +239,11 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
         let status = command!("kubectl zk status {}", self.name);
         let status = self.context.in_namespace(&status);
         let DriverState {
-            last, missing, run, ..
+            last,
+            missing,
+            run,
+            is_updating,
+            ..
         } = state;
         let again = if run.acted {
             &self.attempt.resume_hint
@@ -250,13 +256,17 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
             error.hint(missing_permissions_hint(missing))
         };
         match error.kind {
-            Kind::Deadline => Error {
-                message: self.timeout_message(&last),
-                hints: error.hints.clone(),
-                ..Error::new(Kind::Deadline, "").caused_by(error)
+            Kind::Deadline => {
+                let error = Error {
+                    message: self.timeout_message(&last),
+                    hints: error.hints.clone(),
+                    ..Error::new(Kind::Deadline, "").caused_by(error)
+                };
+                let way_back = self.attempt.way_back().filter(|_| is_updating);
+                way_back
+                    .into_iter()
+                    .fold(error.hint(status).hint(again), Error::hint)
             }
-            .hint(status)
-            .hint(again),
             Kind::Interrupted | Kind::Terminated => {
                 error.hint(format!("nothing is lost: {again}")).hint(status)
             }
@@ -292,6 +302,8 @@ struct EnsembleReconciler<'a, N, C> {
     state: &'a RefCell<DriverState>,
     trial: ClientTrial<'a>,
     client_checks: ClientChecks,
+    /// The last step for which the references of the next pod were checked.
+    checked_step: Option<Step>,
     poller: DriverPoller<'a>,
     progress: RefCell<Progress<'a>>,
     began: Instant,
@@ -417,6 +429,14 @@ where
         }
         if !matches!(next, Next::Refuse(_)) {
             state.borrow_mut().refused_since = None;
+        }
+        if let Next::Do(step) = &next
+            && self.checked_step.replace(step.clone()).as_ref() != Some(step)
+            && Box::pin(pod_references::check_step(drive.context, &seen, step)).await?
+        {
+            // A server can have failed meanwhile.
+            pace.skip_wait();
+            return Ok(Decision::Wait);
         }
         match next {
             Next::Done => Ok(Decision::Done(seen)),

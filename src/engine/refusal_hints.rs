@@ -34,7 +34,15 @@ pub(crate) struct Attempt<'a> {
 /// The default hint after an interruption.
 pub(crate) const RUN_AGAIN: &str = "run the same command again to continue";
 
+/// The purpose of the command that reverts an update.
+pub(crate) const GO_BACK: &str = "to go back";
+
 impl Attempt<'_> {
+    /// Returns the hint that reverts the operation, if there is one.
+    pub(crate) fn way_back(&self) -> Option<&str> {
+        Some(self.stuck_hint.as_str()).filter(|it| it.starts_with(GO_BACK))
+    }
+
     /// Describes a deletion that retains the data.
     pub(crate) fn deletion() -> Self {
         Self {

@@ -129,7 +129,7 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
     let (seen, plan) = drive.preview(&aim, &first).await?;
     let guard = Guard::new(context, &what, Route::Pending);
     guard.check_steps(&seen, &plan.steps, &aim).await?;
-    pod_admission::check_unchanged(context, &seen, &plan.steps, &args.how).await?;
+    pod_admission::check_unchanged(context, &seen, &plan.steps, &plan.steps, &args.how).await?;
     if args.how.is_dry_run() {
         return args
             .how

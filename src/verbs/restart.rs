@@ -137,10 +137,9 @@ pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error
     });
     let guard = Guard::new(context, "restart", Route::Pending);
     // The plan may end at a wait, before it has named all servers.
-    guard
-        .check_steps(&seen, &restarts(&restarted), &goal)
-        .await?;
-    pod_admission::check_unchanged(context, &seen, &plan.steps, &args.how).await?;
+    let foreseen = restarts(&restarted);
+    guard.check_steps(&seen, &foreseen, &goal).await?;
+    pod_admission::check_unchanged(context, &seen, &plan.steps, &foreseen, &args.how).await?;
     if args.how.is_dry_run() {
         return args.how.print_dry_run(context, &seen, plan, "restarted");
     }

@@ -1,5 +1,5 @@
-//! Tries a server's next pod against admission before its present pod is stopped. A StatefulSet is
-//! accepted even if its pods never will be.
+//! Tries a server's next pod against admission and the checks of `next_pods`, before its present pod
+//! is stopped. A StatefulSet is accepted even if its pods never will be.
 
 use std::collections::BTreeMap;
 
@@ -11,6 +11,7 @@ use crate::cluster::Fault;
 use crate::cluster::fault::admission;
 use crate::cluster::fault::admission::FAILED_QUOTA;
 use crate::engine::Context;
+use crate::engine::pod_references::skipped;
 use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -21,12 +22,16 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::predicted_pod_and_claim;
 use crate::observation::object_facts;
+use crate::observation::object_facts::scheduling::demands_no_more;
 use crate::plan::quota_room::Limit;
 use crate::plan::quota_room::Usage;
 use crate::plan::quota_room::limits;
 use crate::plan::quota_room::parse_rejection;
 use crate::plan::quota_room::pod_usage;
 use crate::plan::step::Step;
+use crate::ui::PromptError;
+use crate::workflow::next_pods;
+use crate::workflow::next_pods::NextPod;
 
 /// The pod templates that a change gives to the servers.
 pub(crate) type Templates = BTreeMap<ServerId, Box<PodTemplateSpec>>;
@@ -44,11 +49,13 @@ pub(crate) struct PodChange<'a> {
     pub(crate) steps: &'a [Step],
     pub(crate) desired: &'a Ensemble,
     pub(crate) templates: &'a Templates,
-    /// Whether the change may be the way out of a failure, so that an objection is only a warning.
+    /// Whether the change may be the way out of a failure, so that a rejection is only a warning.
     pub(crate) is_corrective: bool,
     /// Whether the command may have changed something already.
     pub(crate) follows_changes: bool,
     pub(crate) missing_rights: MissingRights,
+    /// Whether a doubt is put to a user at a terminal.
+    pub(crate) may_ask: bool,
 }
 
 /// A reason why the new pods would not run, and what to do about it.
@@ -57,36 +64,136 @@ struct Objection {
     hint: String,
 }
 
-/// Like `check`, for steps that keep the pod templates. Their client dry run only reads.
+/// Like `check`, for steps that keep the pod templates. Their client dry run skips admission.
 pub(crate) async fn check_unchanged(
     context: &Context<'_>,
     seen: &Observed,
     steps: &[Step],
+    foreseen: &[Step],
     how: &RollingFlags,
 ) -> Result<(), Error> {
-    let Some(desired) = seen.ensemble().filter(|_| !how.is_client_dry_run()) else {
+    let Some(desired) = seen.ensemble() else {
         return Ok(());
     };
     let change = PodChange {
         seen,
-        steps,
+        steps: if how.is_client_dry_run() { &[] } else { steps },
         desired,
         templates: &Templates::new(),
         is_corrective: false,
         follows_changes: false,
-        missing_rights: if how.is_dry_run() {
+        may_ask: !how.is_dry_run(),
+        missing_rights: if how.is_dry_run() && !how.is_client_dry_run() {
             MissingRights::Named
         } else {
             MissingRights::Expected
         },
     };
-    check(context, &change).await
+    check(context, &change, foreseen).await
 }
 
-/// Refuses to stop a serving server whose next pod would be rejected or run out of memory.
-pub(crate) async fn check(context: &Context<'_>, change: &PodChange<'_>) -> Result<(), Error> {
+/// Refuses to stop a serving server for a pod that is known not to start. `foreseen` also has the
+/// steps that a plan omits if it ends at a wait.
+pub(crate) async fn check(
+    context: &Context<'_>,
+    change: &PodChange<'_>,
+    foreseen: &[Step],
+) -> Result<(), Error> {
+    let pods = match Box::pin(predict(context, change, foreseen)).await {
+        Ok(pods) if pods.is_empty() => return Ok(()),
+        Ok(pods) => pods,
+        Err(fault) => {
+            context
+                .ui
+                .warning(&skipped("the servers' new pods", &fault));
+            return Ok(());
+        }
+    };
+    let warnings = Box::pin(next_pods::require_startable(
+        context,
+        change.seen,
+        change.desired,
+        &pods,
+    ))
+    .await?;
+    require_admitted(context, change, &pods).await?;
+    // Doubts are raised once, before the command's first change.
+    if change.follows_changes {
+        return Ok(());
+    }
+    for warning in warnings {
+        context.ui.warning(&warning);
+    }
+    Box::pin(check_nodes(context, change, &pods)).await
+}
+
+/// Returns the next pod of each serving server that the steps stop.
+async fn predict(
+    context: &Context<'_>,
+    change: &PodChange<'_>,
+    steps: &[Step],
+) -> Result<Vec<NextPod>, Fault> {
+    let (seen, mut servers) = (change.seen, recreated_servers(steps));
+    servers.retain(|id| seen.response_of(*id).is_some());
+    if servers.is_empty() {
+        return Ok(Vec::new());
+    }
+    let sets: Vec<StatefulSet> = context.cluster.list_of_ensemble(&seen.name).await?;
+    let next = |id| {
+        let set = sets
+            .iter()
+            .find(|it| it.metadata.name == Some(seen.name.stateful_set(id)));
+        let empties = |it: &Step| matches!(it, Step::Empty { server, .. } if *server == id);
+        Some(NextPod {
+            id,
+            pod: trial_pod(set, change.templates.get(&id).map(Box::as_ref))?,
+            unchanged: trial_pod(set, None)?,
+            keeps_disk: !steps.iter().any(empties),
+        })
+    };
+    Ok(servers.into_iter().filter_map(next).collect())
+}
+
+/// A pod that fits no node is never refused, because an autoscaler may add one.
+async fn check_nodes(
+    context: &Context<'_>,
+    change: &PodChange<'_>,
+    pods: &[NextPod],
+) -> Result<(), Error> {
+    let ui = context.ui;
+    match next_pods::find_unschedulable(context, change.seen, change.desired, pods).await {
+        Ok(Some(why)) => {
+            ui.warning(&why);
+            if change.may_ask
+                && matches!(
+                    ui.confirm("Stop that server regardless?"),
+                    Ok(false) | Err(PromptError::Read(_))
+                )
+            {
+                return Err(Error::declined("changed"));
+            }
+        }
+        // No Role can grant the right, so it is named only if the change raises the question.
+        Err(fault)
+            if !pods
+                .iter()
+                .all(|it| demands_no_more(&it.pod, &it.unchanged)) =>
+        {
+            ui.warning(&skipped("whether the new pods fit a node", &fault));
+        }
+        Ok(None) | Err(_) => {}
+    }
+    Ok(())
+}
+
+/// Refuses pods that would be rejected or run out of memory.
+async fn require_admitted(
+    context: &Context<'_>,
+    change: &PodChange<'_>,
+    pods: &[NextPod],
+) -> Result<(), Error> {
     let unknown = "whether Kubernetes would accept the servers' pods is unknown";
-    match Box::pin(find_objection(context, change)).await {
+    match Box::pin(find_objection(context, change, pods)).await {
         Ok(None) => {}
         Ok(Some(Objection { why, .. })) if change.is_corrective => context.ui.warning(&why),
         Ok(Some(Objection { why, hint })) => {
@@ -114,24 +221,20 @@ pub(crate) async fn check(context: &Context<'_>, change: &PodChange<'_>) -> Resu
 async fn find_objection(
     context: &Context<'_>,
     change: &PodChange<'_>,
+    pods: &[NextPod],
 ) -> Result<Option<Objection>, Fault> {
-    let (cluster, seen) = (context.cluster, change.seen);
     let servers = recreated_servers(change.steps);
-    let Some(&id) = servers.iter().find(|id| seen.response_of(**id).is_some()) else {
-        return Ok(None);
-    };
-    let sets: Vec<StatefulSet> = cluster.list_of_ensemble(&seen.name).await?;
-    let set = sets
+    let Some(first) = servers
         .iter()
-        .find(|it| it.metadata.name == Some(seen.name.stateful_set(id)));
-    let template = change.templates.get(&id).map(Box::as_ref);
-    let (Some(present), Some(next)) = (trial_pod(set, None), trial_pod(set, template)) else {
+        .find_map(|id| pods.iter().find(|it| it.id == *id))
+    else {
         return Ok(None);
     };
-    let fault = match cluster.as_admitted(&next).await {
+    let (id, present, next) = (first.id, &first.unchanged, &first.pod);
+    let fault = match context.cluster.as_admitted(next).await {
         Ok(admitted) => {
             return match check_heap(change, id, &admitted) {
-                None if template.is_some() => {
+                None if change.templates.contains_key(&id) => {
                     check_quotas(context, change, pod_usage(&admitted), &[]).await
                 }
                 objection => Ok(objection),
@@ -141,14 +244,14 @@ async fn find_objection(
     };
     let message = fault.to_string();
     if let Some((requested, limits)) = parse_rejection(&message) {
-        let mut usage = pod_usage(&next);
+        let mut usage = pod_usage(next);
         usage.extend(requested);
         return check_quotas(context, change, usage, &limits).await;
     }
     // A webhook, policy or proxy may object to the user, and accept the same pod from the controller.
     let is_rejected = fault.is_rejection()
         && (admission::is_built_in(&message)
-            || next != present && passes_policies(context, &present).await);
+            || next != present && passes_policies(context, present).await);
     if !is_rejected {
         return Err(fault);
     }

@@ -24,6 +24,7 @@ use crate::engine::plan_output::naming;
 use crate::engine::plan_output::print_result;
 use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
+use crate::engine::refusal_hints::GO_BACK;
 use crate::engine::refusal_hints::refusal_error;
 use crate::engine::rolling_flags::warn_of_outage;
 use crate::ensemble::Ensemble;
@@ -133,8 +134,9 @@ pub(crate) async fn run_without_output(
         is_corrective: may_repair && !empties_serving,
         follows_changes: options.follows_changes,
         missing_rights: options.missing_rights,
+        may_ask: !options.force && !options.how.is_dry_run(),
     };
-    pod_admission::check(context, &pods).await?;
+    pod_admission::check(context, &pods, &steps).await?;
     let trial = Box::pin(disks.check(&seen, &plan.steps)).await?;
     if options.how.is_dry_run() {
         let plan = Box::pin(with_later_passes(
@@ -241,10 +243,11 @@ pub(crate) async fn check(
         is_corrective: seen.members.values().any(|it| it.answer().is_none()),
         follows_changes: options.follows_changes,
         missing_rights: options.missing_rights,
+        may_ask: !options.force && !options.how.is_dry_run(),
     };
     let steps = foreseen_steps(pods.steps, &found.changes, &old_disks);
     guard.check_findings(seen, &steps, &aim).await?;
-    pod_admission::check(context, &pods).await?;
+    pod_admission::check(context, &pods, &steps).await?;
     Box::pin(disks.check_ahead(seen)).await
 }
 
@@ -358,7 +361,7 @@ fn attempt(context: &Context<'_>, options: &UpdateOptions, has_way_back: bool) -
         } else if Notation::is_declarative() {
             "correct or revert the file, and apply it again".to_owned()
         } else {
-            context.in_namespace(&options.command().args(["--undo"]).purpose("to go back"))
+            context.in_namespace(&options.command().args(["--undo"]).purpose(GO_BACK))
         };
     Attempt {
         action: "update",

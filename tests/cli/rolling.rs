@@ -10,6 +10,7 @@ mod interrupted;
 mod max_buffer;
 mod missing_intent;
 mod move_disks;
+mod next_pod;
 mod polling_cost;
 mod refusals;
 mod replace;

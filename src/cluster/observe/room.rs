@@ -16,6 +16,7 @@ use kube::ResourceExt as _;
 use kube::api::ListParams;
 
 use crate::cluster::Cluster;
+use crate::cluster::fault::Fault;
 use crate::cluster::observe::cluster_inventory;
 use crate::cluster::observe::cluster_inventory::DEFAULT_CLASS;
 use crate::cluster::observe::lists::CHUNK;
@@ -83,6 +84,20 @@ impl Cluster {
             .list_metadata(&params)
             .await;
         found.is_ok_and(|it| it.items.is_empty())
+    }
+
+    /// Returns one page of nodes, and whether there are no more.
+    pub(crate) async fn first_nodes(&self) -> Result<(Vec<Node>, bool), Fault> {
+        let api = Api::<Node>::all(self.client.clone());
+        let page = api.list(&ListParams::default().limit(CHUNK)).await?;
+        Ok((
+            page.items,
+            page.metadata.continue_.is_none_or(|it| it.is_empty()),
+        ))
+    }
+
+    pub(crate) async fn whole_nodes(&self) -> Result<Vec<Node>, Fault> {
+        list(&Api::all(self.client.clone()), &ListParams::default()).await
     }
 
     /// Looks for nodes that could take a server. The error names what could not be read.
@@ -245,7 +260,7 @@ impl Cluster {
         Ok(in_use.collect())
     }
 
-    async fn bound_volumes(
+    pub(crate) async fn bound_volumes(
         &self,
         seen: &Observed,
     ) -> Result<Vec<(ServerId, PersistentVolume)>, String> {

@@ -28,6 +28,8 @@ pub(crate) struct DriverState {
     pub(crate) last: String,
     /// Missing permissions that limit the observation.
     pub(crate) missing: Vec<Permission>,
+    /// Whether an update was unfinished when last observed, so that an undo would revert that one.
+    pub(crate) is_updating: bool,
     /// Whether the user was told that terminating pods stay in their Services.
     pub(crate) warned_of_endpoints: bool,
 }
@@ -40,6 +42,7 @@ impl DriverState {
         self.run
             .look(seen, i64::try_from(elapsed).unwrap_or(i64::MAX));
         self.missing.clone_from(&seen.missing_rights);
+        self.is_updating = seen.updating;
         let now = self.run.version;
         if let Some((step, _)) = self.pending.take_if(|(_, before)| *before != now) {
             self.record_step(step);

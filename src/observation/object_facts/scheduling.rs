@@ -8,6 +8,7 @@ use k8s_openapi::api::core::v1::PersistentVolume;
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::PodSpec;
 use k8s_openapi::api::core::v1::ResourceRequirements;
+use k8s_openapi::api::core::v1::Taint;
 use k8s_openapi::api::core::v1::TopologySelectorTerm;
 use k8s_openapi::api::storage::v1::StorageClass;
 
@@ -18,6 +19,8 @@ use crate::observation::object_facts::container_ports_and_failures::server;
 
 /// The provisioner of a class whose volumes an administrator creates.
 pub(crate) const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
+
+const RESOURCES: [&str; 4] = ["cpu", "memory", "ephemeral-storage", "pods"];
 
 /// Whether the server's container or its whole pod requests CPU. The API server has already
 /// copied a limit or a default into the request.
@@ -30,17 +33,63 @@ pub(crate) fn requests_cpu(pod: &Pod) -> bool {
 
 /// Returns how many copies of `pod` fit on a node beside the pods that it runs.
 pub(crate) fn fitting_pods(pod: &PodSpec, node: &Node, running: &[Pod]) -> usize {
-    let fitting = ["cpu", "memory", "pods"]
-        .into_iter()
-        .filter_map(|resource| {
-            let total = millis(&node.status.as_ref()?.allocatable.as_ref()?.get(resource)?.0);
-            let specs = running.iter().filter_map(|it| it.spec.as_ref());
-            let used: i128 = specs.map(|it| pod_request(it, resource)).sum();
-            (total - used).checked_div(pod_request(pod, resource))
-        });
+    let fitting = RESOURCES.into_iter().filter_map(|resource| {
+        let total = millis(&node.status.as_ref()?.allocatable.as_ref()?.get(resource)?.0);
+        let specs = running.iter().filter_map(|it| it.spec.as_ref());
+        let used: i128 = specs.map(|it| pod_request(it, resource)).sum();
+        (total - used).checked_div(pod_request(pod, resource))
+    });
     fitting
         .min()
         .map_or(usize::MAX, |it| usize::try_from(it).unwrap_or(0))
+}
+
+/// Says why a node could not run the pod even if it were empty. It completes "the node …".
+pub(crate) fn obstacle(pod: &PodSpec, node: &Node) -> Option<&'static str> {
+    let spec = node.spec.clone().unwrap_or_default();
+    let cordon = Taint {
+        key: "node.kubernetes.io/unschedulable".to_owned(),
+        effect: "NoSchedule".to_owned(),
+        ..Taint::default()
+    };
+    let mut selector = pod.node_selector.iter().flatten();
+    if !selector.all(|(key, value)| label(&node.metadata, key) == Some(value.as_str()))
+        || !has_affinity(pod, node)
+    {
+        Some("does not match its node selector or affinity")
+    } else if spec.unschedulable == Some(true) && !tolerates(pod, &cordon) {
+        Some("is cordoned")
+    } else if !spec.taints.iter().flatten().all(|it| tolerates(pod, it)) {
+        Some("has a taint that it does not tolerate")
+    } else {
+        (fitting_pods(pod, node, &[]) == 0).then_some("is too small for its resource requests")
+    }
+}
+
+/// Whether every node that suits the pod `old` is sure to suit `new`.
+pub(crate) fn demands_no_more(new: &Pod, old: &Pod) -> bool {
+    new.spec
+        .as_ref()
+        .zip(old.spec.as_ref())
+        .is_some_and(|(new, old)| {
+            RESOURCES
+                .iter()
+                .all(|it| pod_request(new, it) <= pod_request(old, it))
+                && new.node_selector == old.node_selector
+                && new.affinity == old.affinity
+                && new.tolerations == old.tolerations
+        })
+}
+
+fn tolerates(pod: &PodSpec, taint: &Taint) -> bool {
+    let covers =
+        |wanted: Option<&str>, actual: &str| wanted.is_none_or(|it| it.is_empty() || it == actual);
+    taint.effect == "PreferNoSchedule"
+        || pod.tolerations.iter().flatten().any(|it| {
+            covers(it.key.as_deref(), &taint.key)
+                && covers(it.effect.as_deref(), &taint.effect)
+                && (it.operator.as_deref() == Some("Exists") || it.value == taint.value)
+        })
 }
 
 /// Whether a node meets the pod's required node affinity.

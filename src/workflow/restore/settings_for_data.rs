@@ -2,12 +2,12 @@
 //! and an unsuitable existing ensemble is refused.
 
 use crate::engine::Context;
+use crate::engine::pod_references;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::intent::heap;
-use crate::ensemble::intent::pod_template::references::Reference;
 use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::settings::servers::STORAGE;
@@ -21,12 +21,15 @@ use crate::health::danger::Setting;
 use crate::health::danger::Severity;
 use crate::health::sizing;
 use crate::health::sizing::problems;
+use crate::manifest;
 use crate::plan::guard;
 use crate::plan::guard::Data;
 use crate::plan::guard::Evidence;
 use crate::plan::guard::Review;
 use crate::plan::guard::Transition;
 use crate::ui::Ui;
+use crate::workflow::next_pods;
+use crate::workflow::pod_admission::trial_pod;
 
 /// Raises the settings of a new ensemble. A size that the user gave in `flags` is never changed.
 pub(super) fn adapt_settings(
@@ -166,34 +169,19 @@ pub(super) async fn require_free_space(
         ))
 }
 
-/// Refuses if a Secret or ConfigMap of the pod template is known to be missing, as no server could start.
+/// Refuses a pod template with which no server could start, such as one whose Secret is missing.
 pub(crate) async fn require_references(
     context: &Context<'_>,
     ensemble: &Ensemble,
 ) -> Result<(), Error> {
-    let missing = context.cluster.missing_references(ensemble).await;
-    if missing.is_empty() {
-        return Ok(());
-    }
-    let names: Vec<String> = missing.iter().map(Reference::to_string).collect();
-    let verb = if names.len() == 1 { "does" } else { "do" };
-    let text = format!(
-        "no server of ensemble {} could start: its pod template names {}, which {verb} not exist",
-        ensemble.name,
-        names.join(" and ")
+    let pod = Box::new(
+        trial_pod(manifest::build(ensemble).stateful_sets.first(), None).unwrap_or_default(),
     );
-    let hints = missing.iter().map(|reference| {
-        let create = match reference {
-            Reference::Secret(name) => {
-                command!("kubectl create secret generic {} --from-file FILE", name)
-            }
-            Reference::ConfigMap(name) => {
-                command!("kubectl create configmap {} --from-file FILE", name)
-            }
-        };
-        context.in_namespace(&create.purpose("create it first"))
-    });
-    Err(hints.fold(Error::new(Kind::Refused, text), Error::hint))
+    next_pods::require_consistent(context, ensemble, &pod).await?;
+    for warning in pod_references::check(context, None, ensemble, &[&pod]).await? {
+        context.ui.warning(&warning);
+    }
+    Ok(())
 }
 
 /// Warns about the effects of a full restore on the applications found in the data.

@@ -20,6 +20,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::manifest::identity_secret::PASSWORD;
+use crate::plan::guard::restarts;
 use crate::plan::rolling::restart;
 use crate::plan::rolling::restart::Targets;
 use crate::plan::rolling::update::Changes;
@@ -99,10 +100,7 @@ pub(super) async fn require_restartable(
     if change.dry_run != DryRun::None || !steps.contains(&UserStep::UpdateServers) {
         warn_of_outage(context, &seen, &plan.steps);
     }
-    if change.dry_run == DryRun::Client {
-        return Ok(());
-    }
-    if steps.contains(&UserStep::UpdateServers) {
+    if change.dry_run != DryRun::Client && steps.contains(&UserStep::UpdateServers) {
         // Any other list of users meets the same field managers.
         let mut trial = ensemble.clone();
         trial
@@ -114,8 +112,9 @@ pub(super) async fn require_restartable(
         };
         Box::pin(context.cluster.compare(&trial, method)).await?;
     }
-    let how = RollingFlags::with_timeout(change.timeout);
-    pod_admission::check_unchanged(context, &seen, &plan.steps, &how).await
+    let how = RollingFlags::with_timeout(change.timeout).with_dry_run(change.dry_run);
+    let foreseen = restarts(&changes.templates);
+    pod_admission::check_unchanged(context, &seen, &plan.steps, &foreseen, &how).await
 }
 
 /// Updates the servers to the users and the password revisions of the Secrets.

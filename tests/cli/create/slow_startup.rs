@@ -179,7 +179,10 @@ async fn a_pull_by_its_events() {
 /// `create` with a pod template that has this volume.
 fn with_volume(volume: &Value) -> (NamedTempFile, String) {
     let file = NamedTempFile::new().unwrap();
-    std::fs::write(&file, json!({"spec": {"volumes": [volume]}}).to_string()).unwrap();
+    let mount = json!({"name": volume["name"], "mountPath": "/more"});
+    let server = json!({"name": "zookeeper", "volumeMounts": [mount]});
+    let spec = json!({"volumes": [volume], "containers": [server]});
+    std::fs::write(&file, json!({"spec": spec}).to_string()).unwrap();
     let line = format!(
         "create zk --timeout 60s --pod-template {}",
         file.path().display()

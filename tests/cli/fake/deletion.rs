@@ -101,7 +101,8 @@ impl Store {
         let node = node.as_str().unwrap_or_default().to_owned();
         let lost = self
             .objects
-            .contains_key(&("nodes".to_owned(), String::new(), node));
+            .get(&("nodes".to_owned(), String::new(), node))
+            .is_some_and(|it| it["status"]["conditions"][0]["status"] != "True");
         let looks = self.controllers.pace.ending;
         match (forced, lost, looks) {
             (true, _, _) | (false, false, 0) => self.remove_pod(key),

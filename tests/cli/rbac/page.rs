@@ -42,6 +42,8 @@ const NOTES: &str = "
 - `restore` in place and `repair --quorum` need the rights of `create`, `restore`, `update` and `delete` together.
 - `update --replace-disks` needs the rights of `update`, `replace` and `restore` together, and checks them before it changes anything. With `list` on `storageclasses` and `persistentvolumes`, it recognizes a class without a provisioner. With `get` and `patch` on `persistentvolumes`, it has the volume of its trial deleted even if the class retains volumes.
 - With `create` on `pods`, which their Roles do not grant, `restart`, `replace` and `user` [try the new pod](safety.md#admission-of-new-pods) as `update` does. Without it they skip the check, and `--dry-run=server` says so.
+- The [checks before a server stops](pod-template.md#checks-before-a-server-stops) use `get` on the Secrets and ConfigMaps that the pod template names, and warn about each one that they may not read. They read only the metadata, unless the template names a key.
+- To tell whether a new pod fits a node, those checks use the cluster-wide rights `list nodes` and `get persistentvolumes`, which no Role grants. Without the first, an update says that the check is skipped if it raises the requests or changes the placement. Without the second, the location of the volumes is ignored.
 - `create --discard-data` deletes, so it also needs the rights of `delete`.
 - Without `delete` on `pods`, `create` warns about a failed pod, and Kubernetes retries it within minutes. `get` on `nodes` is a cluster-wide right.
 - Tab completion offers the names of ensembles and servers to users who may `list pods`, and the names of namespaces and storage classes to users who may list those. If the right is missing, it silently offers nothing.

@@ -26,7 +26,7 @@ const FOR_MORE: [&str; 2] = ["get nodes", "delete pods"];
 
 /// Three more matter only to `check`: the dry runs of pods, and the identity and the policies,
 /// which `status` reads too. A read-only Role need not grant them. `monitoring` lists the
-/// Prometheus objects of all namespaces.
+/// Prometheus objects of all namespaces, and an update the nodes.
 fn is_for_more(verb: &str, right: &str) -> bool {
     let of_check = [
         "get secrets",
@@ -37,6 +37,7 @@ fn is_for_more(verb: &str, right: &str) -> bool {
         || verb == "check" && of_check.contains(&right)
         || verb == "status" && right == "list networkpolicies.networking.k8s.io"
         || verb == "apply" && right == "list storageclasses.storage.k8s.io"
+        || ["apply", "update"].contains(&verb) && right == "list nodes"
         || verb == "monitoring" && right == "list prometheuses.monitoring.coreos.com"
 }
 

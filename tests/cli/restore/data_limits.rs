@@ -93,7 +93,8 @@ async fn a_missing_secret_is_found_first() {
     let template = NamedTempFile::new().unwrap();
     std::fs::write(
         &template,
-        "spec: {volumes: [{name: jaas, secret: {secretName: zk-jaas}}]}",
+        "spec: {volumes: [{name: jaas, secret: {secretName: zk-jaas}}], \
+         containers: [{name: zookeeper, volumeMounts: [{name: jaas, mountPath: /jaas}]}]}",
     )
     .unwrap();
     let flag = format!("--pod-template {}", template.path().display());

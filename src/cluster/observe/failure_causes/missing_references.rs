@@ -1,5 +1,7 @@
 //! Checks that the Secrets and ConfigMaps referenced by a pod template exist. Reads only their
-//! metadata, never their contents.
+//! metadata, unless the template names a key.
+
+use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::Event;
@@ -8,7 +10,7 @@ use kube::Api;
 use serde_json::json;
 
 use crate::cluster::Cluster;
-use crate::ensemble::Ensemble;
+use crate::cluster::fault::Fault;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::pod_template::SERVER;
@@ -25,7 +27,7 @@ impl Cluster {
         let Some(template) = template.filter(|_| !starting.is_empty()) else {
             return;
         };
-        for reference in references::required(&template.over(json!({}), SERVER)) {
+        for reference in references::required(&template.over(json!({}), SERVER)).into_keys() {
             let exists = self.exists(&seen.namespace, &reference).await;
             let waiting = seen
                 .members
@@ -33,8 +35,8 @@ impl Cluster {
                 .filter(|it| starting.contains(&it.id));
             for pod in waiting.filter_map(|it| it.pod.as_mut()) {
                 let is_missing = match exists {
-                    Some(exists) => !exists,
-                    None => {
+                    Ok(exists) => !exists,
+                    Err(_) => {
                         self.kubelet_reports_missing(&seen.namespace, pod, &reference)
                             .await
                     }
@@ -44,37 +46,41 @@ impl Cluster {
         }
     }
 
-    /// Returns the objects of the pod template that are known not to exist.
-    pub(crate) async fn missing_references(&self, ensemble: &Ensemble) -> Vec<Reference> {
-        let templates = ensemble.pod_template.iter();
-        let mut missing = Vec::new();
-        for reference in templates.flat_map(|it| references::required(&it.over(json!({}), SERVER)))
-        {
-            // `create` creates these itself.
-            let name = &ensemble.name;
-            let is_own = [
-                Reference::Secret(name.identity()),
-                Reference::ConfigMap(name.intent()),
-            ]
-            .contains(&reference);
-            if !is_own && self.exists(&self.namespace, &reference).await == Some(false) {
-                missing.push(reference);
+    /// Returns those of `keys` that the object lacks, or `None` if it does not exist.
+    pub(crate) async fn missing_keys(
+        &self,
+        reference: &Reference,
+        keys: &BTreeSet<String>,
+    ) -> Result<Option<BTreeSet<String>>, Fault> {
+        let present = match reference {
+            _ if keys.is_empty() => self
+                .exists(&self.namespace, reference)
+                .await?
+                .then(BTreeSet::new),
+            Reference::Secret(name) => {
+                let found = self.api::<Secret>().get_opt(name).await?;
+                found.map(|it| it.data.unwrap_or_default().into_keys().collect())
             }
-        }
-        missing
+            Reference::ConfigMap(name) => self.api::<ConfigMap>().get_opt(name).await?.map(|it| {
+                let binary = it.binary_data.unwrap_or_default().into_keys();
+                binary
+                    .chain(it.data.unwrap_or_default().into_keys())
+                    .collect()
+            }),
+        };
+        Ok(present.map(|it| keys - &it))
     }
 
-    /// Returns `None` if the request fails. A Role may allow only the ensemble's own objects.
-    async fn exists(&self, namespace: &str, reference: &Reference) -> Option<bool> {
+    async fn exists(&self, namespace: &str, reference: &Reference) -> Result<bool, Fault> {
         let client = self.client.clone();
         match reference {
             Reference::Secret(name) => {
                 let api = Api::<Secret>::namespaced(client, namespace);
-                Some(api.get_metadata_opt(name).await.ok()?.is_some())
+                Ok(api.get_metadata_opt(name).await?.is_some())
             }
             Reference::ConfigMap(name) => {
                 let api = Api::<ConfigMap>::namespaced(client, namespace);
-                Some(api.get_metadata_opt(name).await.ok()?.is_some())
+                Ok(api.get_metadata_opt(name).await?.is_some())
             }
         }
     }

@@ -1,5 +1,6 @@
 //! The Secrets and ConfigMaps that a pod template requires.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::fmt;
 
@@ -34,21 +35,35 @@ impl fmt::Display for Reference {
     }
 }
 
-/// Returns the objects that the volumes and environment variables of a pod template require. A
-/// template with an inline CSI volume requires no Secret in advance: the Secrets Store CSI driver
-/// creates Secrets only when the pod mounts that volume.
-pub(crate) fn required(template: &Value) -> BTreeSet<Reference> {
-    let mut found = BTreeSet::new();
-    collect(&template["spec"], &mut found);
-    let mut volumes = template["spec"]["volumes"].as_array().into_iter().flatten();
+/// Objects, each with the keys that it must have.
+pub(crate) type References = BTreeMap<Reference, BTreeSet<String>>;
+
+/// Returns the objects that the environment variables and the mounted volumes of a pod template
+/// require. A template with an inline CSI volume requires no Secret in advance: the Secrets Store
+/// CSI driver creates Secrets only when the pod mounts that volume.
+pub(crate) fn required(template: &Value) -> References {
+    let (spec, mut found) = (&template["spec"], References::new());
+    let containers = elements(&spec["containers"]).chain(elements(&spec["initContainers"]));
+    let mounts = containers
+        .clone()
+        .flat_map(|it| elements(&it["volumeMounts"]));
+    let mut volumes = elements(&spec["volumes"])
+        .filter(|volume| mounts.clone().any(|it| it["name"] == volume["name"]));
+    for part in containers.chain(volumes.clone()) {
+        collect(part, &mut found);
+    }
     if volumes.any(|volume| volume["csi"].is_object()) {
-        found.retain(|it| !matches!(it, Reference::Secret(_)));
+        found.retain(|it, _| !matches!(it, Reference::Secret(_)));
     }
     found
 }
 
-fn collect(value: &Value, found: &mut BTreeSet<Reference>) {
-    for item in value.as_array().into_iter().flatten() {
+fn elements(list: &Value) -> impl Iterator<Item = &Value> + Clone {
+    list.as_array().into_iter().flatten()
+}
+
+fn collect(value: &Value, found: &mut References) {
+    for item in elements(value) {
         collect(item, found);
     }
     for (key, field) in value.as_object().into_iter().flatten() {
@@ -61,8 +76,11 @@ fn collect(value: &Value, found: &mut BTreeSet<Reference>) {
             }
         };
         let name = field["secretName"].as_str().or(field["name"].as_str());
-        let name = name.filter(|_| field["optional"] != true);
-        found.extend(name.map(str::to_owned).map(kind));
+        if let Some(name) = name.filter(|_| field["optional"] != true) {
+            let selectors = elements(&field["items"]).chain([field]);
+            let keys = selectors.filter_map(|it| it["key"].as_str().map(str::to_owned));
+            found.entry(kind(name.to_owned())).or_default().extend(keys);
+        }
     }
 }
 
@@ -73,7 +91,7 @@ mod tests {
 
     fn names(spec: &Value) -> Vec<String> {
         let found = required(&json!({"spec": spec}));
-        found.iter().map(Reference::to_string).collect()
+        found.keys().map(Reference::to_string).collect()
     }
 
     #[test]
@@ -84,7 +102,7 @@ mod tests {
                 {"name": "w", "secret": {"secretName": "spare", "optional": true}},
                 {"name": "x", "projected": {"sources": [{"secret": {"name": "b"}}, {"configMap": {"name": "c"}}]}},
             ],
-            "initContainers": [{"name": "first", "envFrom": [{"configMapRef": {"name": "d"}}]}],
+            "initContainers": [{"name": "first", "volumeMounts": [{"name": "v"}, {"name": "w"}, {"name": "x"}], "envFrom": [{"configMapRef": {"name": "d"}}]}],
             "containers": [{"name": "zookeeper", "env": [{"name": "E", "valueFrom": {"secretKeyRef": {"name": "e", "key": "k"}}}]}],
         });
         let all = [
@@ -101,7 +119,7 @@ mod tests {
     fn a_csi_driver_may_create_the_secret() {
         let spec = json!({
             "volumes": [{"name": "v", "csi": {"driver": "secrets-store.csi.k8s.io"}}],
-            "containers": [{"name": "zookeeper", "envFrom": [{"secretRef": {"name": "a"}}, {"configMapRef": {"name": "b"}}]}],
+            "containers": [{"name": "zookeeper", "volumeMounts": [{"name": "v"}], "envFrom": [{"secretRef": {"name": "a"}}, {"configMapRef": {"name": "b"}}]}],
         });
         assert_eq!(names(&spec), ["ConfigMap b"]);
     }

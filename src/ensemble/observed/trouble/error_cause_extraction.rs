@@ -4,7 +4,10 @@ use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::ContainerExit;
 
 /// Lines that Java prints after the cause, and other uninformative lines.
-const NOISE: [&str; 6] = [
+const NOISE: [&str; 9] = [
+    "Error occurred during initialization of VM",
+    "agent library failed to init: instrument",
+    "agent library failed Agent_OnLoad: instrument",
     "Error: Could not create the Java Virtual Machine.",
     "Error: A fatal exception has occurred. Program will exit.",
     "JMX disabled by user request",

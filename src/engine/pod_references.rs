@@ -1,0 +1,175 @@
+//! Refuses pods whose Secrets, ConfigMaps or keys are known to be missing.
+
+use std::collections::BTreeSet;
+
+use futures::future::join_all;
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::Pod;
+use serde_json::json;
+
+use crate::cluster::Fault;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::intent::pod_template::references;
+use crate::ensemble::intent::pod_template::references::Reference;
+use crate::ensemble::intent::pod_template::references::References;
+use crate::ensemble::settings::pods::POD_TEMPLATE;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::error::Setback;
+use crate::manifest::predicted_pod_and_claim;
+use crate::plan::step::Step;
+
+/// Returns a warning for each object that could not be read. The objects that the plugin creates on
+/// the way from `current` to `desired` need not exist yet.
+pub(crate) async fn check(
+    context: &Context<'_>,
+    current: Option<&Ensemble>,
+    desired: &Ensemble,
+    pods: &[&Pod],
+) -> Result<Vec<String>, Error> {
+    let mut required = References::new();
+    for (reference, keys) in pods.iter().copied().flat_map(added_references) {
+        required.entry(reference).or_default().extend(keys);
+    }
+    let lookups: Vec<_> = required
+        .iter()
+        .map(|(it, keys)| context.cluster.missing_keys(it, keys))
+        .collect();
+    let (mut missing, mut cures, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
+    for ((reference, keys), found) in required.iter().zip(join_all(lookups).await) {
+        match found {
+            Ok(None) if !is_provided(reference, current, desired) => {
+                missing.push(reference.to_string());
+                cures.push(create_command(reference, keys).purpose("create it first"));
+            }
+            Ok(Some(keys)) if !keys.is_empty() => {
+                missing.extend(keys.iter().map(|key| format!("key {key} of {reference}")));
+                cures.push(edit_command(reference).purpose("add the key first"));
+            }
+            Ok(_) => {}
+            Err(fault) => warnings.push(skipped(&reference.to_string(), &fault)),
+        }
+    }
+    let verb = match missing.len() {
+        0 => return Ok(warnings),
+        1 => "does",
+        _ => "do",
+    };
+    let why = format!(
+        "its pod template names {}, which {verb} not exist",
+        missing.join(" and ")
+    );
+    let error = refusal(desired, &why).caused_by(Setback::MissingDependency);
+    Err(cures
+        .iter()
+        .map(|it| context.in_namespace(it))
+        .fold(error, Error::hint)
+        .hint(format!(
+            "or update the ensemble with a corrected {POD_TEMPLATE}"
+        )))
+}
+
+/// Checks again before a step stops a serving server, because a rollout takes minutes. Returns
+/// whether that took any request.
+pub(crate) async fn check_step(
+    context: &Context<'_>,
+    seen: &Observed,
+    step: &Step,
+) -> Result<bool, Error> {
+    let (Step::Restart { server, .. } | Step::Empty { server, .. }) = *step else {
+        return Ok(false);
+    };
+    let is_at_risk =
+        |it: &&Ensemble| it.pod_template.is_some() && seen.response_of(server).is_some();
+    let Some(ensemble) = seen.ensemble().filter(is_at_risk) else {
+        return Ok(false);
+    };
+    let sets = context
+        .cluster
+        .list_of_ensemble::<StatefulSet>(&seen.name)
+        .await;
+    let name = Some(seen.name.stateful_set(server));
+    let set = sets.iter().flatten().find(|it| it.metadata.name == name);
+    if let Some(pod) = set.and_then(predicted_pod_and_claim::pod) {
+        // The check before the first step has named what cannot be read.
+        check(context, Some(ensemble), ensemble, &[&pod]).await?;
+    }
+    Ok(true)
+}
+
+pub(crate) fn refusal(ensemble: &Ensemble, why: &str) -> Error {
+    let text = format!(
+        "a new pod of ensemble {} could not start: {why}",
+        ensemble.name
+    );
+    Error::new(Kind::Refused, text)
+}
+
+/// Returns the warning for a check that could not be made.
+pub(crate) fn skipped(subject: &str, fault: &Fault) -> String {
+    let why = match fault {
+        Fault::Forbidden(denied) if denied.right.is_named() => {
+            format!("access was denied ({})", denied.right)
+        }
+        other => other.to_string(),
+    };
+    format!("the check of {subject} is skipped: {why}")
+}
+
+/// Omits the plugin's own volumes and variables, whose objects have their own checks and cures.
+fn added_references(pod: &Pod) -> References {
+    let mut spec = pod.spec.clone().unwrap_or_default();
+    if let Some(volumes) = &mut spec.volumes {
+        volumes.retain(|it| it.name != "config" && !it.name.starts_with("kubectl-zk-"));
+    }
+    for container in &mut spec.containers {
+        if container.name.starts_with("zookeeper-server-")
+            && let Some(variables) = &mut container.env
+        {
+            variables.retain(|it| !it.name.starts_with("ZK_"));
+        }
+    }
+    references::required(&json!({"spec": spec}))
+}
+
+fn is_provided(reference: &Reference, current: Option<&Ensemble>, desired: &Ensemble) -> bool {
+    let name = &desired.name;
+    match reference {
+        Reference::ConfigMap(map) => *map == name.intent(),
+        Reference::Secret(secret) => {
+            let has_user = |it: &Ensemble| {
+                it.security
+                    .sasl_users
+                    .keys()
+                    .any(|user| name.user_secret(user) == *secret)
+            };
+            *secret == name.identity()
+                || desired.security.tls.is_on()
+                    && TrustDomain::all_secrets(name).any(|it| it == *secret)
+                || has_user(desired) && !current.is_some_and(has_user)
+        }
+    }
+}
+
+fn create_command(reference: &Reference, keys: &BTreeSet<String>) -> Suggestion {
+    let create = match reference {
+        Reference::Secret(name) => command!("kubectl create secret generic {}", name),
+        Reference::ConfigMap(name) => command!("kubectl create configmap {}", name),
+    };
+    let files = keys.iter().map(|key| format!("{key}=FILE"));
+    files
+        .chain(keys.is_empty().then(|| "FILE".to_owned()))
+        .fold(create, |it, file| it.flag("--from-file", Some(&file)))
+}
+
+fn edit_command(reference: &Reference) -> Suggestion {
+    match reference {
+        Reference::Secret(name) => command!("kubectl edit secret {}", name),
+        Reference::ConfigMap(name) => command!("kubectl edit configmap {}", name),
+    }
+}

@@ -1,0 +1,167 @@
+//! Checks what the kubelet and the scheduler would say of the pods that replace serving ones.
+
+use k8s_openapi::api::core::v1::Node;
+use k8s_openapi::api::core::v1::PersistentVolume;
+use k8s_openapi::api::core::v1::Pod;
+
+use crate::cluster::Fault;
+use crate::engine::Context;
+use crate::engine::pod_references;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::intent::placement::AntiAffinity;
+use crate::ensemble::object_fields::label;
+use crate::ensemble::settings::pods::POD_TEMPLATE;
+use crate::error::Error;
+use crate::observation::object_facts::scheduling;
+
+/// The pod that a serving server gets when it is stopped.
+pub(super) struct NextPod {
+    pub(super) id: ServerId,
+    pub(super) pod: Pod,
+    /// The pod that its StatefulSet would create without the change.
+    pub(super) unchanged: Pod,
+    pub(super) keeps_disk: bool,
+}
+
+/// Refuses pods that the kubelet would not start. Returns the warnings about skipped checks.
+pub(super) async fn require_startable(
+    context: &Context<'_>,
+    seen: &Observed,
+    desired: &Ensemble,
+    pods: &[NextPod],
+) -> Result<Vec<String>, Error> {
+    for next in pods {
+        let serves_with_it = root_container(&next.unchanged) == root_container(&next.pod)
+            && !seen
+                .members
+                .get(&next.id)
+                .is_some_and(Member::has_outdated_pod);
+        if !serves_with_it {
+            require_consistent(context, desired, &next.pod).await?;
+        }
+    }
+    let pods: Vec<&Pod> = pods.iter().map(|it| &it.pod).collect();
+    pod_references::check(context, seen.ensemble(), desired, &pods).await
+}
+
+/// Refuses a security context that contradicts itself, unless admission corrects it.
+pub(super) async fn require_consistent(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    pod: &Pod,
+) -> Result<(), Error> {
+    let Some(name) = root_container(pod) else {
+        return Ok(());
+    };
+    let admitted = Box::pin(context.cluster.as_admitted(pod)).await;
+    if admitted.is_ok_and(|it| root_container(&it).is_none()) {
+        return Ok(());
+    }
+    let why = format!("container {name} has runAsUser: 0, which runAsNonRoot: true forbids");
+    Err(pod_references::refusal(ensemble, &why).hint(format!(
+        "update the ensemble with a {POD_TEMPLATE} that sets runAsNonRoot: false, or another user, \
+         in the securityContext of that container"
+    )))
+}
+
+/// Finds a container that must and must not run as root. The API server rejects the other
+/// contradictions of a security context, but leaves this one to the kubelet.
+fn root_container(pod: &Pod) -> Option<&str> {
+    let spec = pod.spec.as_ref()?;
+    let shared = spec.security_context.clone().unwrap_or_default();
+    let mut containers = spec
+        .init_containers
+        .iter()
+        .flatten()
+        .chain(&spec.containers);
+    let found = containers.find(|container| {
+        let own = container.security_context.clone().unwrap_or_default();
+        own.run_as_user.or(shared.run_as_user) == Some(0)
+            && own.run_as_non_root.or(shared.run_as_non_root) == Some(true)
+    });
+    found.map(|it| it.name.as_str())
+}
+
+/// Describes the first pod that no present node could run, even without other workloads.
+pub(super) async fn find_unschedulable(
+    context: &Context<'_>,
+    seen: &Observed,
+    desired: &Ensemble,
+    pods: &[NextPod],
+) -> Result<Option<String>, Fault> {
+    let cluster = context.cluster;
+    let (mut nodes, mut is_complete) = cluster.first_nodes().await?;
+    if nodes.is_empty() {
+        return Ok(None);
+    }
+    let volumes = cluster.bound_volumes(seen).await.unwrap_or_default();
+    for next in pods {
+        let volume = volumes
+            .iter()
+            .find(|it| it.0 == next.id && next.keeps_disk)
+            .map(|it| &it.1);
+        let judge =
+            |pod: &Pod, nodes: &[Node]| obstacles(seen, desired, next.id, pod, volume, nodes);
+        if judge(&next.pod, &nodes).is_none() {
+            continue;
+        }
+        if !is_complete {
+            (nodes, is_complete) = (cluster.whole_nodes().await?, true);
+        }
+        // Admission may add tolerations or lower the requests.
+        let admitted = Box::pin(cluster.as_admitted(&next.pod)).await;
+        if let Some(why) = judge(admitted.as_ref().unwrap_or(&next.pod), &nodes) {
+            return Ok(Some(format!(
+                "the new pod of server {} fits no present node, so the server would stay down until \
+                 one is added: each node {why}",
+                next.id
+            )));
+        }
+    }
+    Ok(None)
+}
+
+/// Returns why the nodes cannot run the pod of a server, or `None` if one can.
+fn obstacles(
+    seen: &Observed,
+    desired: &Ensemble,
+    id: ServerId,
+    pod: &Pod,
+    volume: Option<&PersistentVolume>,
+    nodes: &[Node],
+) -> Option<String> {
+    let (spec, placement) = (pod.spec.as_ref()?, &desired.placement);
+    let key = placement
+        .topology_keys
+        .first()
+        .filter(|_| placement.anti_affinity == AntiAffinity::Required);
+    let domain = |node: &Node| label(&node.metadata, key?).map(str::to_owned);
+    let others = seen
+        .members
+        .values()
+        .filter(|it| it.id != id && desired.roles().contains_key(&it.id));
+    let taken: Vec<String> = others
+        .filter_map(|other| {
+            nodes
+                .iter()
+                .find(|it| it.metadata.name.as_deref() == other.node())
+        })
+        .filter_map(domain)
+        .collect();
+    let obstacle = |node: &Node| {
+        if volume.is_some_and(|it| !scheduling::can_mount(it, node)) {
+            Some("cannot mount its volume")
+        } else if domain(node).is_some_and(|it| taken.contains(&it)) {
+            Some("is ruled out by its anti-affinity")
+        } else {
+            scheduling::obstacle(spec, node)
+        }
+    };
+    let mut reasons: Vec<&str> = nodes.iter().map(obstacle).collect::<Option<_>>()?;
+    reasons.sort_unstable();
+    reasons.dedup();
+    Some(reasons.join(" or "))
+}
