@@ -46,9 +46,10 @@ pub(crate) fn shrunk(mut pod: Pod) -> Pod {
     pod
 }
 
-/// Returns a small pod without a disk, which only makes a node pull the image.
+/// Returns a pod without a disk, which succeeds if the image has the commands that start a server.
 pub(crate) fn image_pod(ensemble: &Ensemble, name: String, node: Option<&str>) -> Option<Pod> {
-    let mut pod = shrunk(helper_pod(ensemble, ServerId::any(1), "true", &[])?);
+    let script = "command -v zkServer.sh || { echo 'it has no zkServer.sh in its PATH'; exit 1; }";
+    let mut pod = helper_pod(ensemble, ServerId::any(1), script, &[])?;
     pod.metadata.name = Some(name);
     let spec = pod.spec.as_mut()?;
     spec.node_name = node.map(str::to_owned);

@@ -5,6 +5,7 @@ mod adverse_conditions;
 mod concurrent;
 mod diff;
 mod endpoints;
+mod image_trial;
 mod interference;
 mod interrupted;
 mod max_buffer;

@@ -37,7 +37,11 @@ fn an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses(
     writers.lap("undone");
     // After two failed updates, undo reverts both.
     let whole = zk.uids();
-    stops(&zk, &whole, "update --image localhost/pause:3", "bash");
+    let no_server = "update --image localhost/pause:3";
+    zk.roll(no_server)
+        .exits_with(1)
+        .stderr_contains("fails to start");
+    stops(&zk, &whole, &format!("{no_server} --force"), "bash");
     let refused = "Unrecognized option: -Xnonsense";
     stops(
         &zk,

@@ -2,8 +2,18 @@
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
-use crate::ensemble::observed::Member;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::observed::trouble::error_patterns::is_transient;
+
+/// The exit codes after SIGKILL and SIGTERM, as in an eviction.
+const KILLED: [i32; 2] = [137, 143];
+
+/// The reasons for which a container waits although its image is there.
+const START_ERRORS: [&str; 3] = [
+    "CreateContainerConfigError",
+    "CreateContainerError",
+    "RunContainerError",
+];
 
 pub(crate) enum Pull {
     Succeeded,
@@ -11,38 +21,50 @@ pub(crate) enum Pull {
     Unknown(String),
 }
 
-/// A server that is down restarts first anyway, and the image may be its cure.
+/// Whether a serving server would stop for another image, or for another way to pull it.
 pub(crate) fn is_needed(seen: &Observed, desired: &Ensemble) -> bool {
-    let serves_other_image = |it: &Member| {
-        it.answer().is_some()
-            && it
-                .pod
-                .as_ref()
-                .is_some_and(|pod| pod.image != desired.image)
+    let Some(current) = seen.ensemble() else {
+        return false;
     };
-    seen.ensemble().is_some_and(|it| it.image != desired.image)
-        && seen.leader().is_some()
-        && seen.members.values().all(serves_other_image)
+    let mut pods = seen.serving().filter_map(|(it, _)| it.pod.as_ref());
+    seen.leader().is_some()
+        && (current.image_pull_policy != desired.image_pull_policy
+            || current.image_pull_secrets != desired.image_pull_secrets
+            || current.image != desired.image && pods.any(|it| it.image != desired.image))
 }
 
-/// Returns a server's node unless the servers may move, because only their nodes need the image.
+/// Returns a serving server's node unless the servers may move: only their nodes need the image.
 pub(crate) fn node<'a>(seen: &'a Observed, desired: &Ensemble) -> Option<&'a str> {
     let current = seen.ensemble()?;
     let stays =
         current.placement == desired.placement && current.pod_template == desired.pod_template;
-    seen.members
-        .values()
-        .find_map(Member::node)
+    seen.serving()
+        .find_map(|(it, _)| it.node())
         .filter(|_| stays)
 }
 
-/// Returns `None` while the node is pulling the image.
+/// Returns `None` while the node is pulling or running the image.
 pub(crate) fn result(pod: Option<&Pod>, seen: &Observed) -> Option<Pull> {
     let Some(pod) = pod else {
         return Some(Pull::Unknown("the trial's pod was deleted".to_owned()));
     };
-    if !pod.never_ran() {
-        return Some(Pull::Succeeded);
+    let failure = |why: &str| Pull::Failed(format!("image {} fails to start: {why}", pod.image));
+    if let Some(end) = &pod.last_end {
+        let was_killed = KILLED.contains(&end.code)
+            || end.is_out_of_memory()
+            || end.message.contains("OOM-killed");
+        return Some(if end.code == 0 {
+            Pull::Succeeded
+        } else if was_killed || is_transient(&end.message) {
+            Pull::Unknown(format!("the trial's pod was stopped: {}", end.why()))
+        } else {
+            failure(end.why())
+        });
+    }
+    if let Some((reason, message)) = &pod.waiting
+        && START_ERRORS.contains(&reason.as_str())
+    {
+        return (!is_transient(message)).then(|| failure(message));
     }
     if pod.unschedulable.is_some() || pod.is_terminated() {
         return Some(Pull::Unknown(
@@ -51,4 +73,13 @@ pub(crate) fn result(pod: Option<&Pod>, seen: &Observed) -> Option<Pull> {
     }
     let trouble = pod.diagnose_image_pull(seen)?;
     trouble.lasting.then_some(Pull::Failed(trouble.what))
+}
+
+/// Judges a trial that has run out of time. An error that has outlasted it is taken to be final.
+pub(crate) fn result_at_deadline(pod: Option<&Pod>, seen: &Observed) -> Pull {
+    let failing = pod.filter(|it| it.has_hard_pull_error());
+    match failing.and_then(|it| it.diagnose_image_pull(seen)) {
+        Some(trouble) => Pull::Failed(trouble.what),
+        None => Pull::Unknown("the pull did not finish in time".to_owned()),
+    }
 }

@@ -1,5 +1,6 @@
-//! Pulls a new image in a temporary pod, before any server stops for it.
+//! Pulls and starts a new image in a temporary pod, before any server stops for it.
 
+use std::cell::RefCell;
 use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Secret;
@@ -14,6 +15,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
 use crate::manifest::trials::image_pod;
+use crate::manifest::trials::shrunk;
 use crate::plan::rolling::image_trial;
 use crate::plan::rolling::image_trial::Pull;
 use crate::poll;
@@ -22,7 +24,7 @@ use crate::workflow::update::options::UpdateOptions;
 
 const PULL_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// Refuses the update only if the pull has definitely failed.
+/// Refuses the update only if the pull or the start has definitely failed.
 pub(super) async fn run(
     context: &Context<'_>,
     options: &UpdateOptions,
@@ -63,14 +65,13 @@ pub(super) async fn run(
                 }
             }
             return Err(error.hint(format!(
-                "no server was stopped; correct {IMAGE} or the pull Secrets, or skip this trial \
-                 with {Force}"
+                "no server was stopped; correct {IMAGE}, the pull policy or the pull Secrets, or \
+                 skip this trial with {Force}"
             )));
         }
         Ok(Pull::Unknown(why)) => why,
         Err(error) => match (error.kind, &error.lacks) {
             (Kind::Interrupted | Kind::Terminated, _) => return Err(error),
-            (Kind::Deadline, _) => "the pull did not finish in time".to_owned(),
             (_, Some(denied)) => format!("this right is missing: {}", denied.right),
             _ => error.to_string(),
         },
@@ -99,10 +100,14 @@ async fn pull(
         owner.metadata.resource_version.as_deref().unwrap_or("0")
     );
     let pod = image_pod(desired, pod_name.clone(), image_trial::node(seen, desired));
-    cluster
-        .create_dependent(&owner, pod.unwrap_or_default())
-        .await?;
-    poll::until(timeout, || async {
+    let pod = pod.unwrap_or_default();
+    match cluster.create_dependent(&owner, shrunk(pod.clone())).await {
+        // A LimitRange or a policy may demand more than the small pod has.
+        Err(fault) if fault.is_rejection() => cluster.create_dependent(&owner, pod).await?,
+        created => created?,
+    };
+    let last = RefCell::new(None);
+    let result: Result<Pull, Error> = poll::until(timeout, || async {
         let pod = match cluster.image_trial_pod(&pod_name).await {
             Err(fault) if fault.is_transient() => return Ok(None),
             pod => pod?,
@@ -111,7 +116,14 @@ async fn pull(
             now: cluster.now(),
             ..seen.clone()
         };
-        Ok(image_trial::result(pod.as_ref(), &seen))
+        last.replace(pod);
+        Ok(image_trial::result(last.borrow().as_ref(), &seen))
     })
-    .await
+    .await;
+    match result {
+        Err(error) if error.kind == Kind::Deadline => {
+            Ok(image_trial::result_at_deadline(last.take().as_ref(), seen))
+        }
+        result => result,
+    }
 }

@@ -57,7 +57,7 @@ fn contains_any(message: &str, phrases: &[&str]) -> bool {
 }
 
 /// Whether a retry may succeed. Policy denials are excluded because they may contain any text.
-pub(super) fn is_transient(message: &str) -> bool {
+pub(crate) fn is_transient(message: &str) -> bool {
     let is_denial = contains_any(message, &["denied the request", "denied request"]);
     !is_denial && contains_any(message, &TRANSIENT)
 }

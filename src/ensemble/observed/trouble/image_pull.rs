@@ -52,6 +52,16 @@ impl Pod {
             || error_patterns::is_registry_unreachable(why) && self.is_overdue(now)
     }
 
+    /// Whether the pull has failed, and not merely because the registry is busy or slow.
+    pub(crate) fn has_hard_pull_error(&self) -> bool {
+        self.waiting.as_ref().is_some_and(|(_, message)| {
+            let why = self.pull_error(message);
+            let may_pass =
+                error_patterns::is_transient(why) || error_patterns::is_bare_back_off(why);
+            self.fails_to_pull() && (why.contains("dial tcp") || !may_pass)
+        })
+    }
+
     /// The error in a container's status, or the one in the pod's event if the status only reports a back-off.
     fn pull_error<'a>(&'a self, message: &'a str) -> &'a str {
         let event = self.event.as_deref();
