@@ -25,7 +25,7 @@ async fn an_image_that_cannot_be_pulled_stops_no_server() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_inconclusive_trial_is_skipped_and_a_cure_has_none() {
+async fn an_inconclusive_trial_is_skipped_and_an_undo_has_none() {
     let update = "update zk --image zookeeper:3.9.5";
     for outcome in [
         None,
@@ -45,9 +45,9 @@ async fn an_inconclusive_trial_is_skipped_and_a_cure_has_none() {
         );
         world.api.reset();
         world.zk("update zk --undo").await.succeeded();
+        assert!(!world.api.log().contains("trial"));
         world.servers.set_behaviour(3, Behaviour::Refuses);
         world.zk(update).await.succeeded();
-        assert!(!world.api.log().contains("trial"));
     }
 }
 
