@@ -16,8 +16,7 @@ use crate::ensemble::notation::Notation;
 use crate::ensemble::security::CLIENT;
 use crate::ensemble::security::TLS_CLIENT;
 use crate::ensemble::settings::definition::Effect;
-use crate::ensemble::settings::definition::Effect::Harmless;
-use crate::ensemble::settings::definition::Effect::TakesAway;
+use crate::ensemble::settings::definition::Effect::Disrupts;
 use crate::ensemble::settings::definition::Effect::WeakensSecurity;
 use crate::ensemble::settings::definition::Effect::WidensAccess;
 use crate::ensemble::settings::definition::Flag;
@@ -50,9 +49,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
         effect: |old, new| match (old.security.at_goal().tls, new.security.tls) {
-            (old, new) if old <= new => {
-                TakesAway.when(loses(old.client_ports(), new.client_ports()))
-            }
+            (old, new) if old <= new => Disrupts,
             (_, new) if new.is_on() => WeakensSecurity("opens the plaintext port"),
             _ => WeakensSecurity("turns TLS off"),
         },
@@ -66,7 +63,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             it.security.tls_secret = None;
         }),
         secrecy: Secrecy::Public,
-        effect: |old, new| TakesAway.when(old.security.tls_secret != new.security.tls_secret),
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: TLS_NAMES,
@@ -75,7 +72,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.security.tls_names),
         reset: Reset::To("None", |it| it.security.tls_names.clear()),
         secrecy: Secrecy::Public,
-        effect: |old, new| TakesAway.when(loses(&old.security.tls_names, &new.security.tls_names)),
+        effect: |old, new| Disrupts.when(loses(&old.security.tls_names, &new.security.tls_names)),
     },
     Setting {
         name: SASL,
@@ -84,9 +81,9 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.security.has_sasl()),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
-        effect: |old, new| {
-            WeakensSecurity("turns SASL off")
-                .when(old.security.has_sasl() && !new.security.has_sasl())
+        effect: |old, new| match (old.security.has_sasl(), new.security.has_sasl()) {
+            (true, false) => WeakensSecurity("turns SASL off"),
+            _ => Disrupts,
         },
     },
     Setting {
@@ -98,7 +95,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         secrecy: Secrecy::Public,
         effect: |old, new| match (old.security.require_auth, new.security.require_auth) {
             (Some(_), None) => WeakensSecurity("admits clients without a login"),
-            (old, new) => TakesAway.when(old != new),
+            _ => Disrupts,
         },
     },
     Setting {
@@ -110,9 +107,8 @@ pub(super) const SETTINGS: &[Setting] = &[
             it.service.kind = ServiceType::default();
         }),
         secrecy: Secrecy::Public,
-        effect: |old, new| match (old.service.kind, new.service.kind) {
-            (old, new) if old == new => Harmless,
-            (_, ServiceType::ClusterIp) => TakesAway,
+        effect: |_, new| match new.service.kind {
+            ServiceType::ClusterIp => Disrupts,
             _ => WidensAccess,
         },
     },
@@ -125,10 +121,9 @@ pub(super) const SETTINGS: &[Setting] = &[
         secrecy: Secrecy::Confidential("/service/annotations"),
         // Annotations decide whether a load balancer is internal.
         effect: |old, new| {
-            WidensAccess.when(
-                new.service.kind == ServiceType::LoadBalancer
-                    && old.service.annotations != new.service.annotations,
-            )
+            let loses_one = loses(&old.service.annotations, &new.service.annotations);
+            let effect = if loses_one { WidensAccess } else { Disrupts };
+            effect.when(new.service.kind == ServiceType::LoadBalancer)
         },
     },
     Setting {
@@ -168,10 +163,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             it.extension_mut().routing_mut().node_ports.clear();
         }),
         secrecy: Secrecy::Public,
-        effect: |old, new| {
-            let [old, new] = [old, new].map(|it| &it.extension().routing().node_ports);
-            TakesAway.when(old != new)
-        },
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: EXTERNAL_TRAFFIC_POLICY,
@@ -192,10 +184,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             it.extension_mut().routing_mut().external_traffic_policy = None;
         }),
         secrecy: Secrecy::Public,
-        effect: |old, new| {
-            let [old, new] = [old, new].map(|it| &it.extension().routing().external_traffic_policy);
-            TakesAway.when(old != new)
-        },
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: Name::of("ip-family-policy"),
@@ -218,10 +207,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             it.extension_mut().routing_mut().ip_family_policy = None;
         }),
         secrecy: Secrecy::Public,
-        effect: |old, new| {
-            let [old, new] = [old, new].map(|it| &it.extension().routing().ip_family_policy);
-            TakesAway.when(old != new)
-        },
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: NETWORK_POLICY,
@@ -242,7 +228,7 @@ pub(super) const SETTINGS: &[Setting] = &[
                     WeakensSecurity("removes the NetworkPolicy").when(old.network_policy)
                 }
                 (true, false) => WeakensSecurity("opens the isolated NetworkPolicy"),
-                (before, after) => TakesAway.when(before != after),
+                (before, after) => Disrupts.when(before != after),
             }
         },
     },
@@ -273,10 +259,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.extension().wants_metrics()),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
-        // Alerts need the metrics, and the metrics need heap.
-        effect: |old, new| {
-            TakesAway.when(old.extension().wants_metrics() != new.extension().wants_metrics())
-        },
+        effect: |_, _| Disrupts,
     },
 ];
 
@@ -343,7 +326,7 @@ fn compare_sources(old: &[ClientSource], new: &[ClientSource], wider: Effect) ->
         wide.is_empty() || !narrow.is_empty() && narrow.iter().all(is_covered)
     };
     if includes(old, new) {
-        TakesAway.when(!includes(new, old))
+        Disrupts.when(!includes(new, old))
     } else {
         wider
     }

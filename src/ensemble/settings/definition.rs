@@ -16,7 +16,7 @@ pub(crate) struct Setting {
     pub(crate) value: fn(&Ensemble) -> Value,
     pub(crate) reset: Reset,
     pub(crate) secrecy: Secrecy,
-    /// Judges the change of this setting from the first ensemble to the second.
+    /// Judges the change of this setting from the first ensemble to the second, if the values differ.
     pub(crate) effect: fn(&Ensemble, &Ensemble) -> Effect,
 }
 
@@ -63,8 +63,8 @@ pub(crate) enum Secrecy {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Effect {
     Harmless,
-    /// The servers or their clients lose something that they may need.
-    TakesAway,
+    /// Servers are restarted or removed, their disks change, or clients may lose access.
+    Disrupts,
     /// More clients may be able to reach the servers.
     WidensAccess,
     /// A protection ends, which needs `--weaken-security`. The text completes "the file …".

@@ -6,14 +6,13 @@ use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Placement;
 use crate::ensemble::intent::placement::Toleration;
 use crate::ensemble::notation::Name;
+use crate::ensemble::settings::definition::Effect::Disrupts;
 use crate::ensemble::settings::definition::Effect::Harmless;
-use crate::ensemble::settings::definition::Effect::TakesAway;
 use crate::ensemble::settings::definition::Flag;
 use crate::ensemble::settings::definition::Kind;
 use crate::ensemble::settings::definition::Reset;
 use crate::ensemble::settings::definition::Secrecy;
 use crate::ensemble::settings::definition::Setting;
-use crate::ensemble::settings::definition::loses;
 
 pub(crate) const ANTI_AFFINITY: Name = Name::of("anti-affinity");
 pub(crate) const TOPOLOGY_KEYS: Name = Name::plural("topology-key");
@@ -24,7 +23,6 @@ pub(crate) const POD_TEMPLATE: Name = Name::of("pod-template");
 /// The shutdown delay of new ensembles, in seconds.
 pub(crate) const DEFAULT_SHUTDOWN_DELAY: u32 = 5;
 
-/// Any change of a scheduling constraint may take away the node on which a server runs.
 pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: ANTI_AFFINITY,
@@ -35,9 +33,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             it.placement.anti_affinity = AntiAffinity::default();
         }),
         secrecy: Secrecy::Public,
-        effect: |old, new| {
-            TakesAway.when(old.placement.anti_affinity != new.placement.anti_affinity)
-        },
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: TOPOLOGY_KEYS,
@@ -48,9 +44,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             it.placement.topology_keys = Placement::default().topology_keys;
         }),
         secrecy: Secrecy::Public,
-        effect: |old, new| {
-            TakesAway.when(old.placement.topology_keys != new.placement.topology_keys)
-        },
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: Name::of("topology-spread"),
@@ -59,9 +53,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.placement.topology_spread),
         reset: Reset::To("None", |it| it.placement.topology_spread = None),
         secrecy: Secrecy::Public,
-        effect: |old, new| {
-            TakesAway.when(old.placement.topology_spread != new.placement.topology_spread)
-        },
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: Name::of("node-selector"),
@@ -70,9 +62,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.placement.node_selector),
         reset: Reset::To("None", |it| it.placement.node_selector.clear()),
         secrecy: Secrecy::Public,
-        effect: |old, new| {
-            TakesAway.when(old.placement.node_selector != new.placement.node_selector)
-        },
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: Name::plural("toleration"),
@@ -81,12 +71,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| it.placement.tolerations.iter().map(toleration).collect(),
         reset: Reset::To("None", |it| it.placement.tolerations.clear()),
         secrecy: Secrecy::Public,
-        effect: |old, new| {
-            TakesAway.when(loses(
-                &old.placement.tolerations,
-                &new.placement.tolerations,
-            ))
-        },
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: Name::of("priority-class"),
@@ -95,12 +80,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.placement.priority_class),
         reset: Reset::To("None", |it| it.placement.priority_class = None),
         secrecy: Secrecy::Public,
-        effect: |old, new| {
-            TakesAway.when(loses(
-                &old.placement.priority_class,
-                &new.placement.priority_class,
-            ))
-        },
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: RUN_AS_USER,
@@ -112,7 +92,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         },
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
-        effect: |old, new| TakesAway.when(old.placement.run_as_user != new.placement.run_as_user),
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: SHUTDOWN_DELAY,
@@ -123,7 +103,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             it.shutdown_delay_seconds = Some(DEFAULT_SHUTDOWN_DELAY);
         }),
         secrecy: Secrecy::Public,
-        effect: |_, _| Harmless,
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: Name::plural("label"),
@@ -132,7 +112,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.labels),
         reset: Reset::To("None", |it| it.labels.clear()),
         secrecy: Secrecy::Public,
-        effect: |_, _| Harmless,
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: Name::plural("annotation"),
@@ -150,8 +130,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.pod_labels),
         reset: Reset::To("None", |it| it.pod_labels.clear()),
         secrecy: Secrecy::Public,
-        // Policies and webhooks act on the labels and annotations of pods.
-        effect: |old, new| TakesAway.when(loses(&old.pod_labels, &new.pod_labels)),
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: Name::plural("pod-annotation"),
@@ -160,7 +139,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.pod_annotations),
         reset: Reset::To("None", |it| it.pod_annotations.clear()),
         secrecy: Secrecy::Confidential("/podAnnotations"),
-        effect: |old, new| TakesAway.when(loses(&old.pod_annotations, &new.pod_annotations)),
+        effect: |_, _| Disrupts,
     },
     // The account is stored, shown and judged as a part of the pod template.
     Setting {
@@ -170,7 +149,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |_| json!(null),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
-        effect: |_, _| Harmless,
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: POD_TEMPLATE,
@@ -179,7 +158,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.pod_template),
         reset: Reset::To("None", |it| it.pod_template = None),
         secrecy: Secrecy::Confidential("/podTemplate"),
-        effect: |old, new| TakesAway.when(loses(&old.pod_template, &new.pod_template)),
+        effect: |_, _| Disrupts,
     },
 ];
 

@@ -7,14 +7,13 @@ use crate::ensemble::intent::quantity::Quantity;
 use crate::ensemble::notation::Name;
 use crate::ensemble::redact;
 use crate::ensemble::setting_change::SettingChange;
-use crate::ensemble::settings::definition::Effect::Harmless;
-use crate::ensemble::settings::definition::Effect::TakesAway;
+use crate::ensemble::settings::definition::Effect;
+use crate::ensemble::settings::definition::Effect::Disrupts;
 use crate::ensemble::settings::definition::Flag;
 use crate::ensemble::settings::definition::Kind;
 use crate::ensemble::settings::definition::Reset;
 use crate::ensemble::settings::definition::Secrecy;
 use crate::ensemble::settings::definition::Setting;
-use crate::ensemble::settings::definition::loses;
 use crate::ensemble::settings::definition::one_of;
 
 pub(crate) const REPLICAS: Name = Name::of("replicas");
@@ -45,7 +44,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.replicas),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
-        effect: |old, new| TakesAway.when(new.replicas < old.replicas),
+        effect: of_size,
     },
     Setting {
         name: OBSERVERS,
@@ -54,7 +53,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.observers),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
-        effect: |old, new| TakesAway.when(new.observers < old.observers),
+        effect: of_size,
     },
     Setting {
         name: IMAGE,
@@ -63,8 +62,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.image),
         reset: Reset::To("The plugin's default", |it| it.image = DEFAULT_IMAGE.into()),
         secrecy: Secrecy::Public,
-        // The old image may have a fix that the new one lacks.
-        effect: |old, new| TakesAway.when(old.image != new.image),
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: Name::of("image-pull-policy"),
@@ -73,7 +71,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.image_pull_policy),
         reset: Reset::To("Kubernetes' default", |it| it.image_pull_policy = None),
         secrecy: Secrecy::Public,
-        effect: |old, new| TakesAway.when(loses(&old.image_pull_policy, &new.image_pull_policy)),
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: Name::plural("image-pull-secret"),
@@ -82,7 +80,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.image_pull_secrets),
         reset: Reset::To("None", |it| it.image_pull_secrets.clear()),
         secrecy: Secrecy::Public,
-        effect: |old, new| TakesAway.when(loses(&old.image_pull_secrets, &new.image_pull_secrets)),
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: STORAGE,
@@ -91,7 +89,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.disk_size()),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
-        effect: |old, new| TakesAway.when(new.disk_size() < old.disk_size()),
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: STORAGE_CLASS,
@@ -100,7 +98,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.named_storage_class()),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
-        effect: |old, new| TakesAway.when(old.named_storage_class() != new.named_storage_class()),
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: EPHEMERAL,
@@ -109,7 +107,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.is_ephemeral()),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
-        effect: |old, new| TakesAway.when(old.is_ephemeral() != new.is_ephemeral()),
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: CPU,
@@ -121,7 +119,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         },
         reset: Reset::To("None", |it| it.set_cpu_request(None)),
         secrecy: Secrecy::Public,
-        effect: |old, new| TakesAway.when(new.cpu_request() < old.cpu_request()),
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: CPU_LIMIT,
@@ -130,11 +128,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.cpu_limit),
         reset: Reset::To("None", |it| it.cpu_limit = None),
         secrecy: Secrecy::Public,
-        effect: |old, new| match (&old.cpu_limit, &new.cpu_limit) {
-            (_, None) => Harmless,
-            (None, Some(_)) => TakesAway,
-            (Some(old), Some(new)) => TakesAway.when(new < old),
-        },
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: MEMORY,
@@ -143,7 +137,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.memory),
         reset: Reset::To("1Gi", |it| it.memory = default_memory()),
         secrecy: Secrecy::Public,
-        effect: |old, new| TakesAway.when(new.memory < old.memory),
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: HEAP,
@@ -152,7 +146,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.heap),
         reset: Reset::To("60 % of the memory", |it| it.heap = None),
         secrecy: Secrecy::Public,
-        effect: |old, new| TakesAway.when(new.heap_mebibytes() < old.heap_mebibytes()),
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: JVM_FLAGS,
@@ -161,10 +155,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.jvm_flags),
         reset: Reset::To("None", |it| it.jvm_flags.clear()),
         secrecy: Secrecy::Confidential("/jvmFlags"),
-        effect: |old, new| {
-            let [old, new] = [old, new].map(|it| it.jvm_flags.split_whitespace());
-            TakesAway.when(loses(old, new))
-        },
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: LOG_LEVEL,
@@ -182,7 +173,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.extension().log_level()),
         reset: Reset::To("info", |it| it.extension_mut().set_log_level(None)),
         secrecy: Secrecy::Public,
-        effect: |_, _| Harmless,
+        effect: |_, _| Disrupts,
     },
     Setting {
         name: CONFIG,
@@ -191,9 +182,14 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.config),
         reset: Reset::To("The plugin's defaults", |it| it.config.clear()),
         secrecy: Secrecy::Confidential("/config"),
-        effect: |old, new| TakesAway.when(loses(&old.config, &new.config)),
+        effect: |_, _| Disrupts,
     },
 ];
+
+/// Both numbers are judged together, because a server may change from one role to the other.
+fn of_size(old: &Ensemble, new: &Ensemble) -> Effect {
+    Disrupts.when(new.replicas < old.replicas || new.observers < old.observers)
+}
 
 pub(crate) fn default_storage() -> Quantity {
     Quantity::from_mebibytes(8 << 10)

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::*;
-use crate::ensemble::settings::definition::Effect::TakesAway;
+use crate::ensemble::settings::definition::Effect::Disrupts;
 use crate::ensemble::settings::definition::Effect::WidensAccess;
 use crate::ensemble::settings::definition::Secrecy;
 
@@ -18,23 +18,9 @@ fn ensemble(stored: &Value) -> Ensemble {
 }
 
 fn effects(old: &Value, new: &Value) -> Vec<Effect> {
-    let effects = all().map(|it| (it.effect)(&ensemble(old), &ensemble(new)));
+    let (old, new) = (ensemble(old), ensemble(new));
+    let effects = differing(&old, &new).map(|it| (it.effect)(&old, &new));
     effects.filter(|it| *it != Effect::Harmless).collect()
-}
-
-#[test]
-fn removing_a_cure_takes_something_away_and_adding_it_does_not() {
-    for cure in [
-        json!({"memory": "2Gi"}),
-        json!({"heap": "800Mi"}),
-        json!({"cpu": "2"}),
-        json!({"jvmFlags": "-Xss1m"}),
-        json!({"config": {"maxClientCnxns": "0"}}),
-        json!({"replicas": 5}),
-    ] {
-        assert_eq!(effects(&json!({}), &cure), [], "{cure}");
-        assert!(effects(&cure, &json!({})).contains(&TakesAway), "{cure}");
-    }
 }
 
 #[test]
@@ -44,7 +30,7 @@ fn a_load_balancer_widens_access_unless_its_ranges_shrink() {
     let narrow = admitting(&["10.1.0.0/16"]);
     for wide in [admitting(&[]), admitting(&["10.0.0.0/8"])] {
         assert_eq!(effects(&narrow, &wide), [WidensAccess]);
-        assert_eq!(effects(&wide, &narrow), [TakesAway]);
+        assert_eq!(effects(&wide, &narrow), [Disrupts]);
     }
     assert_eq!(effects(&json!({}), &admitting(&[])), [WidensAccess]);
 }

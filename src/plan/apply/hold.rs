@@ -6,15 +6,14 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::declaration::AppliedRecord;
-use crate::ensemble::notation::Name;
 use crate::ensemble::settings;
 use crate::ensemble::settings::definition::Effect;
 use crate::ensemble::settings::definition::Setting;
-use crate::ensemble::settings::servers::HEAP;
-use crate::ensemble::settings::servers::MEMORY;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::settings::servers::JVM_FLAGS;
 use crate::ensemble::settings::servers::OBSERVERS;
 use crate::ensemble::settings::servers::REPLICAS;
-use crate::health::sizing;
+use crate::health::danger::is_true;
 use crate::plan::apply::ownership::is_own;
 
 /// Returns the fields that are held from the moment that `desired` is stored. Later, the settings
@@ -29,56 +28,58 @@ pub(crate) fn overruled_fields(seen: &Observed, desired: &Ensemble) -> BTreeSet<
     if is_own(seen) && !is_undo {
         return BTreeSet::new();
     }
-    let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
-    let is_emergency = seen.verify().is_err() || pods.any(|it| it.last_end.is_some());
-    let may_cure = |it: &Setting| {
-        (it.effect)(current, desired) != Effect::Harmless
-            || (it.effect)(desired, current) != Effect::Harmless
-    };
     settings::differing(current, desired)
-        .filter(|it| is_undo || record.pending.is_some() || is_emergency && may_cure(it))
+        .filter(|_| is_undo || record.pending.is_some() || seen.verify().is_err())
         .map(|it| it.name.field())
         .collect()
 }
 
-/// Returns the settings that keep their present values. `unneeded` has the fields whose surplus
-/// nothing uses.
+/// Returns the settings that keep their present values.
 pub(crate) fn held_settings(
     current: &Ensemble,
     desired: &Ensemble,
     record: &AppliedRecord,
-    unneeded: &BTreeSet<String>,
 ) -> Vec<&'static Setting> {
     let is_held = |it: &&Setting| {
-        let field = it.name.field();
         // While the file is being applied, a difference is its own unless a person has overruled it.
-        record.history.held.contains(&field)
-            || record.pending.is_none()
-                && (it.effect)(current, desired) != Effect::Harmless
-                && !unneeded.contains(&field)
+        record.history.held.contains(&it.name.field())
+            || record.pending.is_none() && (it.effect)(current, desired) != Effect::Harmless
     };
     settings::differing(current, desired)
         .filter(is_held)
         .collect()
 }
 
-/// Returns the fields whose surplus is provably unused. A flag or a limit may serve a peak that the
-/// night does not show. `is_idle` says that the servers that `desired` lacks have no clients.
-pub(crate) fn unneeded_fields(
-    current: &Ensemble,
-    desired: &Ensemble,
-    load: Option<&Observed>,
-    is_idle: bool,
-) -> BTreeSet<String> {
-    let mut names: Vec<Name> = Vec::new();
-    if load
-        .map(sizing::profile)
-        .is_some_and(|data| 0 < data.heap_bytes && sizing::mismatches(&data, desired).is_empty())
-    {
-        names.extend([MEMORY, HEAP]);
+/// Whether the stored value is that of an unfinished change, so that no server may have served with
+/// it. `previous` is the intent before an unfinished update.
+pub(crate) fn is_unproven(setting: &Setting, seen: &Observed, previous: Option<&Ensemble>) -> bool {
+    if [REPLICAS, OBSERVERS].contains(&setting.name) {
+        return seen.is_scaling();
     }
-    if is_idle && current.replicas.get().min(3) <= desired.replicas.get() {
-        names.extend([REPLICAS, OBSERVERS]);
+    seen.sealed.is(&false)
+        || seen.updating && previous.map(setting.value) != seen.ensemble().map(setting.value)
+}
+
+/// Whether the present value protects less than the different one of the file.
+pub(crate) fn is_weaker(setting: &Setting, declared: &Ensemble, current: &Ensemble) -> bool {
+    if [CONFIG, JVM_FLAGS].contains(&setting.name) {
+        return [
+            "enforce.auth.enabled",
+            "quorum.auth.serverRequireSasl",
+            "sslQuorum",
+        ]
+        .iter()
+        .any(|key| is_true(declared, key) && !is_true(current, key));
     }
-    names.into_iter().map(Name::field).collect()
+    // `allowFrom` has an effect only beside a policy.
+    let with_policy = Ensemble {
+        network_policy: true,
+        ..current.clone()
+    };
+    [current, &with_policy].into_iter().any(|it| {
+        matches!(
+            (setting.effect)(declared, it),
+            Effect::WidensAccess | Effect::WeakensSecurity(_)
+        )
+    })
 }

@@ -1,38 +1,60 @@
 //! Leaves in place what a person has changed since an unchanged file was applied.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use serde_json::Map;
 use serde_json::Value;
 use serde_json::json;
 
+use crate::cluster::change::compare::CompareMethod;
 use crate::engine::Context;
-use crate::engine::observation_for_reports::observe_load;
 use crate::ensemble::Ensemble;
+use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::notation::Consent::ReplaceDisks;
 use crate::ensemble::notation::Notation;
+use crate::ensemble::settings;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::settings::servers::STORAGE_CLASS;
 use crate::error::Error;
 use crate::flags::ensemble_file::BackupSpec;
 use crate::flags::ensemble_file::EnsembleFile;
 use crate::flags::ensemble_file::UserSpec;
+use crate::manifest::scheduled_backup_record::encrypts;
+use crate::plan::apply::at_size_of;
 use crate::plan::apply::hold::held_settings;
-use crate::plan::apply::hold::unneeded_fields;
+use crate::plan::apply::hold::is_unproven;
+use crate::plan::apply::hold::is_weaker;
 use crate::ui::format::serialize;
 use crate::workflow::apply::desired;
+use crate::workflow::apply::lookup::intent_before_update;
 use crate::workflow::apply::lookup::refusal;
 use crate::workflow::apply::schedule;
+use crate::workflow::apply::scripts;
 use crate::workflow::apply::users;
 
 const USERS: &str = "users";
 const BACKUP: &str = "backup";
 
-/// The fields of `spec` that are held, with their present values. Passwords are left out.
-pub(super) type Held = Map<String, Value>;
+const UNPROVEN: &str = "belongs to an unfinished change";
+const WEAKER: &str = "weakens security";
+
+#[derive(Default)]
+pub(super) struct Held {
+    /// The fields of `spec`, with their present values. Passwords are left out.
+    pub(super) fields: Map<String, Value>,
+    /// The fields whose values must not be committed, each with the reason.
+    unadvised: BTreeMap<String, &'static str>,
+}
+
+impl Held {
+    pub(super) fn is_empty(&self) -> bool {
+        self.fields.is_empty()
+    }
+}
 
 /// Changes `declaration` as if the file had the held fields, and returns them.
 pub(super) async fn find(
@@ -43,27 +65,41 @@ pub(super) async fn find(
     is_scheduled: bool,
 ) -> Result<Held, Error> {
     let Some((current, record)) = seen.ensemble().zip(seen.applied_record()) else {
-        return Ok(Held::new());
+        return Ok(Held::default());
     };
-    let unneeded = if record.pending.is_none() {
-        Box::pin(unneeded(context, seen, current, &declaration.ensemble)).await
-    } else {
-        BTreeSet::new()
-    };
-    let mut held = Box::pin(hold_settings(
+    let (declared, desired) = (declaration.ensemble.clone(), &mut declaration.ensemble);
+    Box::pin(hold_settings(
         context,
         (current, record),
         file.clone(),
-        &unneeded,
-        &mut declaration.ensemble,
+        desired,
     ))
     .await;
-    held.extend(hold_users(context, seen, file, declaration).await?);
+    if record.pending.is_none() && Box::pin(may_restart(context, seen, current, desired)).await {
+        desired.clone_from(current);
+    }
+    let previous = intent_before_update(context, seen).await?;
+    let (mut held, present) = (Held::default(), current.fields());
+    for setting in settings::differing(&declared, desired) {
+        let field = setting.name.field();
+        if is_unproven(setting, seen, previous.as_ref()) {
+            held.unadvised.insert(field.clone(), UNPROVEN);
+        } else if is_weaker(setting, &declared, current) {
+            held.unadvised.insert(field.clone(), WEAKER);
+        }
+        let value = setting.redacted(present.get(&field).unwrap_or(&Value::Null));
+        held.fields.insert(field, value);
+    }
+    held.fields
+        .extend(hold_users(context, seen, file, declaration).await?);
     // Deleted backups do not return, so only a release may finish an interrupted change of the schedule.
     if (is_scheduled || record.pending.is_none())
         && let Some(present) = schedule::threatened(context, seen, declaration).await?
     {
-        held.insert(
+        if declaration.backup.as_deref().is_some_and(encrypts) && !encrypts(&present) {
+            held.unadvised.insert(BACKUP.to_owned(), WEAKER);
+        }
+        held.fields.insert(
             BACKUP.to_owned(),
             json!(BackupSpec::from_arguments(&present)?),
         );
@@ -81,17 +117,13 @@ async fn hold_settings(
     context: &Context<'_>,
     (current, record): (&Ensemble, &AppliedRecord),
     mut file: EnsembleFile,
-    unneeded: &BTreeSet<String>,
     desired: &mut Ensemble,
-) -> Held {
-    let (mut held, present) = (Held::new(), current.fields());
+) {
+    let (mut held, present) = (BTreeSet::new(), current.fields());
     loop {
-        let (found, count) = (
-            held_settings(current, desired, record, unneeded),
-            held.len(),
-        );
+        let (found, count) = (held_settings(current, desired, record), held.len());
         if found.is_empty() {
-            return held;
+            return;
         }
         for setting in found {
             let field = setting.name.field();
@@ -99,8 +131,7 @@ async fn hold_settings(
             file.spec
                 .settings
                 .extend(present.get(&field).map(|it| (field.clone(), it.clone())));
-            let value = setting.redacted(present.get(&field).unwrap_or(&Value::Null));
-            held.insert(field, value);
+            held.insert(field);
         }
         *desired = match Box::pin(desired::resolve(
             context,
@@ -117,29 +148,27 @@ async fn hold_settings(
     }
 }
 
-async fn unneeded(
+/// Even the update of a harmless setting restarts a server whose StatefulSet somebody has edited.
+async fn may_restart(
     context: &Context<'_>,
     seen: &Observed,
     current: &Ensemble,
     desired: &Ensemble,
-) -> BTreeSet<String> {
-    if seen.verify().is_err() {
-        return BTreeSet::new();
+) -> bool {
+    let goal = at_size_of(current, desired);
+    if settings::differing(current, &goal).next().is_none() {
+        return false;
     }
-    let mut load = None;
-    if desired.memory < current.memory || desired.heap_mebibytes() < current.heap_mebibytes() {
-        load = Box::pin(observe_load(context, &seen.name)).await;
-    }
-    let mut is_idle = true;
-    let removed = seen
-        .members
-        .values()
-        .filter(|it| !desired.roles().contains_key(&it.id));
-    for pod in removed.filter_map(|it| it.pod.as_ref()) {
-        let clients = context.cluster.client_connections(pod).await;
-        is_idle &= clients.is_ok_and(|all| all.iter().all(|it| it.address.is_loopback()));
-    }
-    unneeded_fields(current, desired, load.as_ref(), is_idle)
+    let Ok(kept) = Box::pin(scripts::to_keep(context, seen, &goal)).await else {
+        return true;
+    };
+    let (goal, method) = (
+        goal.with_kept_config(kept.as_ref()),
+        CompareMethod::DryRun { force: false },
+    );
+    let compared = Box::pin(context.cluster.compare(&goal, method)).await;
+    seen.members.values().any(Member::has_outdated_pod)
+        || !compared.is_ok_and(|all| all.iter().all(|it| it.template.is_none()))
 }
 
 async fn hold_users(
@@ -147,7 +176,7 @@ async fn hold_users(
     seen: &Observed,
     file: &EnsembleFile,
     declaration: &mut Declaration,
-) -> Result<Held, Error> {
+) -> Result<Map<String, Value>, Error> {
     let (mut existing, mut deleted) = users::existing_and_deleted(context, seen).await?;
     let is_manual = |user: &String| {
         seen.apply_history()
@@ -189,19 +218,33 @@ async fn hold_users(
 
 /// Returns the error with the lines to commit.
 pub(super) fn error(seen: &Observed, held: &Held) -> Error {
-    let fields: Vec<&str> = held.keys().map(String::as_str).collect();
+    let fields: Vec<&str> = held.fields.keys().map(String::as_str).collect();
     let why = format!(
         "the file may undo an emergency change, so this run holds these fields: {}",
         fields.join(", ")
     );
-    let lines = serialize::yaml(&json!({"spec": held})).unwrap_or_default();
-    let mut error = refusal(&seen.name, &why).hint(format!(
-        "to keep them, commit these lines:\n{}",
-        lines.trim_end()
-    ));
+    let (mut error, mut advised) = (refusal(&seen.name, &why), held.fields.clone());
+    advised.retain(|field, _| !held.unadvised.contains_key(field));
+    for (field, why) in &held.unadvised {
+        error = error.hint(format!(
+            "do not commit the present value of {field}, which {why}"
+        ));
+    }
+    if !advised.is_empty() {
+        let which = if held.unadvised.is_empty() {
+            "them"
+        } else {
+            "the others"
+        };
+        let lines = serialize::yaml(&json!({"spec": advised})).unwrap_or_default();
+        error = error.hint(format!(
+            "to keep {which}, commit these lines:\n{}",
+            lines.trim_end()
+        ));
+    }
     if [STORAGE, STORAGE_CLASS]
         .iter()
-        .any(|it| held.contains_key(&it.field()))
+        .any(|it| held.fields.contains_key(&it.field()))
     {
         error = error.hint(format!(
             "the disks have changed, and a repeated run does not replace them, even with \

@@ -177,7 +177,7 @@ impl Survey {
         if !mode.is_repeated {
             record.history.try_again(&record.file);
         }
-        record.history.held = held.keys().cloned().collect();
+        record.history.held = held.fields.keys().cloned().collect();
         let is_applied = stored.is_some_and(|it| it.file == record.file && it.pending.is_none());
         check_new_settings(current.as_ref(), &declaration.ensemble)?;
         let (desired, (users, mut weakenings, shares), certificates, schedule, mut monitoring) = try_join!(

@@ -1,6 +1,7 @@
 //! A scheduled run of an unchanged file does not undo what a person did in an emergency.
 
 use super::*;
+use crate::sample::sample;
 
 #[tokio::test(start_paused = true)]
 async fn a_reversal_that_may_do_harm_is_held_until_an_unscheduled_run() {
@@ -56,7 +57,7 @@ async fn a_reversal_that_may_do_harm_is_held_until_an_unscheduled_run() {
 async fn harmless_changes_and_the_upkeep_go_ahead_during_a_hold() {
     let world = with_claim(BACKUP).await;
     world
-        .zk("update zk --jvm-flags=-Xss2m --label team=a")
+        .zk("update zk --jvm-flags=-Xss2m --service-annotation team=a")
         .await
         .succeeded();
     remove(&world, "cronjobs/zk-backup");
@@ -71,19 +72,121 @@ async fn harmless_changes_and_the_upkeep_go_ahead_during_a_hold() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn memory_is_taken_back_only_if_nothing_needs_it() {
-    for (mebibytes, had_outage, is_held) in [(0, false, false), (400, false, true), (0, true, true)]
-    {
+async fn no_server_is_restarted_or_removed_to_reverse_a_change() {
+    let cases = [
+        ("", "update zk --memory 4Gi", "memory: 4Gi"),
+        (
+            "jvmFlags: -Dzookeeper.enforceQuota=true",
+            "update zk --unset jvm-flags",
+            "jvmFlags:",
+        ),
+        ("", "scale zk --replicas 5", "replicas: 5"),
+        (
+            "observers: 2",
+            "scale zk --replicas 5 --observers 0",
+            "observers: 0",
+        ),
+        ("memory: 2Gi", "update zk --memory 1Gi", "memory: 1Gi"),
+        (
+            "config: {maxCnxns: 500}",
+            "update zk --unset config",
+            "config: null",
+        ),
+        (
+            "podTemplate: {spec: {hostUsers: true}}",
+            "update zk --unset pod-template",
+            "podTemplate: null",
+        ),
+        ("", "update zk --log-level debug", "logLevel: debug"),
+        ("", "update zk --label team=a", "team: a"),
+        ("", "update zk --shutdown-delay 9s", "shutdownDelay: 9s"),
+    ];
+    for (spec, command, line) in sample(4, cases) {
         let world = applied("").await;
-        set_data_size(&world, mebibytes);
-        if had_outage {
-            world.servers.set_behaviour(3, Behaviour::Refuses);
-        }
-        world.zk("update zk --memory 4Gi").await.succeeded();
-        let night = apply(&world, "", NIGHT).await;
-        assert_eq!(night.stderr.contains("  memory: 4Gi\n"), is_held, "{night}");
-        assert_eq!(intent(&world).contains("4Gi"), is_held);
+        apply(&world, spec, "").await.succeeded();
+        world.zk(&format!("{command} --yes")).await.succeeded();
+        let cured = (intent(&world), pod_starts(&world));
+        let night = apply(&world, spec, NIGHT).await;
+        assert_says(night.failed(), &format!("  {line}"));
+        let (_, lines) = night.stderr.split_once("\nspec:").unwrap();
+        let (lines, _) = lines.split_once("hint:").unwrap();
+        with_file(
+            &world,
+            "apply --release 2",
+            document("").replace(" {}", lines),
+        )
+        .await
+        .succeeded();
+        assert_eq!((intent(&world), pod_starts(&world)), cured, "{command}");
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_harmless_reversal_is_held_if_its_update_would_restart_a_server() {
+    let world = applied("").await;
+    world
+        .zk("update zk --service-annotation team=a")
+        .await
+        .succeeded();
+    world.api.store(|it| {
+        it.change("statefulsets", "zk-server-2", |set| {
+            let container = &mut set["spec"]["template"]["spec"]["containers"][0];
+            container
+                .as_object_mut()
+                .unwrap()
+                .remove("readinessProbe")
+                .unwrap();
+        });
+        it.remove_pod(&("pods".into(), "default".into(), "zk-server-2-0".into()));
+    });
+    let starts = pod_starts(&world);
+    assert_says(apply(&world, "", NIGHT).await.failed(), "team: a");
+    assert_eq!(pod_starts(&world), starts);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_value_that_weakens_security_is_held_but_not_advised() {
+    let cases = [
+        ("allowFrom: [shop]", "--unset allow-from"),
+        (
+            "allowFrom: [shop]",
+            "--unset allow-from --network-policy=false",
+        ),
+        ("tls: both", "--tls=off"),
+        ("sasl: true, users: [{name: app}]", "--sasl=false"),
+        ("sasl: true, requireAuth: sasl", "--require-auth none"),
+        ("", "--service-type LoadBalancer"),
+        (
+            "config: {enforce.auth.enabled: true, enforce.auth.schemes: digest}",
+            "--unset config",
+        ),
+    ];
+    for (spec, flags) in sample(4, cases) {
+        let world = applied(spec).await;
+        world
+            .zk(&format!("update zk --yes --force --cpu 2 {flags}"))
+            .await
+            .succeeded();
+        let starts = pod_starts(&world);
+        let night = apply(&world, spec, NIGHT).await;
+        assert_says(night.failed(), "weakens security");
+        assert_says(&night, "spec:\n  cpu: \"2\"\nhint");
+        assert_eq!(pod_starts(&world), starts, "{flags}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_value_with_which_no_server_has_served_is_not_advised() {
+    let world = applied("").await;
+    apply(&world, "", "--release 1").await.succeeded();
+    break_image(&world);
+    apply(&world, &format!("{BAD_IMAGE}, memory: 640Gi"), "")
+        .await
+        .failed();
+    let night = apply(&world, "", NIGHT).await;
+    assert!(!night.failed().stderr.contains("640Gi"), "{night}");
+    assert_says(&night, "a new --release");
+    apply(&world, "", "--release 2").await.succeeded();
 }
 
 #[tokio::test(start_paused = true)]

@@ -73,7 +73,7 @@ impl Team {
 
     async fn any_event(&mut self) {
         let world = self.world.clone();
-        match self.random.usize(..7) {
+        match self.random.usize(..8) {
             0 => {
                 self.commit("").await.succeeded();
             }
@@ -102,6 +102,9 @@ impl Team {
                     remove(&world, object);
                 }
             }
+            6 => {
+                world.zk("update zk --memory 1536Mi").await;
+            }
             _ => self.misroute_clients(true),
         }
     }
@@ -125,7 +128,12 @@ impl Team {
         let world = &self.world;
         world.api.reset();
         let outcome = apply(world, &self.spec, flags).await;
+        let has_evicted = world.api.applied_changes().contains("/eviction");
         println!("apply {flags}: {}\n{outcome}", self.spec);
+        assert!(
+            !has_evicted || flags != NIGHT,
+            "the night restarted a server"
+        );
 
         let uid = |object: &str| {
             let (resource, name) = object.split_once('/').unwrap();
