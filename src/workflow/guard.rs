@@ -3,7 +3,7 @@
 
 mod connected_clients;
 mod findings;
-mod network;
+pub(crate) mod network;
 mod served_data;
 pub(crate) mod verdict;
 

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Member;
 use crate::manifest::config_maps;
@@ -17,6 +18,8 @@ pub(crate) struct Repairs {
     pub(crate) outdated: BTreeSet<String>,
     /// The claims of servers that are in sync, but whose disks were replaced by hand.
     pub(crate) unmarked: BTreeSet<String>,
+    /// Whether the missing NetworkPolicy returns without its restrictions on clients.
+    pub(crate) admits_all_clients: bool,
 }
 
 impl Repairs {
@@ -70,6 +73,7 @@ impl Repairs {
         Self {
             missing: absent,
             outdated,
+            admits_all_clients: false,
             unmarked: unmarked
                 .map(|it| format!("persistentvolumeclaim/{}", it.name))
                 .collect(),
@@ -78,6 +82,15 @@ impl Repairs {
 
     pub(crate) fn is_empty(&self) -> bool {
         *self == Self::default()
+    }
+}
+
+/// Returns the settings whose policy closes the quorum ports, but admits every client.
+pub(crate) fn admitting_all_clients(current: &Ensemble) -> Ensemble {
+    Ensemble {
+        allow_from: Vec::new(),
+        network_policy_mode: current.network_policy_mode.map(|_| PolicyMode::Open),
+        ..current.clone()
     }
 }
 

@@ -8,6 +8,7 @@ use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::State;
 use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::cluster::change::write_desired_state::Written;
 use crate::engine::Context;
 use crate::engine::lease;
 use crate::engine::quorum_wait;
@@ -23,6 +24,7 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::apply::missing::Repairs;
+use crate::plan::apply::missing::admitting_all_clients;
 use crate::plan::apply::missing::without_data;
 use crate::plan::apply::ownership::foreign_change;
 use crate::plan::guard::Transition;
@@ -30,12 +32,16 @@ use crate::poll;
 use crate::workflow::apply::lookup::observe;
 use crate::workflow::apply::options::ApplyFlags;
 use crate::workflow::guard::Guard;
+use crate::workflow::guard::network::policy_can_return;
 use crate::workflow::guard::verdict::Route;
 
 /// The time for recreated servers to join, after which the findings say why one has not.
 const START_TIMEOUT: Duration = Duration::from_secs(300);
 
-fn is_policy(object: &str) -> bool {
+const ADMITS_ALL: &str =
+    "it admits all clients, because its restrictions may cut off a connected one";
+
+pub(super) fn is_policy(object: &str) -> bool {
     object.starts_with("networkpolicy")
 }
 
@@ -44,6 +50,7 @@ pub(super) async fn find(
     context: &Context<'_>,
     seen: &Observed,
     desired: &Ensemble,
+    spares_clients: bool,
 ) -> Result<Repairs, Error> {
     let is_changing = seen.updating
         || seen.is_scaling()
@@ -61,6 +68,10 @@ pub(super) async fn find(
     let compared = Box::pin(context.cluster.compare(current, CompareMethod::Reading)).await?;
     let absent = compared.into_iter().filter(|it| it.state == State::Missing);
     let mut repairs = Repairs::of(seen, current, absent.map(|it| it.object).collect());
+    repairs.admits_all_clients = spares_clients
+        && repairs.missing.iter().any(|it| is_policy(it))
+        && admitting_all_clients(current) != *current
+        && !Box::pin(policy_can_return(context, seen, current)).await;
     // Somebody may have deleted these for the very fault that the file corrects.
     let policy = |it: &Ensemble| {
         (
@@ -69,9 +80,9 @@ pub(super) async fn find(
             it.allow_from.clone(),
         )
     };
-    repairs
-        .missing
-        .retain(|it| !is_policy(it) || policy(current) == policy(desired));
+    repairs.missing.retain(|it| {
+        !is_policy(it) || repairs.admits_all_clients || policy(current) == policy(desired)
+    });
     if current.service != desired.service
         || current.extension().routing() != desired.extension().routing()
     {
@@ -100,7 +111,12 @@ pub(crate) fn changes(repairs: &Repairs) -> Vec<Change> {
         objects.iter().map(move |it| Change {
             action,
             subject: it.clone(),
-            detail: detail.to_owned(),
+            detail: if repairs.admits_all_clients && is_policy(it) {
+                ADMITS_ALL
+            } else {
+                detail
+            }
+            .to_owned(),
         })
     });
     all.collect()
@@ -146,7 +162,18 @@ pub(super) async fn apply(
         {
             quorum_wait::seal(context, now).await?;
         }
-        if !policy.is_empty() {
+        if repairs.admits_all_clients {
+            // Once it is stored, the deletion is held like any manual change, and no update undoes it.
+            let open = admitting_all_clients(current);
+            if context.cluster.set_intent(now, &open, &now.leaving).await? == Written::Stale {
+                return Ok(false);
+            }
+            Box::pin(context.cluster.apply_changed(&open, &policy, options)).await?;
+            context.ui.warning(&format!(
+                "NetworkPolicy {} was deleted, and now closes the quorum ports again; {ADMITS_ALL}",
+                now.name
+            ));
+        } else if !policy.is_empty() {
             let guard = Guard::new(
                 context,
                 "recreate the NetworkPolicy of",

@@ -216,9 +216,15 @@ impl Run<'_> {
             } else {
                 Shrinking::UnlessReturning
             };
+        let is_displaced = seen.and_then(Observed::applied_record).is_some_and(|it| {
+            flags
+                .consent()
+                .repeats_displaced_file(it, &desired::hash(&self.file.spec))
+        });
         Mode {
             is_repeated,
             is_scheduled: flags.scheduled,
+            spares_clients: (is_repeated || is_displaced) && !flags.force,
             shrinking,
         }
     }

@@ -49,6 +49,8 @@ pub(crate) struct Mode {
     /// Whether the run repeats an earlier one unattended, and so holds emergency changes.
     pub(super) is_repeated: bool,
     pub(super) is_scheduled: bool,
+    /// Whether a deleted NetworkPolicy restricts clients again only if it admits the connected ones.
+    pub(super) spares_clients: bool,
     pub(super) shrinking: Shrinking,
 }
 
@@ -172,7 +174,13 @@ impl Survey {
                 ))
                 .await?;
             }
-            repairs = Box::pin(repairs::find(context, seen, &declaration.ensemble)).await?;
+            repairs = Box::pin(repairs::find(
+                context,
+                seen,
+                &declaration.ensemble,
+                mode.spares_clients,
+            ))
+            .await?;
         }
         if !mode.is_repeated {
             record.history.try_again(&record.file);

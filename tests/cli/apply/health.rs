@@ -63,15 +63,55 @@ async fn a_lost_disk_identity_or_ca_is_not_replaced() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_policy_that_would_deny_a_connected_client_is_not_recreated() {
-    let spec = "allowFrom: [192.0.2.0/24]";
-    let world = applied(spec).await;
-    run_client_in(&world, "shop");
+async fn a_deleted_policy_that_may_deny_a_client_returns_for_the_quorum_ports_only() {
+    let policy = |it: &World| it.api.object("networkpolicies", "zk").unwrap()["spec"].take();
+    let open = policy(&applied("").await);
+    let hide_pods: Fault = |it| {
+        it.api
+            .fault(Trigger::Always("list pods in all"), ApiFault::Forbidden)
+    };
+    for (spec, fault, held) in [
+        ("allowFrom: [shop]", hide_pods, Some("allowFrom")),
+        ("allowFrom: [192.0.2.0/24]", |_| (), Some("allowFrom")),
+        ("networkPolicy: isolated", |_| (), Some("networkPolicy")),
+        ("allowFrom: [10.99.0.0/16]", hide_pods, None),
+        ("allowFrom: [app]", |_| (), None),
+    ] {
+        let world = applied(spec).await;
+        let declared = policy(&world);
+        run_client_in(&world, "app");
+        remove(&world, "networkpolicies/zk");
+        if spec.contains("allowFrom") {
+            assert_eq!(findings(&world, "status zk").await, ["no-policy"]);
+        }
+        fault(&world);
+        if let Some(field) = held {
+            for _ in 0..2 {
+                let night = apply(&world, spec, NIGHT).await;
+                assert_says(night.failed(), &format!("holds these fields: {field}\n"));
+                assert!(!night.stderr.contains("spec:"), "{night}");
+                assert_eq!(policy(&world), open, "{spec}");
+            }
+            assert_eq!(findings(&world, "status zk").await, ["failed-apply"]);
+            world.zk("diff zk").await.succeeded();
+            apply(&world, spec, "--release 2 --force").await.succeeded();
+        }
+        apply(&world, spec, NIGHT).await.succeeded();
+        assert_eq!((policy(&world), pod_starts(&world)), (declared, 3));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_night_after_a_refused_rollback_closes_the_quorum_ports() {
+    let world = applied("").await;
+    run_client_in(&world, "app");
+    apply(&world, "allowFrom: [shop]", "--release 2 --force")
+        .await
+        .succeeded();
+    assert_refused(&world, "", "--release 1", "widens allowFrom").await;
     remove(&world, "networkpolicies/zk");
-    assert_eq!(findings(&world, "status zk").await, ["no-policy"]);
-    remove(&world, "services/zk-client");
-    assert_says(apply(&world, spec, NIGHT).await.failed(), "--force");
-    assert!(exists(&world, "services/zk-client") && !exists(&world, "networkpolicies/zk"));
+    apply(&world, "", NIGHT).await.succeeded();
+    assert!(exists(&world, "networkpolicies/zk"));
 }
 
 #[tokio::test(start_paused = true)]
