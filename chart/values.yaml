@@ -17,6 +17,10 @@ deleteUsers: false
 replaceDisks: false
 weakenSecurity: false
 
+# Lifts the thresholds that "apply --force" lifts, as in "force: [memory=512Mi]". A refusal prints the
+# list. It must name every setting that the release changes, so it covers no other change if it stays.
+force: []
+
 rbac:
   # Whether the Role covers PodMonitors and PrometheusRules, which spec.monitoring needs.
   # Set this to false if you may not grant that, as with the built-in role "admin".

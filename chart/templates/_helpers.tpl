@@ -45,7 +45,7 @@ serves "helm template", whose revision is always 1.
 
 {{/*
 The spec of a Job that runs "apply". It takes a dictionary with "root", and "release" or "scheduled". The daily run
-outlives the consent to one release, and keeps only --replace-disks, which an unfinished move needs.
+outlives the consent to one release, and keeps only --replace-disks and --force, which an unfinished change needs.
 */}}
 {{- define "kubectl-zk.job" -}}
 {{- $scheduled := .scheduled -}}
@@ -114,6 +114,9 @@ template:
           {{- end }}
           {{- if .Values.replaceDisks }}
           - --replace-disks
+          {{- end }}
+          {{- range .Values.force }}
+          - {{ print "--force=" . | quote }}
           {{- end }}
           {{- if $scheduled }}
           - --scheduled

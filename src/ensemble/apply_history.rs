@@ -46,6 +46,9 @@ pub(crate) struct History {
     pub(crate) disk_sizes: BTreeSet<u64>,
     /// The size at which the disks stay although the file asks for less, in MiB.
     pub(crate) kept_disk_size: Option<u64>,
+    /// Whether the backup schedule stays although the file has none.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) keeps_backups: bool,
     pub(crate) backups_removed: Option<i64>,
     pub(crate) last_failure: Option<Failure>,
     pub(crate) last_success: Option<i64>,

@@ -5,7 +5,10 @@ use std::cell::RefCell;
 use std::fmt;
 use std::fmt::Display;
 
+use serde_json::json;
+
 use crate::ensemble::ambient;
+use crate::ensemble::shell::quote;
 
 /// The form in which the running verb received its settings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -18,6 +21,15 @@ pub(crate) enum Notation {
 
 thread_local! {
     static CURRENT: RefCell<Notation> = RefCell::default();
+    static FORCIBLE: RefCell<Vec<String>> = RefCell::default();
+}
+
+/// Makes every message of `work` that suggests `--force` limit it to these values.
+pub(crate) fn limiting_force<F: Future>(
+    values: Vec<String>,
+    work: F,
+) -> impl Future<Output = F::Output> {
+    ambient::scoped(|it| FORCIBLE.with(|now| now.swap(it)), values, work)
 }
 
 impl Notation {
@@ -111,6 +123,24 @@ impl Consent {
             .join(separator)
     }
 
+    /// Returns the flags or the line of the chart's values that allow only these objects.
+    pub(crate) fn limited_to(self, objects: &[impl AsRef<str>]) -> String {
+        let (flag, objects) = (self.flag(), objects.iter().map(AsRef::as_ref));
+        match (Notation::current(), self) {
+            (Notation::Chart, Self::ReplaceDisks) => format!("{}: true", camel_case(flag)),
+            (Notation::Chart, _) => format!(
+                "{}: {}",
+                camel_case(flag),
+                json!(objects.collect::<Vec<_>>())
+            ),
+            (_, Self::ReplaceDisks) => flag.to_owned(),
+            _ => objects
+                .map(|it| format!("{flag}={}", quote(it)))
+                .collect::<Vec<_>>()
+                .join(" "),
+        }
+    }
+
     pub(crate) fn flag(self) -> &'static str {
         match self {
             Self::DeleteUsers => "--delete-users",
@@ -124,8 +154,12 @@ impl Consent {
 
 impl Display for Consent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let flag = self.flag();
+        let (flag, values) = (self.flag(), FORCIBLE.with_borrow(Vec::clone));
         match self {
+            Self::Force if !values.is_empty() => match Notation::current() {
+                Notation::Chart => write!(f, "the chart value `{}`", self.limited_to(&values)),
+                Notation::Flags | Notation::File => f.write_str(&self.limited_to(&values)),
+            },
             _ if Notation::current() != Notation::Chart => f.write_str(flag),
             Self::Force | Self::ForceConflicts => write!(f, "{flag} in a manual run of `apply`"),
             _ => write!(f, "the chart value `{}: true`", camel_case(flag)),

@@ -1,6 +1,7 @@
 //! Orders the workflows that take an ensemble to the state of its file.
 
 pub(crate) mod consent;
+pub(crate) mod force;
 pub(crate) mod grown_disks;
 pub(crate) mod hold;
 pub(crate) mod missing;

@@ -138,6 +138,11 @@ impl GivenFlags<'_> {
         {
             return true;
         }
+        self.covers(risk, seen)
+    }
+
+    /// Whether a flag names the risk, and its release has not spent the consent.
+    pub(crate) fn covers(&self, risk: &Risk, seen: Option<&Observed>) -> bool {
         self.names(risk)
             && self
                 .spent(seen)

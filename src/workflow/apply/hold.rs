@@ -94,6 +94,7 @@ pub(super) async fn find(
         .extend(hold_users(context, seen, file, declaration).await?);
     // Deleted backups do not return, so only a release may finish an interrupted change of the schedule.
     if (is_scheduled || record.pending.is_none())
+        && (declaration.backup.is_some() || !record.history.keeps_backups)
         && let Some(present) = schedule::threatened(context, seen, declaration).await?
     {
         if declaration.backup.as_deref().is_some_and(encrypts) && !encrypts(&present) {

@@ -16,6 +16,7 @@ use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers::duration;
 use crate::plan::apply::consent::ANY;
 use crate::plan::apply::consent::GivenFlags;
+use crate::plan::apply::force;
 use crate::plan::apply::ownership::is_own;
 use crate::plan::apply::unattended::WaitLimits;
 use crate::plan::apply::unattended::down_before;
@@ -26,7 +27,7 @@ use crate::workflow::pod_admission::MissingRights;
 use crate::workflow::scale::ScaleOptions;
 use crate::workflow::update::options::UpdateOptions;
 
-#[derive(Args, Debug)]
+#[derive(Args, Clone, Debug)]
 pub(crate) struct ApplyFlags {
     /// Allow deleting the users that the file does not list, or only the named ones
     #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = ANY, value_delimiter = ',', value_name = "USER")]
@@ -39,9 +40,10 @@ pub(crate) struct ApplyFlags {
     #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = ANY, value_name = "OBJECT")]
     weaken_security: Vec<String>,
     /// Continue even if connected clients are cut off, or the data is too large or cannot be examined,
-    /// and do not try a new image first
-    #[arg(long)]
-    pub(super) force: bool,
+    /// and do not try a new image first; with values, only if they name all settings that change (can be
+    /// repeated)
+    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = ANY, value_name = "FIELD=VALUE", value_parser = force::parse)]
+    force: Vec<String>,
     /// Take ownership of fields that other field managers own
     #[arg(long)]
     force_conflicts: bool,
@@ -87,6 +89,20 @@ impl ApplyFlags {
         }
     }
 
+    /// A `--force` with values counts only after `for_values`.
+    pub(super) fn is_forced(&self) -> bool {
+        self.force.iter().any(|it| it == ANY)
+    }
+
+    /// Returns the flags for the workflows that change the settings to these values.
+    pub(super) fn for_values(&self, values: &[String]) -> Self {
+        let mut flags = self.clone();
+        if !values.is_empty() && values.iter().all(|it| self.force.contains(it)) {
+            flags.force.push(ANY.to_owned());
+        }
+        flags
+    }
+
     pub(super) fn is_unattended(&self) -> bool {
         self.scheduled || self.release.is_some()
     }
@@ -122,7 +138,7 @@ impl ApplyFlags {
                 delete_data: false,
             },
             current_replicas: None,
-            force: self.force,
+            force: self.is_forced(),
             dry_run: self.dry_run,
             force_conflicts: self.force_conflicts,
             output: Format::Table,
@@ -134,7 +150,7 @@ impl ApplyFlags {
         let current = seen.ensemble().unwrap_or(desired);
         let how = RollingFlags::with_timeout(self.timeout).with_dry_run(self.dry_run);
         UpdateOptions {
-            force: self.force,
+            force: self.is_forced(),
             force_conflicts: self.force_conflicts,
             // A flag that stays in a pipeline must not replace a disk that was expanded by hand.
             replace_disks: self.replace_disks

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::ConfigMap;
-use serde_json::json;
 
 use crate::engine::Context;
 use crate::engine::lease::check_conflict;
@@ -18,8 +17,6 @@ use crate::ensemble::diff::Naming;
 use crate::ensemble::notation::Consent;
 use crate::ensemble::notation::Consent::ReplaceDisks;
 use crate::ensemble::notation::Notation;
-use crate::ensemble::notation::camel_case;
-use crate::ensemble::shell::quote;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::flags::dry_run::DryRun;
@@ -97,7 +94,7 @@ pub(super) async fn check_flags(
             way_to_enforce()
         ));
     }
-    error.hints.extend(consent_hints(&missing));
+    error.hints.extend(consent_hints(&missing, &risks));
     let export = context.in_namespace(&command!("kubectl zk export {}", desired.name));
     Err(match seen {
         Some(_) => error.hint(format!("to see the file of its present state: {export}")),
@@ -105,42 +102,32 @@ pub(super) async fn check_flags(
     })
 }
 
-fn consent_hints(risks: &[&Risk]) -> Vec<String> {
-    let mut flags: Vec<Consent> = risks.iter().map(|it| it.consent).collect();
+/// The second hint covers all risks, because it replaces the consents of the refused release.
+fn consent_hints(missing: &[&Risk], all: &[Risk]) -> Vec<String> {
+    let mut flags: Vec<Consent> = missing.iter().map(|it| it.consent).collect();
     flags.dedup();
+    let consents: BTreeSet<Consent> = all.iter().map(|it| it.consent).collect();
     let named = |consent: &Consent| {
-        let objects: BTreeSet<&String> = risks
-            .iter()
-            .filter(|it| it.consent == *consent)
-            .map(|it| &it.object)
-            .collect();
-        match Notation::current() {
-            Notation::Chart => vec![format!(
-                "`{}: {}`",
-                camel_case(consent.flag()),
-                json!(objects)
-            )],
-            Notation::Flags | Notation::File => objects
-                .iter()
-                .map(|it| format!("{consent}={}", quote(it)))
-                .collect(),
-        }
+        let risks = all.iter().filter(|it| it.consent == *consent);
+        let objects: BTreeSet<&String> = risks.map(|it| &it.object).collect();
+        consent.limited_to(&Vec::from_iter(objects))
     };
-    let narrow: Vec<String> = flags
-        .iter()
-        .filter(|it| **it != ReplaceDisks)
-        .flat_map(named)
-        .collect();
-    let hints = [
-        (!flags.is_empty()).then(|| format!("if that is intended, add {}", Consent::list(&flags))),
-        (!narrow.is_empty()).then(|| {
-            format!(
-                "to allow nothing else, name the objects: {}",
-                narrow.join(" ")
-            )
-        }),
-    ];
-    hints.into_iter().flatten().collect()
+    let lines: Vec<String> = consents.iter().map(named).collect();
+    let narrow = match Notation::current() {
+        Notation::Chart => Some(format!(
+            "to allow nothing else, or in place of a rollback, commit these same values with \
+             these lines:\n{}",
+            lines.join("\n")
+        )),
+        _ if consents == [ReplaceDisks].into() => None,
+        _ => Some(format!(
+            "to allow nothing else, name the objects: {}",
+            lines.join(" ")
+        )),
+    };
+    let wide =
+        (!flags.is_empty()).then(|| format!("if that is intended, add {}", Consent::list(&flags)));
+    wide.into_iter().chain(narrow).collect()
 }
 
 /// Refuses a workflow that would replace a lost disk, identity or CA. A deleted ensemble starts from

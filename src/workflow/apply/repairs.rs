@@ -178,7 +178,7 @@ pub(super) async fn apply(
                 context,
                 "recreate the NetworkPolicy of",
                 Route::Update {
-                    force: flags.force,
+                    force: flags.is_forced(),
                     undo: false,
                 },
             )

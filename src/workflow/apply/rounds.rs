@@ -16,6 +16,7 @@ use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Observed;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::diff::Naming;
+use crate::ensemble::notation::limiting_force;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -68,6 +69,7 @@ pub(crate) async fn run(
         is_repeated: None,
         is_cancelled: false,
         consented: None,
+        forcible: Vec::new(),
         held: None,
         began: Instant::now(),
     };
@@ -128,6 +130,8 @@ struct Run<'a> {
     is_cancelled: bool,
     /// The objects for which this round uses its consent.
     consented: Option<BTreeSet<String>>,
+    /// The values that `--force` must name in this round.
+    forcible: Vec<String>,
     /// The failure to report after the upkeep.
     held: Option<Error>,
     began: Instant,
@@ -224,7 +228,9 @@ impl Run<'_> {
         Mode {
             is_repeated,
             is_scheduled: flags.scheduled,
-            spares_clients: (is_repeated || is_displaced) && !flags.force,
+            keeps_backups: flags.is_unattended()
+                && !flags.consent().covers(&schedule::removal_risk(), seen),
+            spares_clients: (is_repeated || is_displaced) && !flags.is_forced(),
             shrinking,
         }
     }
@@ -319,6 +325,15 @@ impl Run<'_> {
         .await?;
         let survey = Box::pin(Survey::take(context, file, seen, mode)).await?;
         self.check_superseded(&survey)?;
+        self.forcible = survey.forcible(context).await?;
+        // Only the flags of an unattended run stay in Git.
+        let suggested = flags.is_unattended().then(|| self.forcible.clone());
+        limiting_force(suggested.unwrap_or_default(), self.proceed(survey, mode)).await
+    }
+
+    /// Repairs, checks and acts. Returns whether the run is over.
+    async fn proceed(&mut self, survey: Survey, mode: Mode) -> Result<bool, Error> {
+        let flags = self.flags;
         // Nobody is asked, so a refused file does not keep the missing objects away.
         if flags.is_unattended() && !flags.is_dry_run() && Box::pin(self.repair(&survey)).await? {
             return Ok(false);
@@ -363,7 +378,8 @@ impl Run<'_> {
         .await?;
         preflight::warn_of_connected_users(context, survey).await;
         preflight::check_losses(context, survey).await?;
-        Box::pin(preflight::check_stages(context, flags, survey)).await?;
+        let forced = flags.for_values(&self.forcible);
+        Box::pin(preflight::check_stages(context, &forced, survey)).await?;
         if !survey.schedule.changes.is_empty() && flags.dry_run != DryRun::Client {
             Box::pin(schedule::check_admission(context, &survey.declaration)).await?;
         }

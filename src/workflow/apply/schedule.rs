@@ -14,6 +14,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::declaration::Declaration;
+use crate::ensemble::notation::Consent::WeakenSecurity;
 use crate::ensemble::observed::helper_trials::HELPER_REMEDY;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -27,6 +28,7 @@ use crate::manifest::scheduled_backup_record::declared_image;
 use crate::manifest::scheduled_backup_record::encrypts;
 use crate::manifest::scheduled_backup_record::inherited_settings_checksum;
 use crate::manifest::scheduled_backup_record::schedule_flags;
+use crate::plan::apply::consent::Risk;
 use crate::workflow::backup_schedule::job_image::JobImage;
 use crate::workflow::backup_schedule::job_image::RELEASE_IMAGE;
 use crate::workflow::backup_schedule::objects::documents;
@@ -48,6 +50,8 @@ pub(crate) struct ScheduleChanges {
     pub(super) changes: Vec<Change>,
     /// What needs `--weaken-security`.
     pub(super) weakening: Option<&'static str>,
+    /// Whether the schedule stays although the file has none.
+    pub(super) is_kept: bool,
 }
 
 impl ScheduleChanges {
@@ -56,11 +60,17 @@ impl ScheduleChanges {
     }
 }
 
+/// Helm renders a file without `backup` if the values file is forgotten.
+pub(super) fn removal_risk() -> Risk {
+    Risk::weakening("backup", "has an empty spec, which ends the backups")
+}
+
 pub(crate) async fn changes(
     context: &Context<'_>,
     seen: Option<&Observed>,
     declaration: &Declaration,
     is_applied: bool,
+    keeps_undeclared: bool,
 ) -> Result<ScheduleChanges, Error> {
     let (cluster, ensemble) = (context.cluster, &declaration.ensemble);
     let name = &ensemble.name;
@@ -73,6 +83,16 @@ pub(crate) async fn changes(
     let job = cron_job(context, name, has_record || declaration.backup.is_some()).await?;
     let mut found = ScheduleChanges::default();
     let Some(arguments) = &declaration.backup else {
+        if keeps_undeclared && job.is_some() {
+            context.ui.warning(&format!(
+                "the file has no spec.backup, but CronJob {} stays; declare it again, or end the \
+                 backups with {}",
+                name.backup_job(),
+                WeakenSecurity.limited_to(&["backup"])
+            ));
+            found.is_kept = true;
+            return Ok(found);
+        }
         let removal = change(Action::Delete, "the backups that were made stay".to_owned());
         found
             .changes

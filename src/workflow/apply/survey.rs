@@ -16,6 +16,8 @@ use crate::ensemble::declaration::Declaration;
 use crate::ensemble::diff::Naming;
 use crate::ensemble::formatting::format_member_counts;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::settings::access::ALLOW_FROM;
+use crate::ensemble::settings::servers::REPLICAS;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::error::Error;
 use crate::flags::ensemble_file::EnsembleFile;
@@ -26,6 +28,7 @@ use crate::plan::apply::Creation;
 use crate::plan::apply::Stage;
 use crate::plan::apply::at_size_of;
 use crate::plan::apply::consent::Risk;
+use crate::plan::apply::force;
 use crate::plan::apply::grown_disks;
 use crate::plan::apply::grown_disks::Shrinking;
 use crate::plan::apply::missing::Repairs;
@@ -34,6 +37,7 @@ use crate::workflow::apply::certificates;
 use crate::workflow::apply::desired;
 use crate::workflow::apply::hold;
 use crate::workflow::apply::hold::Held;
+use crate::workflow::apply::lookup::intent_before_update;
 use crate::workflow::apply::monitoring;
 use crate::workflow::apply::repairs;
 use crate::workflow::apply::schedule;
@@ -51,6 +55,8 @@ pub(crate) struct Mode {
     pub(super) is_scheduled: bool,
     /// Whether a deleted NetworkPolicy restricts clients again only if it admits the connected ones.
     pub(super) spares_clients: bool,
+    /// Whether the backup schedule stays if the file has none.
+    pub(super) keeps_backups: bool,
     pub(super) shrinking: Shrinking,
 }
 
@@ -128,12 +134,9 @@ async fn keep_grown_disks(
 }
 
 fn backup_risk(schedule: &ScheduleChanges, spec: &Spec) -> Option<Risk> {
-    // Helm renders an empty spec if the values file is forgotten.
     let is_accident = schedule.is_removal() && *spec == Spec::default();
-    let effect = schedule
-        .weakening
-        .or(is_accident.then_some("has an empty spec, which ends the backups"))?;
-    Some(Risk::weakening("backup", effect))
+    let weakening = schedule.weakening.map(|it| Risk::weakening("backup", it));
+    weakening.or_else(|| is_accident.then(schedule::removal_risk))
 }
 
 impl Survey {
@@ -207,10 +210,12 @@ impl Survey {
                 context,
                 observed,
                 &declaration,
-                is_applied
+                is_applied,
+                mode.keeps_backups
             )),
             Box::pin(monitoring::changes(context, observed, &declaration, stored)),
         )?;
+        record.history.keeps_backups = schedule.is_kept;
         weakenings.extend(backup_risk(&schedule, &file.spec));
         // The alerts of a newer plugin are no difference from the file. Its first run writes them.
         if is_applied && record.history.last_success.is_none() {
@@ -256,6 +261,29 @@ impl Survey {
     /// Returns the declared settings at the present size.
     pub(crate) fn settings(&self) -> Ensemble {
         at_size_of(self.origin(), &self.declaration.ensemble)
+    }
+
+    /// Returns the values that `--force` must name, including those of an unfinished change.
+    pub(super) async fn forcible(&self, context: &Context<'_>) -> Result<Vec<String>, Error> {
+        let mut previous = None;
+        if let Some(seen) = &self.seen {
+            previous = intent_before_update(context, seen)
+                .await?
+                .map(|it| at_size_of(self.origin(), &it));
+        }
+        let origins: Vec<&Ensemble> = previous.iter().chain([self.origin()]).collect();
+        let mut also = Vec::new();
+        if self.stages.iter().any(|it| matches!(it, Stage::Scale(..))) {
+            also.push(REPLICAS);
+        }
+        if self.repairs.missing.iter().any(|it| repairs::is_policy(it)) {
+            also.push(ALLOW_FROM);
+        }
+        Ok(Vec::from_iter(force::values(
+            &origins,
+            &self.declaration.ensemble,
+            &also,
+        )))
     }
 
     /// Returns the changes that follow the stages.

@@ -136,3 +136,119 @@ async fn neither_a_refused_release_nor_its_night_keeps_a_consent_for_later() {
     )
     .await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_release_keeps_the_backups_unless_it_has_the_consent() {
+    for spec in ["memory: 2Gi", ""] {
+        let world = with_claim(BACKUP).await;
+        for flags in [
+            "--release 2",
+            "--release 2",
+            NIGHT,
+            "--release 3 --weaken-security=tls",
+        ] {
+            assert_says(
+                apply(&world, spec, flags).await.succeeded(),
+                "--weaken-security=backup",
+            );
+            assert!(exists(&world, "cronjobs/zk-backup"));
+            assert_eq!(intent(&world).contains("2Gi"), !spec.is_empty());
+        }
+        apply(&world, spec, "--release 4 --weaken-security=backup")
+            .await
+            .succeeded();
+        assert!(!exists(&world, "cronjobs/zk-backup"));
+    }
+}
+
+/// Returns the flags with this prefix that a refusal suggests.
+fn suggested(refusal: &Outcome, prefix: &str) -> String {
+    let words = refusal.failed().stderr.split_whitespace();
+    Vec::from_iter(words.filter(|it| it.starts_with(prefix)))
+        .join(" ")
+        .replace('\'', "")
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_refusal_names_the_values_that_lift_it() {
+    for (spec, flags) in [
+        ("memory: 512Mi", "--force=memory=512Mi"),
+        ("allowFrom: [a, b]", "--force=allowFrom=a,b"),
+        (BAD_IMAGE, "--force=image=zookeeper:3.9.55"),
+        (
+            "heap: 300Mi, replicas: 5",
+            "--force=heap=300Mi --force=replicas=5",
+        ),
+        (
+            "heap: 300Mi, jvmFlags: -Dpassword=hunter2",
+            "--force=heap=300Mi --force=jvmFlags=sha256:",
+        ),
+    ] {
+        let world = applied("").await;
+        set_data_size(&world, 150);
+        run_client_in(&world, "app");
+        world.api.store(|it| {
+            it.controllers.trial = Some(PodOutcome::Waits("ErrImagePull", "it is not found"))
+        });
+        let given = suggested(&apply(&world, spec, "--release 2").await, "--force");
+        assert!(given.starts_with(flags), "{given}");
+        apply(&world, spec, &format!("--release 3 {given}"))
+            .await
+            .succeeded();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_forced_value_covers_its_interrupted_update_and_nothing_else() {
+    let (world, spec, flag) = (applied("").await, "memory: 512Mi", "--force=memory=512Mi");
+    set_data_size(&world, 150);
+    run_client_in(&world, "app");
+    let other = "memory: 512Mi, allowFrom: [shop]";
+    assert_refused(&world, other, flag, "--force").await;
+    let eviction = Trigger::Always("create pods/zk-server-3-0/eviction");
+    kill(&world, eviction, apply(&world, spec, flag)).await;
+    expire_lease(&world);
+    apply(&world, spec, &format!("{NIGHT} {flag}"))
+        .await
+        .succeeded();
+    for later in ["memory: 500Mi", other] {
+        assert_refused(&world, later, flag, "--force").await;
+    }
+    for invalid in ["--force=memory", "--force=memroy=1Gi", "--force=false"] {
+        assert_eq!(apply(&world, spec, invalid).await.exit, Exit::Usage);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_release_recreates_a_policy_that_denies_a_client_only_by_force() {
+    let spec = "allowFrom: [shop]";
+    let world = applied(spec).await;
+    run_client_in(&world, "app");
+    remove(&world, "networkpolicies/zk");
+    let flag = "--force=allowFrom=shop";
+    assert_says(apply(&world, spec, "--release 2").await.failed(), flag);
+    apply(&world, spec, &format!("--release 3 {flag}"))
+        .await
+        .succeeded();
+    // The value stays in Git, and does not overrule the next emergency.
+    remove(&world, "networkpolicies/zk");
+    assert_says(
+        apply(&world, spec, &format!("{NIGHT} {flag}"))
+            .await
+            .failed(),
+        "holds",
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_refused_rollback_names_all_that_a_new_release_needs() {
+    let (world, first) = (applied("").await, "--release 1 --weaken-security");
+    apply(&world, "", first).await.succeeded();
+    apply(&world, "allowFrom: [10.0.0.0/8]", "--release 2")
+        .await
+        .succeeded();
+    let flags = suggested(&apply(&world, "", first).await, "--weaken-security=");
+    apply(&world, "", &format!("--release 3 {flags}"))
+        .await
+        .succeeded();
+}

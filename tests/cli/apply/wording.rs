@@ -95,6 +95,8 @@ async fn the_chart_is_told_its_own_values() {
         stderr.contains("add the chart value `weakenSecurity: true`"),
         "{stderr}"
     );
+    let commit = "with these lines:\nweakenSecurity: [\"networkPolicy\"]\n";
+    assert!(stderr.contains(commit), "{stderr}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -58,7 +58,8 @@ impl Run<'_> {
             )
             .hint(self.status_command()));
         }
-        if repairs::apply(self.context, self.flags, seen, &survey.repairs).await? {
+        let flags = self.flags.for_values(&self.forcible);
+        if repairs::apply(self.context, &flags, seen, &survey.repairs).await? {
             for change in &changes {
                 self.context
                     .ui
@@ -211,7 +212,7 @@ impl Run<'_> {
         seen: &Observed,
         stage: Stage,
     ) -> Result<(), Error> {
-        let Self { context, flags, .. } = *self;
+        let (context, flags) = (self.context, &self.flags.for_values(&self.forcible));
         Box::pin(context.cluster.protect_from_pruning(&seen.name)).await?;
         if let Stage::Scale(voters, observers) = stage {
             let options = flags.for_scale(&seen.name, voters, observers);
