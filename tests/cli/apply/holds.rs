@@ -93,7 +93,7 @@ async fn no_server_is_restarted_or_removed_to_reverse_a_change() {
             "config: null",
         ),
         (
-            "podTemplate: {spec: {hostUsers: true}}",
+            "podTemplate: {spec: {dnsConfig: {searches: [example.com]}}}",
             "update zk --unset pod-template",
             "podTemplate: null",
         ),
