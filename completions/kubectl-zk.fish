@@ -184,6 +184,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s y -l ye
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s f -l filename -d 'Ensemble file, directory of such files, or - for standard input (can be repeated)' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l delete-users -d 'Allow deleting the users that the file does not list, or only the named ones' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l weaken-security -d 'Allow weakening TLS, logins or the NetworkPolicy, or only one object, such as tls, user/NAME or allowFrom/NAMESPACE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l force -d 'Continue even if connected clients are cut off, or the data is too large or cannot be examined, and do not try a new image first; with values, only if they name all settings that change (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l bootstrap -d 'Whether an ensemble that does not exist may be created without data' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l release -d 'Name of this deployment, such as a commit: wait for Secrets, revert an update whose first server fails, and let no retry or rollback reuse a consent [default: $KUBECTL_ZK_RELEASE]' -r
@@ -215,7 +216,6 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s v -l v -
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s R -l recursive -d 'Also read the subdirectories of a directory'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l replace-disks -d 'Allow replacing the disks whose class or size cannot be changed in place'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l force -d 'Continue even if connected clients are cut off, or the data is too large or cannot be examined, and do not try a new image first'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l force-conflicts -d 'Take ownership of fields that other field managers own'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l scheduled -d 'Run unattended: create no ensemble, keep the emergency changes that an unchanged file would undo, and fail on any critical finding'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l no-headers -d 'Do not print the table\'s headers'
