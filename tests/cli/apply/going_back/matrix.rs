@@ -25,7 +25,7 @@ const MISTAKES: &[Mistake] = &[
     ("", "tls: only", "--tls=off"),
     ("tls: both, ", "tlsSecret: public", "--unset tls-secret"),
     ("", "sasl: true", "--sasl=false"),
-    ("sasl: true, ", "requireAuth: sasl", "--unset require-auth"),
+    ("sasl: true, ", "requireAuth: sasl", "--require-auth none"),
     ("", "metrics: false", "--metrics=true"),
     ("", "antiAffinity: required", "--unset anti-affinity"),
     ("", "topologyKeys: [rack]", "--unset topology-key"),
@@ -36,7 +36,7 @@ const MISTAKES: &[Mistake] = &[
     ("", "shutdownDelay: 9s", "--unset shutdown-delay"),
     ("", "podLabels: {a: b}", "--pod-label a-"),
     ("", "podAnnotations: {a: b}", "--pod-annotation a-"),
-    ("", "serviceAccount: other", "--unset service-account"),
+    ("", "serviceAccount: other", "--unset pod-template"),
     ("", "podTemplate: {spec: {schedulerName: absent}}", "--unset pod-template"),
 ];
 
