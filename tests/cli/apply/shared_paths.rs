@@ -66,7 +66,10 @@ async fn the_night_does_not_restore_an_entry_that_a_person_removed() {
         .filter(|it| it.contains(":new:"))
         .collect();
     world.servers.tree(|it| it.protect("/app", &kept.join(",")));
-    world.zk("update zk --service-annotation a=b").await.succeeded();
+    world
+        .zk("update zk --service-annotation a=b")
+        .await
+        .succeeded();
     apply(&world, &spec, NIGHT).await.succeeded();
     assert!(!acl(&world, "/app").contains(":old:"));
 }
