@@ -1,4 +1,4 @@
-//! Decides whether ResourceQuotas have room for several pods or claims. A dry run cannot tell, because
+//! Decides whether ResourceQuotas have room for several objects. A dry run cannot tell, because
 //! it counts one new object, and also the one that it would replace (Kubernetes: "Resource Quotas").
 
 use std::collections::BTreeMap;
@@ -6,11 +6,14 @@ use std::collections::BTreeMap;
 use k8s_openapi::api::core::v1::Container;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Pod;
+use k8s_openapi::api::core::v1::PodSpec;
 use k8s_openapi::api::core::v1::ResourceQuota;
+use k8s_openapi::api::core::v1::ScopedResourceSelectorRequirement as Scope;
 
 use crate::ensemble::Quantity;
 
 /// What an object counts against a quota, in thousandths, by the quota's names for the resources.
+/// A key `scope:NAME=VALUE` says which scopes select the object.
 pub(crate) type Usage = BTreeMap<String, i128>;
 
 /// The limit of one quota on one resource.
@@ -20,16 +23,23 @@ pub(crate) struct Limit {
     resource: String,
     used: String,
     hard: String,
+    /// The limit covers the objects that all of these select.
+    scopes: Vec<Scope>,
 }
 
-/// Returns the limits of the quotas that have no scope.
 pub(crate) fn limits(quotas: Vec<ResourceQuota>) -> Vec<Limit> {
     let mut limits = Vec::new();
     for quota in quotas {
         let name = quota.metadata.name.unwrap_or_default();
         let spec = quota.spec.unwrap_or_default();
-        let is_for_all = spec.scopes.is_none() && spec.scope_selector.is_none();
-        let status = quota.status.filter(|_| is_for_all).unwrap_or_default();
+        let selector = spec.scope_selector.and_then(|it| it.match_expressions);
+        let mut scopes = selector.unwrap_or_default();
+        scopes.extend(spec.scopes.into_iter().flatten().map(|scope_name| Scope {
+            scope_name,
+            operator: "Exists".to_owned(),
+            values: None,
+        }));
+        let status = quota.status.unwrap_or_default();
         let mut used = status.used.unwrap_or_default();
         limits.extend(
             status
@@ -41,6 +51,7 @@ pub(crate) fn limits(quotas: Vec<ResourceQuota>) -> Vec<Limit> {
                         quota: name.clone(),
                         used: used.remove(&resource)?.0,
                         hard: hard.0,
+                        scopes: scopes.clone(),
                         resource,
                     })
                 }),
@@ -49,15 +60,37 @@ pub(crate) fn limits(quotas: Vec<ResourceQuota>) -> Vec<Limit> {
     limits
 }
 
-/// Explains why a limit would reject one of these additional objects, which are all alike.
+/// Explains why a limit would reject one of these additional objects. Those of one kind are alike.
 pub(crate) fn shortfall_of_new(limits: &[Limit], new: &[Usage]) -> Option<String> {
-    let (replaced, each) = (vec![Usage::new(); new.len()], new.first()?);
-    limits
-        .iter()
-        .find_map(|limit| limit.shortfall(&replaced, each))
+    limits.iter().find_map(|limit| {
+        let covered: Vec<&Usage> = new.iter().filter(|it| 0 < limit.charge(it)).collect();
+        limit.shortfall(&vec![Usage::new(); covered.len()], covered.first()?)
+    })
 }
 
 impl Limit {
+    /// Returns how much of the limit an object takes. One that may be outside its scopes takes nothing.
+    fn charge(&self, usage: &Usage) -> i128 {
+        let selects = |scope: &Scope| {
+            let prefix = format!("scope:{}=", scope.scope_name);
+            let Some(value) = usage.keys().find_map(|it| it.strip_prefix(&prefix)) else {
+                return false;
+            };
+            let is_listed = scope.values.iter().flatten().any(|it| it == value);
+            match scope.operator.as_str() {
+                "Exists" => !value.is_empty(),
+                "DoesNotExist" => value.is_empty(),
+                "In" => is_listed,
+                "NotIn" => !is_listed,
+                _ => false,
+            }
+        };
+        match usage.get(&self.resource) {
+            Some(amount) if self.scopes.iter().all(selects) => *amount,
+            _ => 0,
+        }
+    }
+
     /// Explains why the limit would reject one of the objects with the usage `new`, each of which is
     /// created after the next of `old` is gone.
     pub(crate) fn shortfall(&self, old: &[Usage], new: &Usage) -> Option<String> {
@@ -66,11 +99,12 @@ impl Limit {
             resource,
             used,
             hard,
+            ..
         } = self;
-        let each = *new.get(resource).filter(|it| 0 < **it)?;
+        let each = Some(self.charge(new)).filter(|it| 0 < *it)?;
         let mut free = millis(hard)? - millis(used)?;
         let fitting = old.iter().position(|it| {
-            free += it.get(resource).unwrap_or(&0) - each;
+            free += self.charge(it) - each;
             free < 0
         })?;
         Some(format!(
@@ -95,6 +129,7 @@ pub(crate) fn parse_rejection(message: &str) -> Option<(Usage, Vec<Limit>)> {
         resource: resource.to_owned(),
         used: used.to_owned(),
         hard: hard.to_owned(),
+        scopes: Vec::new(),
     });
     Some((usage.collect(), limits.collect()))
 }
@@ -127,7 +162,33 @@ pub(crate) fn pod_usage(pod: &Pod) -> Usage {
             &amount.0,
         );
     }
+    add_scopes(&mut usage, &spec);
     usage
+}
+
+fn add_scopes(usage: &mut Usage, spec: &PodSpec) {
+    let has_resources = ["cpu", "memory", "limits.cpu", "limits.memory"]
+        .iter()
+        .any(|it| Some(&0) < usage.get(*it));
+    let affinity = serde_json::json!(spec.affinity).to_string();
+    let crosses_namespaces = [r#""namespaces":[""#, r#""namespaceSelector":{"#]
+        .iter()
+        .any(|it| affinity.contains(it));
+    for (scope, selects) in [
+        ("Terminating", spec.active_deadline_seconds.is_some()),
+        ("NotTerminating", spec.active_deadline_seconds.is_none()),
+        ("BestEffort", !has_resources),
+        ("NotBestEffort", has_resources),
+        ("CrossNamespacePodAffinity", crosses_namespaces),
+    ] {
+        usage.extend(selects.then(|| (format!("scope:{scope}=true"), 0)));
+    }
+    // Until admission has set its priority, a pod without a class may still get the default one.
+    let class = spec
+        .priority_class_name
+        .as_deref()
+        .or(spec.priority.map(|_| ""));
+    usage.extend(class.map(|it| (format!("scope:PriorityClass={it}"), 0)));
 }
 
 pub(crate) fn claim_usage(claim: &PersistentVolumeClaim) -> Usage {
@@ -145,10 +206,13 @@ pub(crate) fn claim_usage(claim: &PersistentVolumeClaim) -> Usage {
             usage.insert(format!("{class}.storageclass.storage.k8s.io/{key}"), amount);
         }
     }
+    let attributes = spec.volume_attributes_class_name.unwrap_or_default();
+    usage.insert(format!("scope:VolumeAttributesClass={attributes}"), 0);
     usage
 }
 
-fn one_of(resource: &str) -> Usage {
+/// Returns the usage of an object that only counts as one of its kind.
+pub(crate) fn one_of(resource: &str) -> Usage {
     [resource.to_owned(), format!("count/{resource}")]
         .map(|key| (key, 1_000))
         .into()

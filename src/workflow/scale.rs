@@ -1,5 +1,6 @@
 //! Changes the number of voters and observers by dynamic reconfiguration.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use crate::cluster::Fault;
@@ -19,6 +20,7 @@ use crate::engine::refusal_hints::create;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
 use crate::ensemble::Size;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
@@ -27,7 +29,6 @@ use crate::ensemble::suggestion::scale_command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
-use crate::manifest;
 use crate::plan::create::start_resume_or_refuse;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
@@ -184,25 +185,16 @@ pub(crate) async fn check_quotas(
     seen: &Observed,
     desired: &Ensemble,
 ) -> Result<(), Error> {
-    let (mut pods, mut disks) = (Vec::new(), Vec::new());
-    for (id, set) in desired
-        .roles()
-        .into_keys()
-        .zip(manifest::build(desired).stateful_sets)
-    {
-        if seen
-            .members
-            .get(&id)
+    let is_new = |id: &ServerId| {
+        seen.members
+            .get(id)
             .is_none_or(|it| it.workload.is_none() && it.pod.is_none())
-        {
-            disks.extend((!seen.disks.contains(&id)).then(|| set.clone()));
-            pods.push(set);
-        }
-    }
-    if pods.is_empty() {
+    };
+    let servers: BTreeSet<ServerId> = desired.roles().into_keys().filter(is_new).collect();
+    if servers.is_empty() {
         return Ok(());
     }
-    new_server_quota::check(context, &pods, &disks).await
+    new_server_quota::check(context, desired, &servers).await
 }
 
 fn resize(goal: Goal) -> impl Fn(&Ensemble) -> Ensemble {

@@ -2,6 +2,7 @@
 
 mod disks;
 mod interrupted;
+mod quotas;
 mod refusals;
 
 use crate::fake::Outcome;

@@ -71,13 +71,8 @@ async fn check_nodes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), E
 
 /// Checks the servers' combined requirements against the resource quotas.
 pub(super) async fn check_quotas(context: &Context<'_>, found: &Preflight) -> Result<(), Error> {
-    let sets = found.objects.stateful_sets.as_slice();
-    let disks = if found.existing.claims.is_empty() {
-        sets
-    } else {
-        &[]
-    };
-    new_server_quota::check(context, sets, disks).await
+    let servers = found.ensemble.roles().into_keys().collect();
+    new_server_quota::check(context, &found.ensemble, &servers).await
 }
 
 fn warn_if_forbidden(
