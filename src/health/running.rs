@@ -137,6 +137,7 @@ fn settings(seen: &Observed, launch: Option<&Launch>) -> Option<Ensemble> {
     settings.heap = heap.map(Quantity::from_mebibytes).or(settings.heap);
     let security = &mut *settings.security;
     security.tls = launch.security.tls;
+    security.tls_secret.clone_from(&launch.tls_secret);
     security.require_auth = launch.security.require_auth;
     if launch.security.has_sasl {
         security

@@ -1,10 +1,19 @@
 //! Decides which connected clients a change of the security settings would cut off.
 
 use std::collections::BTreeSet;
+use std::net::IpAddr;
+use std::net::Ipv4Addr;
+use std::net::Ipv6Addr;
 
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::SecuritySettings;
 use crate::ensemble::intent::security_settings::TlsStage;
+
+/// The sources of port-forwards, including the plugin's own. A service mesh has another loopback address.
+pub(crate) const OWN_POD: [IpAddr; 2] = [
+    IpAddr::V4(Ipv4Addr::LOCALHOST),
+    IpAddr::V6(Ipv6Addr::LOCALHOST),
+];
 
 /// What is known about one connected session.
 #[derive(Clone, Copy, Debug)]
@@ -16,6 +25,8 @@ pub(crate) struct ClientFacts {
     pub(crate) lacks_certificate: bool,
     /// Whether it logged in with the digest scheme, or `None` if the log was not read.
     pub(crate) has_digest_login: Option<bool>,
+    /// Whether the CAs of its server's certificate also verify the next one, if that is known.
+    pub(crate) trusts_next_issuer: Option<bool>,
 }
 
 /// The reason why a client is, or may be, cut off.
@@ -27,11 +38,16 @@ pub(crate) enum Impact {
     Possible(&'static str),
 }
 
+pub(crate) const NEW_ISSUER: &str =
+    "uses TLS, and cannot reconnect unless it trusts the issuer of the new certificate";
+
 /// A change after which some clients can no longer connect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Restriction {
     NoPlaintext,
     NoTls,
+    /// The client port presents the certificate of another Secret.
+    OtherCertificate,
     NoSasl,
     Require(AuthScheme),
     /// With `or_other`, a login of another scheme may suffice.
@@ -47,6 +63,10 @@ impl Restriction {
         let all = [
             becomes(TlsStage::Only).then_some(Self::NoPlaintext),
             becomes(TlsStage::Off).then_some(Self::NoTls),
+            (current.tls.is_on()
+                && desired.tls.is_on()
+                && current.tls_secret != desired.tls_secret)
+                .then_some(Self::OtherCertificate),
             (current.has_sasl() && !desired.has_sasl()).then_some(Self::NoSasl),
             desired
                 .require_auth
@@ -69,6 +89,11 @@ impl Restriction {
                 Impact::CutOff("uses the plaintext port")
             }
             (Self::NoTls, true, _) => Impact::CutOff("uses the TLS port"),
+            (Self::OtherCertificate, true, _) => match client.trusts_next_issuer {
+                Some(true) => return None,
+                Some(false) => Impact::CutOff(NEW_ISSUER),
+                None => Impact::Possible(NEW_ISSUER),
+            },
             (Self::Require(AuthScheme::X509), true, _) if client.lacks_certificate => {
                 Impact::CutOff("has no certificate in its server's log")
             }

@@ -57,6 +57,21 @@ impl TlsSecret {
         }
     }
 
+    /// Whether the clients that trust this Secret's anchors also trust the issuer of `next`. That is
+    /// unknown if they reject this Secret, or if both chains lead to a CA that it lacks.
+    pub(crate) fn vouches_for(&self, next: &Self, now: i64) -> Option<bool> {
+        let (own, other) = (self.path(), next.path());
+        let mut trusted = self.anchors().iter().chain(own.iter().copied());
+        if trusted.any(|ca| other.iter().any(|it| *it == ca || it.may_be_signed_by(ca))) {
+            return Some(true);
+        }
+        let (top, other_top) = (own.last()?, other.last()?);
+        let may_share_root = !top.is_root() && top.issuer == other_top.issuer;
+        let works =
+            self.load_problem.is_none() && self.rejection(now).is_none_or(|it| !it.is_fatal());
+        (works && !may_share_root).then_some(false)
+    }
+
     /// Returns why clients that trust the anchors reject a server that presents this Secret.
     pub(crate) fn rejection(&self, now: i64) -> Option<Rejection> {
         verify(&self.chain, Some(self.anchors()), Purpose::Server, now)

@@ -19,6 +19,8 @@ pub(crate) struct Launch {
     pub(crate) references: BTreeSet<String>,
     pub(crate) has_config_directory: bool,
     pub(crate) heap_mebibytes: Option<u32>,
+    /// The Secret of `--tls-secret`.
+    pub(crate) tls_secret: Option<String>,
     pub(crate) security: ServerSecurity,
 }
 

@@ -17,7 +17,7 @@ pub(crate) fn launch(spec: &PodSpec) -> Option<Launch> {
             .and_then(|it| it.value.as_deref())
             .unwrap_or_default()
     };
-    let volume = spec.volumes.iter().flatten().find(|it| it.name == "config");
+    let volume = |name| spec.volumes.iter().flatten().find(|it| it.name == name);
     let variables = container
         .env
         .iter()
@@ -27,7 +27,7 @@ pub(crate) fn launch(spec: &PodSpec) -> Option<Launch> {
     let references = variables.map(|it| json!(it)).chain(sources);
     Some(Launch {
         references: references.map(|it| it.to_string()).collect(),
-        config_map: volume?.config_map.as_ref()?.name.clone(),
+        config_map: volume("config")?.config_map.as_ref()?.name.clone(),
         jvm_flags: value("SERVER_JVMFLAGS").replace("$$", "$"),
         other_flags: [
             ["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"],
@@ -36,6 +36,8 @@ pub(crate) fn launch(spec: &PodSpec) -> Option<Launch> {
         .map(|names| names.map(value).join(" ")),
         has_config_directory: !value(CONFIG_DIRECTORY_VARIABLE).is_empty(),
         heap_mebibytes: value("ZK_SERVER_HEAP").parse().ok(),
+        tls_secret: volume("kubectl-zk-external")
+            .and_then(|it| it.secret.as_ref()?.secret_name.clone()),
         security: server_detection::security(container),
     })
 }

@@ -65,6 +65,7 @@ fn every_restriction_and_client() {
                 has_sasl_login,
                 lacks_certificate: false,
                 has_digest_login: None,
+                trusts_next_issuer: None,
             }) {
                 Some(Impact::CutOff(_)) => "x",
                 Some(Impact::Unknown(_) | Impact::Possible(_)) => "?",

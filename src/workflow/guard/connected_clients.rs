@@ -1,30 +1,25 @@
 //! Lists the clients of the servers that a transition makes stricter.
 
 use std::collections::BTreeSet;
-use std::net::IpAddr;
-use std::net::Ipv4Addr;
-use std::net::Ipv6Addr;
 use std::time::Duration;
 
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
+use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
+use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::manifest::credential_secrets;
 use crate::plan::client_impact::ClientFacts;
+use crate::plan::client_impact::OWN_POD;
 use crate::plan::client_impact::Restriction;
 use crate::plan::client_impact::without_certificate;
 use crate::plan::guard::Client;
 use crate::plan::guard::Transition;
 use crate::poll;
 use crate::workflow::guard::verdict::Route;
-
-/// The sources of port-forwards, including the plugin's own. A service mesh has another loopback address.
-const OWN_POD: [IpAddr; 2] = [
-    IpAddr::V4(Ipv4Addr::LOCALHOST),
-    IpAddr::V6(Ipv6Addr::LOCALHOST),
-];
 
 /// The time allowed for every server to list its clients.
 const SETTLE_TIMEOUT: Duration = Duration::from_secs(60);
@@ -82,10 +77,20 @@ async fn list_once(
         if member.answer().is_none() && !(member.probe.is_inconclusive() && pod.ready) {
             continue;
         }
+        let mut trusts_next_issuer = None;
+        if restrictions.contains(&Restriction::OtherCertificate)
+            && let Some(running) = transition.running.get(&server).filter(|_| !route.is_undo())
+        {
+            trusts_next_issuer = Box::pin(keeps_trust(context, running, &transition.wanted)).await;
+        }
+        let only_warns = trusts_next_issuer != Some(false)
+            && restrictions
+                .iter()
+                .all(|it| *it == Restriction::OtherCertificate);
         let connections = match context.cluster.client_connections(pod).await {
             Ok(connections) => connections,
             Err(_) if route.is_forced() => continue,
-            Err(why) if restrictions.is_empty() => {
+            Err(why) if only_warns => {
                 context.ui.warning(&format!(
                     "the clients of server {server} are unknown: {why}"
                 ));
@@ -140,6 +145,7 @@ async fn list_once(
             address: connection.address,
             facts: ClientFacts {
                 uses_tls_port: connection.uses_tls_port,
+                trusts_next_issuer,
                 lacks_certificate: anonymous.contains(&connection.session),
                 has_digest_login: digests.as_ref().map(|it| it.contains(&connection.session)),
                 has_sasl_login: logins.as_ref().map(|it| it.contains(&connection.session)),
@@ -147,4 +153,16 @@ async fn list_once(
         }));
     }
     Ok(clients)
+}
+
+/// Compares the issuers of the client ports' certificates. Returns `None` if a Secret cannot be read.
+async fn keeps_trust(context: &Context<'_>, running: &Ensemble, wanted: &Ensemble) -> Option<bool> {
+    let read = async |settings: &Ensemble| {
+        let own = TrustDomain::Client.server_secret(&settings.name);
+        let name = settings.security.tls_secret.as_ref().unwrap_or(&own);
+        let secret = context.cluster.get(name).await.ok()??;
+        Some(credential_secrets::certificates(&secret))
+    };
+    let (present, next) = (read(running).await?, read(wanted).await?);
+    present.vouches_for(&next, context.cluster.api_time())
 }

@@ -7,6 +7,7 @@ use rcgen::DnType;
 use rcgen::IsCa;
 use rcgen::KeyPair;
 
+use crate::apply::apply;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
@@ -452,4 +453,66 @@ async fn user_and_rotate_notice_a_renewal_that_earlier_pods_cannot_load() {
     assert!(said.contains(text), "{said}");
     let said = says(&world, "tls rotate zk --dry-run", text).await;
     assert!(!said.succeeded().stderr.contains("port presents"), "{said}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn another_issuer_names_the_connected_clients_and_needs_consent() {
+    let warning = "client 10.99.0.1 uses TLS, and cannot reconnect unless";
+    let world = crate::apply::applied("tls: both").await;
+    Company::new(ALL_NAMES).store(&world, &[]);
+    let spec = "tls: both, tlsSecret: own";
+    let release = apply(&world, spec, "--yes --release 2").await;
+    assert!(release.failed().stderr.contains(warning), "{release}");
+    apply(&world, spec, "--yes --force").await.succeeded();
+
+    // This CA has the same names, and other keys.
+    let other = Company::new(ALL_NAMES);
+    let files = [
+        ("tls.crt", &*other.chain()),
+        ("tls.key", &other.key),
+        ("ca.crt", &other.root),
+    ];
+    put_secret(&world, "other", &files);
+    for flags in ["--tls-secret other", "--unset tls-secret"] {
+        let said = refusal(&world, &format!("update zk --yes {flags}")).await;
+        assert!(said.contains(warning) && said.contains("--force"), "{said}");
+    }
+    says(&world, "update zk --undo", warning).await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_trusted_issuer_needs_no_consent_and_neither_does_an_idle_ensemble() {
+    let [company, other] = [ALL_NAMES; 2].map(Company::new);
+    let world = company.ensemble("").await;
+    company.store(&world, &[("ca.crt", &(other.root.clone() + &company.root))]);
+    for next in [&company, &other] {
+        put_secret(
+            &world,
+            "next",
+            &[("tls.crt", &next.chain()), ("tls.key", &next.key)],
+        );
+        let outcome = world.zk("update zk --tls-secret next --dry-run").await;
+        assert!(
+            !outcome.succeeded().stderr.contains("10.99.0.1"),
+            "{outcome}"
+        );
+    }
+    world
+        .servers
+        .respond_with("/10.99.0.1", "/127.0.0.1".to_owned());
+    world.zk("update zk --unset tls-secret").await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_issuer_is_that_of_the_running_pods() {
+    let world = Company::new(ALL_NAMES).ensemble("").await;
+    let stop = Trigger::Always("create pods/zk-server-2-0/eviction");
+    world.api.fault(stop, ApiFault::Status(400, "BadRequest"));
+    world
+        .zk("update zk --unset tls-secret --force")
+        .await
+        .failed();
+    let said = refusal(&world, "update zk --yes").await;
+    assert!(said.contains("1 client would be cut off"), "{said}");
+    world.zk("update zk --tls-secret own").await.succeeded();
 }

@@ -220,11 +220,11 @@ fn issue_company_certificate(trial: &Trial<'_>, issuer: &str) {
 fn use_or_break_tls_secret(trial: &mut Trial<'_>) {
     const COMPANY: &str = "-CA ca.crt -CAkey ca.key -subj /CN=zk";
     if Settings::of(&trial.zk).has_tls_secret {
-        trial.change("update zk --unset tls-secret");
+        trial.change("update zk --unset tls-secret --force");
         return;
     }
     issue_company_certificate(trial, COMPANY);
-    trial.change("update zk --tls-secret company");
+    trial.change("update zk --tls-secret company --force");
     trial.change("tls rotate zk");
     issue_company_certificate(trial, "-subj /");
     trial
