@@ -3,6 +3,7 @@
 //!
 //! The stored intent is no input: after an interrupted command, it already equals the goal.
 
+pub(crate) mod crowding;
 pub(crate) mod data;
 pub(crate) mod security;
 

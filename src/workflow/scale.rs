@@ -1,5 +1,7 @@
 //! Changes the number of voters and observers by dynamic reconfiguration.
 
+mod connections;
+
 use std::collections::BTreeSet;
 use std::time::Duration;
 
@@ -117,6 +119,13 @@ async fn checked_plan(
     guard
         .check_steps(&seen, &plan.steps, &aim(options.goal))
         .await?;
+    Box::pin(connections::check(
+        context,
+        &seen,
+        options.goal,
+        options.force,
+    ))
+    .await?;
     Ok((seen, plan))
 }
 

@@ -129,3 +129,78 @@ async fn a_digest_login_is_required_only_of_clients_that_have_one() {
         .succeeded();
     assert_refused(&world, &format!("{line},x509"), "has no digest login").await;
 }
+
+/// Gives each server 25 more sessions from each of these addresses.
+fn crowd(world: &World, addresses: &[&str]) {
+    let sessions = |address| format!(" /{address}:1[1](sid=0x1)\n").repeat(25);
+    let more: String = addresses.iter().map(sessions).collect();
+    world
+        .servers
+        .respond_with("sent=0)\n", format!("sent=0)\n{more}"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_remaining_servers_must_admit_the_connected_clients() {
+    for (flags, why) in [
+        (
+            "",
+            "client 10.0.0.7 has 75 connections, and maxClientCnxns admits 60 on 1 server; pod shop/web (10.99.0.1) has 78",
+        ),
+        (
+            "--config maxClientCnxns=0 --config maxCnxns=77",
+            "the clients have 153 connections, and maxCnxns admits 77",
+        ),
+    ] {
+        let world = created(flags).await;
+        run_client_in(&world, "shop");
+        crowd(&world, &["10.0.0.7", "10.99.0.1", "127.0.0.1"]);
+        let line = "scale zk --replicas 1 --yes";
+        let said = refusal(&world, line).await;
+        assert!(said.contains(why) && !said.contains("127.0.0.1"), "{said}");
+        world
+            .zk(&format!("{line} --observers 1 --dry-run"))
+            .await
+            .succeeded();
+        type_hint(&world, &said).await;
+        world.zk(line).await.succeeded();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_forced_or_continued_scale_only_warns_of_the_connections() {
+    let world = crate::apply::applied("").await;
+    crowd(&world, &["10.0.0.7"]);
+    for (flags, exit) in [("--yes", 1), ("--force --dry-run", 0)] {
+        let outcome = crate::apply::apply(&world, "replicas: 1", flags).await;
+        assert!(outcome.stderr.contains("has 75 connections"), "{outcome}");
+        assert_eq!(outcome.exit as u8, exit, "{outcome}");
+    }
+    crowd(&world, &[]);
+    world
+        .api
+        .fault(Trigger::Always("delete statefulsets"), ApiFault::Forbidden);
+    world.zk("scale zk --replicas 1 --yes").await.failed();
+    world.api.reset();
+    crowd(&world, &["10.0.0.7"]);
+    let outcome = world.zk("scale zk --replicas 1 --yes").await;
+    assert!(
+        outcome.succeeded().stderr.contains("has 75 connections"),
+        "{outcome}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_scale_names_the_server_whose_clients_are_unknown() {
+    let world = created("").await;
+    world
+        .servers
+        .change("zk-server-3-0", |it| it.unlisted = &["cons"]);
+    let outcome = world.zk("scale zk --replicas 1 --dry-run").await;
+    assert!(
+        outcome
+            .succeeded()
+            .stderr
+            .contains("the clients of server 3 are unknown"),
+        "{outcome}"
+    );
+}

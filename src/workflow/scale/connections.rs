@@ -1,0 +1,90 @@
+//! Refuses to remove servers whose clients the remaining ones would not admit.
+
+use std::net::IpAddr;
+
+use futures::future::join_all;
+
+use crate::engine::Context;
+use crate::ensemble::Observed;
+use crate::ensemble::formatting::count;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::health::running;
+use crate::plan::client_impact::OWN_POD;
+use crate::plan::guard::crowding;
+use crate::plan::members::scale::Goal;
+
+pub(super) async fn check(
+    context: &Context<'_>,
+    seen: &Observed,
+    goal: Goal,
+    force: bool,
+) -> Result<(), Error> {
+    let (roles, running) = (goal.roles(), running::servers(seen));
+    if seen.members.keys().all(|id| roles.contains_key(id)) {
+        return Ok(());
+    }
+    let remaining = roles
+        .keys()
+        .filter_map(|id| running.get(id).or(seen.ensemble()));
+    let crowds = crowding::crowds(&list(context, seen).await, &Vec::from_iter(remaining));
+    let mut problems = Vec::new();
+    for crowd in &crowds {
+        let subject = match crowd.address {
+            None => "the clients have".to_owned(),
+            Some(address) => match context.cluster.pod_with_address(address).await {
+                Some(pod) => format!("pod {pod} ({address}) has"),
+                None => format!("client {address} has"),
+            },
+        };
+        let problem = format!(
+            "{subject} {}, and {} admits {} on {}",
+            count(crowd.open, "connection"),
+            crowd.setting.name(),
+            crowd.admitted,
+            count(roles.len(), "server")
+        );
+        // No update can raise the limit while a scale is unfinished.
+        if crowd.open <= crowd.admitted || force || seen.is_scaling() {
+            context.ui.warning(&problem);
+        } else {
+            problems.push(problem);
+        }
+    }
+    if problems.is_empty() {
+        return Ok(());
+    }
+    let text = format!(
+        "cannot scale ensemble {}: {}",
+        seen.name,
+        problems.join("; ")
+    );
+    let raise = context.advice(&seen.name, &crowding::raised_limits(&crowds, roles.len()));
+    Err(Error::new(Kind::Refused, text)
+        .hint(format!(
+            "first raise the limit, at the present number of servers: {raise}"
+        ))
+        .hint("or close some of those connections, and try again"))
+}
+
+/// Returns the connections to all servers, and names those that may serve but do not list them.
+async fn list(context: &Context<'_>, seen: &Observed) -> Vec<(IpAddr, bool)> {
+    let lists = seen.members.values().map(async |member| {
+        let pod = member
+            .pod
+            .as_ref()
+            .filter(|it| it.ready || member.answer().is_some())?;
+        let listed = context.cluster.client_connections(pod).await;
+        if let Err(why) = &listed {
+            context.ui.warning(&format!(
+                "the clients of server {} are unknown: {why}",
+                member.id
+            ));
+        }
+        listed.ok()
+    });
+    let all = join_all(lists).await.into_iter().flatten().flatten();
+    all.filter(|it| !OWN_POD.contains(&it.address))
+        .map(|it| (it.address, it.uses_tls_port))
+        .collect()
+}
