@@ -39,6 +39,8 @@ pub(crate) struct DataProfile {
     pub(crate) busiest_client: (u64, String),
     /// The most connections to one port of a server.
     pub(crate) connections: u64,
+    /// What a change depends on but could not be measured, such as "the transactions".
+    pub(crate) unmeasured: Vec<&'static str>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

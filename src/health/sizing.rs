@@ -57,6 +57,16 @@ pub(crate) fn profile(seen: &Observed) -> DataProfile {
     }
 }
 
+/// Whether every serving server has listed its watches, or has none.
+pub(crate) fn knows_watches(seen: &Observed) -> bool {
+    seen.serving().all(|(member, answer)| {
+        let is_listed = reports(seen)
+            .any(|(id, it)| id == member.id && !matches!(it.watches, LargestSession::Unlisted(_)));
+        let count = answer.monitor.as_ref().and_then(|it| it.watches);
+        count.is_some_and(|count| count == 0 || is_listed)
+    })
+}
+
 /// Evaluates the dangers of all registered findings. Returns the gravest mismatch of each setting.
 pub(crate) fn mismatches(data: &DataProfile, ensemble: &Ensemble) -> Vec<Mismatch> {
     let dangers = CHECKS.iter().flat_map(|check| match check.cause {
@@ -268,7 +278,7 @@ mod tests {
             ttl_znodes: 1,
             ..DataProfile::default()
         };
-        let old = ensemble("-Xmx700m -Da=b");
+        let old = ensemble("-Xmx700m -Xss1m");
         let found = mismatches(&data, &old);
         assert_eq!(
             found
@@ -279,7 +289,7 @@ mod tests {
         );
         assert_eq!(
             change(&data, &old, &found).to_string(),
-            "--jvm-flags='-Da=b -Djute.maxbuffer=8388608' --memory 30976Mi --storage 51Gi --config extendedTypesEnabled=true"
+            "--jvm-flags='-Xss1m -Djute.maxbuffer=8388608' --memory 30976Mi --storage 51Gi --config extendedTypesEnabled=true"
         );
     }
 

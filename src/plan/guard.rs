@@ -98,6 +98,15 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
         Data::Unknown => {}
         Data::Served(data) => {
             let lowered = transition.lowered();
+            if lowered.contains(&Setting::Memory) && data.heap_bytes == 0 {
+                let text = "it is unknown whether the data fits the lower heap: no server reports its size";
+                review.warnings.push(text.to_owned());
+            }
+            review.warnings.extend(data.unmeasured.iter().map(|it| {
+                format!(
+                    "the size of {it} is unknown, so the new settings are not checked against it"
+                )
+            }));
             let may_be_lowered = |it: &Mismatch| {
                 it.setting.needs_znodes()
                     && Severity::Near < it.severity
@@ -286,6 +295,21 @@ impl Transition {
             .into_iter()
             .filter(|it| it.needs_znodes())
             .collect()
+    }
+
+    /// Names what a lowered setting must hold, and a serving server did not report.
+    pub(crate) fn unmeasured(&self, seen: &Observed) -> Vec<&'static str> {
+        let watches = self.lowers_any(&[Setting::MaxBuffer]) && !sizing::knows_watches(seen);
+        let metrics = self.lowers_any(&[Setting::Memory])
+            && self.wanted.exports_metrics()
+            && seen
+                .serving()
+                .any(|(it, _)| seen.metrics_of(it.id).is_none());
+        let all = [
+            watches.then_some("the watched paths"),
+            metrics.then_some("the metrics"),
+        ];
+        all.into_iter().flatten().collect()
     }
 
     /// Whether the znodes are worth a copy.

@@ -77,7 +77,9 @@ pub(crate) async fn room_beside_new_servers(
     context: &Context<'_>,
     ensemble: &Ensemble,
 ) -> PodTrial {
-    let quotas = context.cluster.list_all().await.unwrap_or_default();
+    let Ok(quotas) = context.cluster.list_all().await else {
+        return PodTrial::Unknown("the quotas could not be read (list resourcequotas)".to_owned());
+    };
     let sets = manifest::build(ensemble).stateful_sets;
     let backup = job_pod(&sample_cron_job(ensemble, &context.cluster.namespace));
     let pods = sets

@@ -3,6 +3,7 @@
 pub(crate) mod clients;
 mod findings;
 pub(crate) mod limits;
+mod unmeasured;
 
 use base64::prelude::*;
 use kubectl_zk::zookeeper::snapshot::znode::StatPersisted;

@@ -162,7 +162,7 @@ fn snapshot_size(answer: &ProbeResponse) -> Option<u128> {
 
 /// Returns the smallest new disk in MiB, and the reason as a clause: the size below which this rule
 /// reports even an idle ensemble, or the present use if that is more. Returns `None` if no server
-/// reports the size of the data.
+/// reports the size of the data. It is only a lower bound unless all report their files.
 pub(crate) fn smallest_disk(seen: &Observed, wanted: &Ensemble) -> Option<(i128, String)> {
     let (answers, retention) = (
         || seen.serving().map(|(_, it)| it),

@@ -53,12 +53,12 @@ pub(super) async fn examine(
     let mut load = DataProfile::default();
     if transition.lowers_any(&[Setting::Memory, Setting::MaxBuffer]) {
         let detailed = Box::pin(observe_load(context, &seen.name)).await;
-        load = sizing::profile(
-            detailed
-                .as_ref()
-                .filter(|it| it.leader().is_some())
-                .unwrap_or(seen),
-        );
+        let seen = detailed
+            .as_ref()
+            .filter(|it| it.leader().is_some())
+            .unwrap_or(seen);
+        load = sizing::profile(seen);
+        load.unmeasured = transition.unmeasured(seen);
     }
     if !transition.examines_znodes() {
         return (load, None);
@@ -68,11 +68,16 @@ pub(super) async fn examine(
         return (load, Some(Error::new(Kind::Cluster, "no server leads")));
     }
     match of_leader(context, seen).await {
-        Ok(copy) => {
+        Ok((copy, transaction)) => {
+            if transaction.is_none() && transition.lowers_any(&[Setting::MaxBuffer]) {
+                load.unmeasured.push("the transactions");
+            }
             let both = DataProfile {
                 heap_bytes: copy.heap_bytes.max(load.heap_bytes),
                 watch_bytes: load.watch_bytes,
                 metrics_bytes: load.metrics_bytes,
+                largest_transaction: transaction.unwrap_or(0),
+                unmeasured: load.unmeasured,
                 ..copy
             };
             (both, None)
@@ -110,16 +115,18 @@ pub(super) async fn examine_source(
     (load, unexamined)
 }
 
-/// Examines the data of a managed ensemble. The error has `lacks` if a right is missing.
-async fn of_leader(context: &Context<'_>, seen: &Observed) -> Result<DataProfile, Error> {
+/// Examines the data of a managed ensemble, and its largest transaction.
+/// The error has `lacks` if a right is missing.
+async fn of_leader(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<(DataProfile, Option<u64>), Error> {
     let (cluster, pod) = (context.cluster, Box::pin(leader(context, seen)).await?);
     cluster.quorum_certificate(&pod.security).await?;
     let login = cluster.with_required_login(Login::default(), &seen.namespace, &pod.security);
     login.await?;
-    Ok(DataProfile {
-        largest_transaction: largest_proposal(context, &pod).await.unwrap_or(0),
-        ..Box::pin(copy(context, &seen.name)).await?
-    })
+    let transaction = largest_proposal(context, &pod).await;
+    Ok((Box::pin(copy(context, &seen.name)).await?, transaction))
 }
 
 /// Examines the data of an ensemble of any origin.
@@ -197,5 +204,6 @@ async fn largest_proposal(context: &Context<'_>, pod: &Pod) -> Option<u64> {
     let stream = Access::new(&*dial, pod, deadline).client().await.ok()?;
     let text = query_word(stream, Word::Srvr, deadline).await.ok()?;
     let sizes = Srvr::parse(&String::from_utf8_lossy(&text)).proposal_sizes?;
-    sizes.max.try_into().ok()
+    // A leader that has proposed nothing reports -1.
+    sizes.max.max(0).try_into().ok()
 }

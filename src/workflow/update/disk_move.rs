@@ -378,6 +378,18 @@ impl<'a> DiskMove<'a> {
             ..ProbeOptions::default()
         };
         let measured = Box::pin(context.cluster.observe(name, probes)).await?;
+        let unmeasured = self.old.iter().filter_map(|(id, claim)| {
+            let files = || measured.as_ref()?.response_of(*id)?.monitor.as_ref()?.disk;
+            (is_larger(claim, size) && files().is_none()).then_some(*id)
+        });
+        let unmeasured: Vec<ServerId> = unmeasured.collect();
+        if !unmeasured.is_empty() {
+            context.ui.warning(&format!(
+                "it is unknown whether the files of {} fit into {size}: neither `dirs` nor the \
+                 AdminServer reported their size",
+                servers(unmeasured.into_iter())
+            ));
+        }
         match measured.and_then(|it| smallest_disk(&it, desired)) {
             Some((needed, files)) if size.mebibytes() < needed => {
                 let why = format!(
