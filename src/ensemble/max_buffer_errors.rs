@@ -117,8 +117,11 @@ mod tests {
         assert_eq!(told("", 3_000_090), "--jvm-flags=-Djute.maxbuffer=8388608");
         assert_eq!(told("", 1 << 22), "--jvm-flags=-Djute.maxbuffer=8388608");
         assert_eq!(
-            told("-XX:+UseZGC  -Djute.maxbuffer=100 -Dit='s'", 3_000_090),
-            r"--jvm-flags='-XX:+UseZGC -Dit='\''s'\'' -Djute.maxbuffer=8388608'"
+            told(
+                "-XX:+UseZGC  -Djute.maxbuffer=100 -Duser.timezone='s'",
+                3_000_090
+            ),
+            r"--jvm-flags='-XX:+UseZGC -Duser.timezone='\''s'\'' -Djute.maxbuffer=8388608'"
         );
         // The pod may predate the current setting.
         assert_eq!(

@@ -1,4 +1,5 @@
-//! Redacts values whose names suggest a secret from text and JSON.
+//! Redacts text and JSON. A system property or an environment variable is shown only if it is known
+//! to be harmless. In free text, such as a log or an annotation, only a name can suggest a secret.
 
 use std::sync::LazyLock;
 
@@ -6,8 +7,28 @@ use regex::Match;
 use regex::Regex;
 use serde_json::Value;
 
+use crate::ensemble::intent::setting::keys;
+
 /// The placeholder for a redacted value.
 pub(super) const REDACTED: &str = "(left out)";
+
+/// The harmless system properties that are not in the tables of `zoo.cfg` keys.
+const HARMLESS_PROPERTIES: &str = "
+    com.sun.management.jmxremote.authenticate com.sun.management.jmxremote.port
+    com.sun.management.jmxremote.ssl file.encoding io.netty.maxDirectMemory java.io.tmpdir
+    java.net.preferIPv4Stack java.net.preferIPv6Addresses java.security.auth.login.config
+    java.security.krb5.conf javax.net.debug logback.configurationFile networkaddress.cache.ttl
+    sun.net.inetaddr.negative.ttl sun.net.inetaddr.ttl user.timezone
+";
+
+/// The name and value of a system property or of an agent's options. Quotes may enclose the whole
+/// flag or parts of its value.
+static JAVA_OPTION: LazyLock<Regex> = LazyLock::new(|| {
+    let name = r"(-(?:D|javaagent:|agentlib:|agentpath:)[^\s=]+)=";
+    let value = r#"(?:\(left out\)|"[^"\n]*"|'[^'\n]*'|\S)+"#;
+    let text = format!(r#""{name}([^"\n]+)"|'{name}([^'\n]+)'|\B{name}({value})"#);
+    Regex::new(&text).expect("a regular expression")
+});
 
 /// The pattern for names that suggest a secret.
 const NAMES: &str = "passw|secret|token|credential|superdigest|apikey|api_key|private_?key";
@@ -39,6 +60,14 @@ pub(crate) fn text(text: &str) -> String {
         .captures_iter(text)
         .chain(POSITIONAL_SECRET.captures_iter(text));
     let mut values: Vec<_> = found.filter_map(|it| it.get(1).or(it.get(2))).collect();
+    let mut start = 0;
+    while let Some(option) = JAVA_OPTION.captures_at(text, start)
+        && let [_, name, value] = option.iter().flatten().collect::<Vec<_>>()[..]
+    {
+        values.extend((!is_harmless_flag(name.as_str())).then_some(value));
+        // The quotes around a harmless flag may enclose further flags.
+        start = value.start();
+    }
     values.sort_by_key(Match::start);
     let (mut clean, mut end) = (String::new(), 0);
     for value in values {
@@ -51,18 +80,59 @@ pub(crate) fn text(text: &str) -> String {
     clean + &text[end..]
 }
 
-/// Like `text`, for flags that are split at white space, so that a secret ends there.
+/// Redacts JVM flags, which are split at white space.
 pub(crate) fn flags(flags: &str) -> String {
-    let redact = |flag: &str| match flag.split_once('=') {
-        // A property such as `passwordPath` only says where the secret is.
-        Some((key, path))
-            if path.starts_with('/') && (key.ends_with("Path") || key.ends_with("File")) =>
-        {
-            flag.to_owned()
+    let words: Vec<String> = flags.split_ascii_whitespace().map(flag).collect();
+    if words.iter().eq(flags.split_ascii_whitespace()) {
+        flags.to_owned()
+    } else {
+        words.join(" ")
+    }
+}
+
+fn flag(word: &str) -> String {
+    match word.split_once('=') {
+        Some((name, _)) if !is_harmless_flag(name) => format!("{name}={REDACTED}"),
+        _ => word.to_owned(),
+    }
+}
+
+/// Takes the part before `=`, whose hyphen may be mistyped. `-XX:OnError` and its like hold commands.
+fn is_harmless_flag(name: &str) -> bool {
+    let name = name.trim_start_matches(|it: char| !it.is_alphanumeric());
+    match name.strip_prefix('D') {
+        Some(key) => is_harmless_property(key.trim_start_matches("zookeeper.")),
+        None => name.starts_with('X') && !name.starts_with("XX:On") || name.starts_with("add-"),
+    }
+}
+
+/// Takes a name without `zookeeper.`, which a server adds to the keys of `zoo.cfg` that it does not know.
+pub(super) fn is_harmless_property(key: &str) -> bool {
+    let tables = keys::DEFAULTS.iter().chain(keys::FIXED).map(|it| it.0);
+    let mut known = tables
+        .chain(keys::SYSTEM_PROPERTIES.iter().copied())
+        .chain(keys::KNOWN.split_whitespace())
+        .chain(HARMLESS_PROPERTIES.split_whitespace());
+    let is_secret = [".password", ".superPassword", ".superDigest"]
+        .iter()
+        .any(|it| key.ends_with(it));
+    !is_secret && (key.starts_with("authProvider.") || known.any(|it| it == key))
+}
+
+/// Redacts the entries of `zoo.cfg`.
+pub(crate) fn config(entries: &mut Value) {
+    for (key, value) in entries.as_object_mut().into_iter().flatten() {
+        if !is_harmless_property(key) {
+            *value = REDACTED.into();
         }
-        _ => text(flag),
-    };
-    flags.split(' ').map(redact).collect::<Vec<_>>().join(" ")
+    }
+}
+
+pub(crate) fn config_line(line: &str) -> String {
+    match line.split_once('=') {
+        Some((key, _)) if !is_harmless_property(key) => format!("{key}={REDACTED}"),
+        _ => line.to_owned(),
+    }
 }
 
 /// Redacts an object's secret values, and drops `managedFields` and the last applied configuration.
@@ -85,6 +155,14 @@ pub(crate) fn object(value: &mut Value) {
                 match value {
                     Value::String(text) if own || is_secret && key == "value" => {
                         REDACTED.clone_into(text);
+                    }
+                    Value::Object(_) if key == "config" => config(value),
+                    Value::String(text) if key == "zoo.cfg" => {
+                        *text = text
+                            .split('\n')
+                            .map(config_line)
+                            .collect::<Vec<_>>()
+                            .join("\n");
                     }
                     value => object(value),
                 }
@@ -126,6 +204,8 @@ fn list(items: &mut [Value]) {
     for item in items {
         if std::mem::replace(&mut is_secret, item.as_str().is_some_and(is_flag)) {
             *item = REDACTED.into();
+        } else if let Some(word) = item.as_str().filter(|it| it.starts_with("-D")) {
+            *item = text(&flag(word)).into();
         } else {
             object(item);
         }
@@ -152,6 +232,11 @@ mod tests {
                 "-DsuperDigest=super:abc= -Xmx1g",
                 "-DsuperDigest=(left out)",
             ),
+            (
+                "A='-Duser.timezone=UTC -Da=b -Xss1m'",
+                "A='-Duser.timezone=UTC -Da=(left out) -Xss1m'",
+            ),
+            ("-Da=(left out) x-Day=1", "-Da=(left out) x-Day=1"),
             (
                 "server 1: the password is wrong",
                 "server 1: the password is wrong",

@@ -133,8 +133,11 @@ fn nonsense_is_refused_with_the_likely_meaning() {
         ),
         ("--config=größe=1", "U+00F6"),
         ("--jvm-flags=-Djute.maxbuffer=4M", "without a unit"),
-        ("--jvm-flags=Dx=1", "did you mean -Dx=1?"),
-        ("--jvm-flags=–Dx=1", "did you mean -Dx=1?"),
+        ("--jvm-flags=Dx=1", "did you mean -Dx=(left out)?"),
+        (
+            "--jvm-flags=–Djute.maxbuffer=1",
+            "did you mean -Djute.maxbuffer=1?",
+        ),
         ("--jvm-flags=-Da=b c", "the class to run"),
         ("--jvm-flags=-Da=b\u{a0}-Dc=d", "U+00A0"),
         ("--jvm-flags=--add-opens", "needs a value"),

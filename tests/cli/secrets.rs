@@ -1,8 +1,16 @@
-//! The superuser's password stays in the Secret: no verb prints it or its digest.
+//! The superuser's password stays in the Secret: no verb prints it or its digest. Nor does any
+//! output show the value of a system property that is not known to be harmless.
+
+use std::fs::File;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use flate2::read::GzDecoder;
 
+use crate::apply::applied;
+use crate::apply::apply;
+use crate::apply::document;
+use crate::apply::with_file;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
@@ -83,4 +91,55 @@ async fn with_identity_prints_the_secret() {
     let world = World::default();
     let outcome = world.zk("create zk --dry-run=client --with-identity").await;
     assert!(outcome.succeeded().stdout.contains("\n  superDigest: "));
+}
+
+/// Asserts that no output has the word `canary` of these settings, and that each plan has `shown`.
+async fn assert_hidden(spec: &str, shown: &str) {
+    let (world, folder) = (applied("").await, tempfile::tempdir().unwrap());
+    let mut plans = Vec::new();
+    for line in [
+        "diff",
+        "diff -o json",
+        "apply --dry-run",
+        "apply --dry-run -o json",
+        "apply --yes",
+    ] {
+        plans.push(with_file(&world, line, document(spec)).await);
+    }
+    plans.push(world.zk("update zk --undo --dry-run").await);
+    plans.push(apply(&world, "", "--dry-run").await);
+    for plan in plans.iter().map(ToString::to_string) {
+        assert!(!plan.contains("canary") && plan.contains(shown), "{plan}");
+    }
+    let mut said = String::new();
+    for line in [
+        "status zk -o json",
+        "check zk",
+        "backup zk -o FOLDER/zk.tgz",
+        "backup show FOLDER/zk.tgz -o json",
+        "report zk -o FOLDER/report.tgz",
+    ] {
+        let line = line.replace("FOLDER", folder.path().to_str().unwrap());
+        said += &world.zk(&line).await.succeeded().to_string();
+    }
+    let report = GzDecoder::new(File::open(folder.path().join("report.tgz")).unwrap());
+    said += &std::io::read_to_string(report).unwrap();
+    assert_eq!(said.lines().find(|it| it.contains("canary")), None);
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_harmless_properties_in_the_jvm_flags_are_shown() {
+    let shown =
+        "-Djute.maxbuffer=4194304 -Dzookeeper.connection_throttle_tokens=9 -XX:MaxGCPauseMillis=50";
+    let hidden = "-Dnewrelic.config.license_key=canary -Ddd.api-key=canary -Dzookeeper.mine=canary \
+        -Dotel.exporter.otlp.headers=Authorization=canary\t-DhookPath=/canary -javaagent:/a.jar=canary";
+    assert_hidden(&format!("jvmFlags: '{hidden} {shown}'"), shown).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn properties_in_the_pod_template_are_hidden() {
+    let spec = r#"podTemplate: {spec: {containers: [{name: agent, image: localhost/agent,
+        args: ['-Dkey=a canary'],
+        env: [{name: JAVA_OPTS, value: '-Da="b canary" "-Db=c canary" -Xss2m'}]}]}}"#;
+    assert_hidden(spec, "-Xss2m").await;
 }

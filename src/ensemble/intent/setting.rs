@@ -14,6 +14,7 @@ use crate::ensemble::intent::setting::keys::PREREQUISITES;
 use crate::ensemble::intent::setting::keys::PROVIDER_PREFIXES;
 use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
 use crate::ensemble::notation::Notation;
+use crate::ensemble::redact::REDACTED;
 use crate::ensemble::security::CLIENT_PORT;
 use crate::ensemble::security::RESERVED_PORTS;
 use crate::ensemble::settings::servers::JVM_FLAGS;
@@ -143,6 +144,11 @@ pub(crate) fn check_characters(key: &str, value: &str) -> Result<(), String> {
         return Err(format!(
             "the key {key:?} contains the character U+{:04X}, which no key can have; remove it, or type the key again",
             u32::from(c)
+        ));
+    }
+    if value == REDACTED {
+        return Err(format!(
+            "{key} has the placeholder {REDACTED}; replace it with the value, which `export` prints"
         ));
     }
     // `QuorumPeerConfig.editStaticConfig` writes values back without escapes, and fails when it next loads the file.

@@ -154,8 +154,7 @@ impl Ensemble {
     fn likely_typos(&self) -> Vec<String> {
         let mut advice = Vec::new();
         for (key, value) in &self.config {
-            let line = format!("{key}={value}");
-            let shown = if redact::text(&line) == line {
+            let shown = if redact::is_harmless_property(key) {
                 value
             } else {
                 redact::REDACTED

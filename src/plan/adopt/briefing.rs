@@ -145,7 +145,7 @@ fn settings(ensemble: &Ensemble, adoption: &Adoption) -> Vec<String> {
     let config = ensemble
         .config
         .iter()
-        .map(|(key, value)| redact::text(&format!("{key}={value}")));
+        .map(|(key, value)| redact::config_line(&format!("{key}={value}")));
     let config: Vec<String> = config
         .chain(
             ensemble
