@@ -138,11 +138,6 @@ impl<'a> Guard<'a> {
         let verdict = self.verdict(transition);
         verdict.require_possible(&review(transition, &Evidence::default()))?;
         let mut data = Box::pin(served_data::examine(self.context, seen, transition)).await;
-        if transition.lowers_any(&[Setting::Memory]) && data.0.heap_bytes == 0 {
-            let text =
-                "it is unknown whether the data fits the lower heap: no server reports its size";
-            self.warn([text.to_owned()]);
-        }
         let update = seen.ensemble().zip(self.wanted);
         let access = Box::pin(network::find_change(self.context, update)).await;
         let of_all = access.is_some()

@@ -143,3 +143,17 @@ async fn properties_in_the_pod_template_are_hidden() {
         env: [{name: JAVA_OPTS, value: '-Da="b canary" "-Db=c canary" -Xss2m'}]}]}}"#;
     assert_hidden(spec, "-Xss2m").await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn only_known_keys_of_zoo_cfg_are_shown() {
+    let spec =
+        "config: {vendor.license: canary, metricsProvider.key: '\"canary\"', snapCount: 54321}";
+    assert_hidden(spec, "54321").await;
+    let pasted = apply(
+        &World::default(),
+        "config: {vendor.license: (left out)}",
+        "",
+    )
+    .await;
+    assert!(pasted.stderr.contains("placeholder"), "{pasted}");
+}

@@ -77,6 +77,7 @@ impl Setting {
         let mut value = value.clone();
         match (&self.secrecy, &mut value) {
             (Secrecy::Public, _) => {}
+            (Secrecy::Confidential("/config"), value) => redact::config(value),
             (_, Value::String(text)) => *text = redact::flags(text),
             (_, value) => redact::object(value),
         }

@@ -24,6 +24,7 @@ use crate::health::danger::Severity;
 use crate::health::sizing;
 use crate::observation::client_access::DENIED;
 use crate::plan::client_impact::Impact;
+use crate::plan::client_impact::NEW_ISSUER;
 use crate::plan::client_impact::Restriction;
 use crate::plan::guard::Review;
 use crate::plan::guard::Transition;
@@ -229,6 +230,15 @@ impl Verdict<'_> {
                 "every update writes the NetworkPolicy; to admit them, give {ALLOW_FROM} its \
                  present values and their namespaces or addresses"
             ));
+        }
+        if review
+            .clients
+            .iter()
+            .all(|(it, _)| *it == Impact::CutOff(NEW_ISSUER))
+        {
+            return Err(error.hint(format!(
+                "add the new root CA to their trust stores, which the plugin cannot read, and then add {Force}"
+            )));
         }
         let flags = self.flags_for_all_clients();
         if !flags.is_empty() {

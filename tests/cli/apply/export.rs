@@ -142,7 +142,7 @@ async fn the_flags_of_servers_and_pods_survive_a_round_trip() {
         "--ephemeral --cpu 0 --run-as-user none --anti-affinity none --metrics=false",
         "--cpu-limit 2 --memory 1024Mi --service-account zk",
         "--image zookeeper:3.8.4 --image-pull-policy Always --image-pull-secret b --image-pull-secret a \
-         --storage 20Gi --storage-class fast --cpu 250m --memory 2Gi --heap 1Gi --jvm-flags=-Da=b \
+         --storage 20Gi --storage-class fast --cpu 250m --memory 2Gi --heap 1Gi --jvm-flags=-Duser.timezone=UTC \
          --config tickTime=3000 --config extendedTypesEnabled=true --run-as-user 2000 --shutdown-delay 9s",
         "--anti-affinity required --topology-key rack --topology-spread zone --node-selector ssd=yes \
          --toleration * --toleration *:NoSchedule --toleration a --toleration a=b:NoExecute \
