@@ -53,16 +53,8 @@ impl<'a> ClientTrial<'a> {
     ) -> Result<Option<Failure>, Fault> {
         let cluster = self.context.cluster;
         // An outdated pod is judged by the settings with which it started.
-        let previous = if is_outdated && seen.updating {
-            self.unless_unavailable(
-                "the previous settings",
-                cluster.previous_intent(&seen.name).await,
-            )?
-            .flatten()
-        } else {
-            None
-        };
-        let Some(ensemble) = previous.as_ref().or(seen.ensemble()) else {
+        let previous = seen.intent_before_update().filter(|_| is_outdated);
+        let Some(ensemble) = previous.or(seen.ensemble()) else {
             return Ok(None);
         };
         let dial = cluster.dial(&seen.namespace);

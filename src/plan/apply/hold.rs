@@ -51,13 +51,14 @@ pub(crate) fn held_settings(
 }
 
 /// Whether the stored value is that of an unfinished change, so that no server may have served with
-/// it. `previous` is the intent before an unfinished update.
-pub(crate) fn is_unproven(setting: &Setting, seen: &Observed, previous: Option<&Ensemble>) -> bool {
+/// it.
+pub(crate) fn is_unproven(setting: &Setting, seen: &Observed) -> bool {
     if [REPLICAS, OBSERVERS].contains(&setting.name) {
         return seen.is_scaling();
     }
     seen.sealed.is(&false)
-        || seen.updating && previous.map(setting.value) != seen.ensemble().map(setting.value)
+        || seen.updating
+            && seen.intent_before_update().map(setting.value) != seen.ensemble().map(setting.value)
 }
 
 /// Whether the present value protects less than the different one of the file.

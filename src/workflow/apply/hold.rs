@@ -30,7 +30,6 @@ use crate::plan::apply::hold::is_unproven;
 use crate::plan::apply::hold::is_weaker;
 use crate::ui::format::serialize;
 use crate::workflow::apply::desired;
-use crate::workflow::apply::lookup::intent_before_update;
 use crate::workflow::apply::lookup::refusal;
 use crate::workflow::apply::schedule;
 use crate::workflow::apply::scripts;
@@ -78,11 +77,10 @@ pub(super) async fn find(
     if record.pending.is_none() && Box::pin(may_restart(context, seen, current, desired)).await {
         desired.clone_from(current);
     }
-    let previous = intent_before_update(context, seen).await?;
     let (mut held, present) = (Held::default(), current.fields());
     for setting in settings::differing(&declared, desired) {
         let field = setting.name.field();
-        if is_unproven(setting, seen, previous.as_ref()) {
+        if is_unproven(setting, seen) {
             held.unadvised.insert(field.clone(), UNPROVEN);
         } else if is_weaker(setting, &declared, current) {
             held.unadvised.insert(field.clone(), WEAKER);

@@ -3,7 +3,6 @@
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
-use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Intent;
@@ -38,15 +37,4 @@ pub(super) fn refusal(name: &EnsembleName, why: &str) -> Error {
         Kind::Refused,
         format!("cannot configure ensemble {name}: {why}"),
     )
-}
-
-/// Returns the intent before the update, if one is unfinished.
-pub(super) async fn intent_before_update(
-    context: &Context<'_>,
-    seen: &Observed,
-) -> Result<Option<Ensemble>, Error> {
-    if !seen.updating {
-        return Ok(None);
-    }
-    Ok(context.cluster.previous_intent(&seen.name).await?)
 }

@@ -325,7 +325,7 @@ impl Run<'_> {
         .await?;
         let survey = Box::pin(Survey::take(context, file, seen, mode)).await?;
         self.check_superseded(&survey)?;
-        self.forcible = survey.forcible(context).await?;
+        self.forcible = survey.forcible();
         // Only the flags of an unattended run stay in Git.
         let suggested = flags.is_unattended().then(|| self.forcible.clone());
         limiting_force(suggested.unwrap_or_default(), self.proceed(survey, mode)).await

@@ -37,7 +37,6 @@ use crate::workflow::apply::certificates;
 use crate::workflow::apply::desired;
 use crate::workflow::apply::hold;
 use crate::workflow::apply::hold::Held;
-use crate::workflow::apply::lookup::intent_before_update;
 use crate::workflow::apply::monitoring;
 use crate::workflow::apply::repairs;
 use crate::workflow::apply::schedule;
@@ -177,13 +176,8 @@ impl Survey {
                 ))
                 .await?;
             }
-            repairs = Box::pin(repairs::find(
-                context,
-                seen,
-                &declaration.ensemble,
-                mode.spares_clients,
-            ))
-            .await?;
+            let found = repairs::find(context, seen, &declaration.ensemble, mode.spares_clients);
+            repairs = Box::pin(found).await?;
         }
         if !mode.is_repeated {
             record.history.try_again(&record.file);
@@ -264,13 +258,9 @@ impl Survey {
     }
 
     /// Returns the values that `--force` must name, including those of an unfinished change.
-    pub(super) async fn forcible(&self, context: &Context<'_>) -> Result<Vec<String>, Error> {
-        let mut previous = None;
-        if let Some(seen) = &self.seen {
-            previous = intent_before_update(context, seen)
-                .await?
-                .map(|it| at_size_of(self.origin(), &it));
-        }
+    pub(super) fn forcible(&self) -> Vec<String> {
+        let previous = self.seen.as_ref().and_then(Observed::intent_before_update);
+        let previous = previous.map(|it| at_size_of(self.origin(), it));
         let origins: Vec<&Ensemble> = previous.iter().chain([self.origin()]).collect();
         let mut also = Vec::new();
         if self.stages.iter().any(|it| matches!(it, Stage::Scale(..))) {
@@ -279,11 +269,7 @@ impl Survey {
         if self.repairs.missing.iter().any(|it| repairs::is_policy(it)) {
             also.push(ALLOW_FROM);
         }
-        Ok(Vec::from_iter(force::values(
-            &origins,
-            &self.declaration.ensemble,
-            &also,
-        )))
+        Vec::from_iter(force::values(&origins, &self.declaration.ensemble, &also))
     }
 
     /// Returns the changes that follow the stages.
