@@ -10,7 +10,7 @@ use serde_json::Value;
 use crate::ensemble::intent::setting::keys;
 
 /// The placeholder for a redacted value.
-pub(super) const REDACTED: &str = "(left out)";
+pub(crate) const REDACTED: &str = "(left out)";
 
 /// The harmless system properties that are not in the tables of `zoo.cfg` keys.
 const HARMLESS_PROPERTIES: &str = "
@@ -24,7 +24,7 @@ const HARMLESS_PROPERTIES: &str = "
 /// The name and value of a system property or of an agent's options. Quotes may enclose the whole
 /// flag or parts of its value.
 static JAVA_OPTION: LazyLock<Regex> = LazyLock::new(|| {
-    let name = r"(-(?:D|javaagent:|agentlib:|agentpath:)[^\s=]+)=";
+    let name = r"(-(?:D|XX:On|Xrun|javaagent:|agentlib:|agentpath:)[^\s=]+)=";
     let value = r#"(?:\(left out\)|"[^"\n]*"|'[^'\n]*'|\S)+"#;
     let text = format!(r#""{name}([^"\n]+)"|'{name}([^'\n]+)'|\B{name}({value})"#);
     Regex::new(&text).expect("a regular expression")
@@ -93,16 +93,21 @@ pub(crate) fn flags(flags: &str) -> String {
 fn flag(word: &str) -> String {
     match word.split_once('=') {
         Some((name, _)) if !is_harmless_flag(name) => format!("{name}={REDACTED}"),
-        _ => word.to_owned(),
+        Some((name, value)) => format!("{name}={}", text(value)),
+        None => word.to_owned(),
     }
 }
 
-/// Takes the part before `=`, whose hyphen may be mistyped. `-XX:OnError` and its like hold commands.
+/// Takes the part before `=`, whose hyphen may be mistyped. `-XX:OnError` holds a command, and `-Xrun`
+/// the options of an agent.
 fn is_harmless_flag(name: &str) -> bool {
     let name = name.trim_start_matches(|it: char| !it.is_alphanumeric());
     match name.strip_prefix('D') {
         Some(key) => is_harmless_property(key.trim_start_matches("zookeeper.")),
-        None => name.starts_with('X') && !name.starts_with("XX:On") || name.starts_with("add-"),
+        None => {
+            name.starts_with('X') && !name.starts_with("XX:On") && !name.starts_with("Xrun")
+                || name.starts_with("add-")
+        }
     }
 }
 
@@ -122,7 +127,9 @@ pub(super) fn is_harmless_property(key: &str) -> bool {
 /// Redacts the entries of `zoo.cfg`.
 pub(crate) fn config(entries: &mut Value) {
     for (key, value) in entries.as_object_mut().into_iter().flatten() {
-        if !is_harmless_property(key) {
+        if is_harmless_property(key) {
+            object(value);
+        } else {
             *value = REDACTED.into();
         }
     }
@@ -131,7 +138,8 @@ pub(crate) fn config(entries: &mut Value) {
 pub(crate) fn config_line(line: &str) -> String {
     match line.split_once('=') {
         Some((key, _)) if !is_harmless_property(key) => format!("{key}={REDACTED}"),
-        _ => line.to_owned(),
+        Some((key, value)) => format!("{key}={}", text(value)),
+        None => line.to_owned(),
     }
 }
 
