@@ -16,6 +16,19 @@ use crate::ensemble::settings::servers::REPLICAS;
 use crate::health::danger::is_true;
 use crate::plan::apply::ownership::is_own;
 
+/// What turns a protection off in the JSON of `config`, `jvmFlags` or `podTemplate`.
+const PRIVILEGES: [&str; 9] = [
+    "skipACL",
+    "jmxremote.authenticate=false",
+    "jdwp",
+    r#""privileged":true"#,
+    r#""allowPrivilegeEscalation":true"#,
+    r#""runAsNonRoot":false"#,
+    r#""hostNetwork":true"#,
+    r#""hostPID":true"#,
+    r#""hostPath":"#,
+];
+
 /// Returns the fields that are held from the moment that `desired` is stored. Later, the settings
 /// alone would not show that a change undid another, took one over, or cured an outage.
 pub(crate) fn overruled_fields(seen: &Observed, desired: &Ensemble) -> BTreeSet<String> {
@@ -63,10 +76,18 @@ pub(crate) fn is_unproven(setting: &Setting, seen: &Observed) -> bool {
 
 /// Whether the present value protects less than the different one of the file.
 pub(crate) fn is_weaker(setting: &Setting, declared: &Ensemble, current: &Ensemble) -> bool {
+    let [before, after] = [declared, current].map(|it| (setting.value)(it).to_string());
+    if PRIVILEGES
+        .iter()
+        .any(|it| after.contains(it) && !before.contains(it))
+    {
+        return true;
+    }
     if [CONFIG, JVM_FLAGS].contains(&setting.name) {
         return [
             "enforce.auth.enabled",
             "quorum.auth.serverRequireSasl",
+            "sessionRequireClientSASLAuth",
             "sslQuorum",
         ]
         .iter()

@@ -16,9 +16,11 @@ use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::notation::Consent::ReplaceDisks;
 use crate::ensemble::notation::Notation;
+use crate::ensemble::redact::REDACTED;
 use crate::ensemble::settings;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::settings::servers::STORAGE_CLASS;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::flags::ensemble_file::BackupSpec;
 use crate::flags::ensemble_file::EnsembleFile;
@@ -240,6 +242,12 @@ pub(super) fn error(seen: &Observed, held: &Held) -> Error {
             "to keep {which}, commit these lines:\n{}",
             lines.trim_end()
         ));
+        if lines.contains(REDACTED) {
+            let export = command!("kubectl zk export {}", seen.name).in_namespace(&seen.namespace);
+            error = error.hint(format!(
+                "first replace each {REDACTED} with its value: {export}"
+            ));
+        }
     }
     if [STORAGE, STORAGE_CLASS]
         .iter()

@@ -157,6 +157,10 @@ async fn a_value_that_weakens_security_is_held_but_not_advised() {
         ("sasl: true, requireAuth: sasl", "--require-auth none"),
         ("", "--service-type LoadBalancer"),
         (
+            "",
+            "--jvm-flags=-Dcom.sun.management.jmxremote.authenticate=false",
+        ),
+        (
             "config: {enforce.auth.enabled: true, enforce.auth.schemes: digest}",
             "--unset config",
         ),
