@@ -45,14 +45,22 @@ pub(super) fn is_policy(object: &str) -> bool {
     object.starts_with("networkpolicy")
 }
 
-/// Finds nothing during an unfinished change, whose workflow writes the objects.
+/// Finds nothing during an unfinished change, whose workflow writes the objects, except for a
+/// deleted policy that the workflow must not write in full.
 pub(super) async fn find(
     context: &Context<'_>,
     seen: &Observed,
     desired: &Ensemble,
     spares_clients: bool,
 ) -> Result<Repairs, Error> {
-    let is_changing = seen.updating
+    let may_shut_out = spares_clients
+        && seen
+            .ensemble()
+            .is_some_and(|it| admitting_all_clients(it) != *it)
+        && seen
+            .intent_before_update()
+            .is_none_or(|it| it.network_policy);
+    let is_changing = seen.updating && !may_shut_out
         || seen.is_scaling()
         || foreign_change(seen).is_some()
         || seen
@@ -68,10 +76,20 @@ pub(super) async fn find(
     let compared = Box::pin(context.cluster.compare(current, CompareMethod::Reading)).await?;
     let absent = compared.into_iter().filter(|it| it.state == State::Missing);
     let mut repairs = Repairs::of(seen, current, absent.map(|it| it.object).collect());
-    repairs.admits_all_clients = spares_clients
+    repairs.admits_all_clients = may_shut_out
         && repairs.missing.iter().any(|it| is_policy(it))
-        && admitting_all_clients(current) != *current
         && !Box::pin(policy_can_return(context, seen, current)).await;
+    if seen.updating {
+        let admits_all_clients = repairs.admits_all_clients;
+        repairs
+            .missing
+            .retain(|it| admits_all_clients && is_policy(it));
+        return Ok(Repairs {
+            missing: repairs.missing,
+            admits_all_clients,
+            ..Repairs::default()
+        });
+    }
     // Somebody may have deleted these for the very fault that the file corrects.
     let policy = |it: &Ensemble| {
         (

@@ -276,3 +276,23 @@ async fn status_reports_a_daily_run_that_is_overdue_or_never_reached_the_ensembl
     world.api.store(|it| it.put("cronjobs", "default", job));
     assert_eq!(findings(&world, "status zk").await, ["failed-apply"]);
 }
+
+#[tokio::test(start_paused = true)]
+async fn the_night_that_continues_an_update_leaves_a_deleted_policy_open() {
+    let (world, spec) = (
+        applied("allowFrom: [shop]").await,
+        "allowFrom: [shop], memory: 2Gi",
+    );
+    run_client_in(&world, "app");
+    let second = Trigger::Always("create pods/zk-server-3-0/eviction");
+    kill(&world, second, apply(&world, spec, "--release 2")).await;
+    expire_lease(&world);
+    remove(&world, "networkpolicies/zk");
+    assert_says(
+        apply(&world, spec, NIGHT).await.failed(),
+        "holds these fields: allowFrom",
+    );
+    let policy = world.api.object("networkpolicies", "zk").unwrap();
+    assert!(!policy["spec"].to_string().contains("shop"));
+    assert_eq!(pod_starts(&world), 3 + 3);
+}
