@@ -55,6 +55,23 @@ pub(crate) async fn check(
             Err(fault) => warnings.push(skipped(&reference.to_string(), &fault)),
         }
     }
+    // A node that has the image may start the pod without a pull Secret.
+    for secret in desired
+        .image_pull_secrets
+        .iter()
+        .cloned()
+        .map(Reference::Secret)
+    {
+        if let Ok(None) = context
+            .cluster
+            .missing_keys(&secret, &BTreeSet::new())
+            .await
+        {
+            warnings.push(format!(
+                "the pull {secret} does not exist, so a new pod may not get its image"
+            ));
+        }
+    }
     let verb = match missing.len() {
         0 => return Ok(warnings),
         1 => "does",

@@ -7,6 +7,8 @@ use futures::future::join_all;
 use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::formatting::count;
+use crate::ensemble::notation::Consent::Force;
+use crate::ensemble::notation::Notation;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::health::running;
@@ -60,11 +62,13 @@ pub(super) async fn check(
         problems.join("; ")
     );
     let raise = context.advice(&seen.name, &crowding::raised_limits(&crowds, roles.len()));
-    Err(Error::new(Kind::Refused, text)
+    let force = Notation::is_declarative().then(|| format!("or add {Force}"));
+    let error = Error::new(Kind::Refused, text)
         .hint(format!(
             "first raise the limit, at the present number of servers: {raise}"
         ))
-        .hint("or close some of those connections, and try again"))
+        .hint("or close some of those connections, and try again");
+    Err(force.into_iter().fold(error, Error::hint))
 }
 
 /// Returns the connections to all servers, and names those that may serve but do not list them.
