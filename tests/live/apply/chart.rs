@@ -209,8 +209,8 @@ fn bad_releases(helm: &str) {
             "cannot be pulled",
             0,
         ),
-        // This image passes the trial, so the disks grow.
-        ("spec.storage=2Gi spec.image=localhost/pause:3", "bash", 1),
+        // No check foresees this, so the disks grow.
+        ("spec.storage=2Gi spec.jvmFlags=-Xnonsense", "-Xnonsense", 1),
     ] {
         let (pods, began) = (zk.uids(), Instant::now());
         user.run(&format!("atomic_upgrade {good} {mistake}"))

@@ -50,9 +50,16 @@ fn normalize_restart_order<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Stri
     let (mut stable_lines, mut restarts) = (Vec::new(), Vec::new());
     let mut lines = lines.peekable();
     while let Some(line) = lines.next() {
-        let goes_on = lines.peek().is_some_and(|next| is_restart(next));
+        let goes_on = lines
+            .peek()
+            .is_some_and(|next| is_restart(next) || applies_servers(next));
         match line {
             _ if is_restart(line) => restarts.push(line),
+            _ if applies_servers(line) => {
+                let ids = ('1'..='9').map(|id| format!("-server-{id}"));
+                stable_lines
+                    .push(ids.fold(line.to_owned(), |line, id| line.replace(&id, "-server-N")));
+            }
             "…" if goes_on && !restarts.is_empty() => {}
             _ => {
                 stable_lines.extend(by_id(&mut restarts));
@@ -62,6 +69,11 @@ fn normalize_restart_order<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Stri
     }
     stable_lines.extend(by_id(&mut restarts));
     stable_lines
+}
+
+/// Whether the line applies StatefulSets by name. Which server is the canary depends on the leader.
+fn applies_servers(line: &str) -> bool {
+    split_step_number(line).1.starts_with("apply ") && line.contains("statefulset.apps/")
 }
 
 /// Splits off a prefix such as `(2 of 5) `.

@@ -101,7 +101,12 @@ impl InvariantChecker {
     fn chosen(&self, seen: &Observed) -> BTreeSet<ServerId> {
         match &self.order {
             Request::Restart(Targets::These(ids)) => ids.clone(),
-            _ => seen.members.keys().copied().collect(),
+            _ => seen
+                .members
+                .keys()
+                .copied()
+                .filter(|id| !self.change.withholds(*id))
+                .collect(),
         }
     }
 

@@ -78,6 +78,11 @@ impl PendingUpdate {
         }
     }
 
+    /// Whether the server has yet to get its template, so that it cannot restart before the leader.
+    pub(crate) fn withholds(&self, id: ServerId) -> bool {
+        self.changes.templates.contains(&id)
+    }
+
     fn is_intended(&self, seen: &Observed) -> InvariantResult {
         let same = seen.ensemble() == self.changes.desired.as_deref();
         holds(same, "what is done is intended")

@@ -56,8 +56,9 @@ fn each_step_comes_once_and_in_its_order() {
             "create the seal",
             "save the settings: image: zookeeper:3.9.4 -> zookeeper:3.9.5",
             "grow the disks of servers 1, 2 and 3 to 20Gi",
-            "apply statefulset/1, statefulset/2, statefulset/3",
+            "apply statefulset.apps/zk-server-2",
             "restart server 2",
+            "apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-3",
             "restart server 3",
             "restart server 1, the leader",
         ]
