@@ -364,7 +364,7 @@ impl<N, C> EnsembleReconciler<'_, N, C> {
             Some((
                 it.id,
                 pod,
-                trial.run(seen, pod, seen.awaits_update(it)).await,
+                trial.run(seen, pod, seen.lacks_update(it)).await,
             ))
         });
         let mut reason = None;

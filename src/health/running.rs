@@ -35,7 +35,7 @@ pub(crate) fn proven_servers(seen: &Observed, goes_back: bool) -> BTreeMap<Serve
         let member = &seen.members[id];
         let is_alive = matches!(member.probe, Probe::NotServing)
             || member.pod.as_ref().is_some_and(|it| it.ready);
-        let never_served = seen.is_update_unproven() && !seen.awaits_update(member);
+        let never_served = seen.is_update_unproven() && !seen.lacks_update(member);
         if member.answer().is_none() && (never_served || goes_back && !is_alive) {
             let keys = [
                 (TTL, allows_ttl(settings)),

@@ -278,7 +278,11 @@ impl Rollout<'_> {
     fn is_stuck_unready(&self, id: ServerId) -> bool {
         let pod = self.seen.members.get(&id).and_then(|it| it.pod.as_ref());
         let since = pod.and_then(|pod| pod.unready_since);
+        // Going back removes a failing sidecar, so there is no point in waiting for it.
         since.is_some_and(|since| since + UNREADY_TIMEOUT_SECONDS < self.seen.now)
+            || pod.is_some_and(|it| !it.ready && it.other.is_some())
+                && self.seen.members[&id].has_outdated_pod()
+                && self.seen.is_going_back()
     }
 
     fn restart(&self, id: ServerId, serves: bool) -> Next {

@@ -23,6 +23,7 @@ use crate::ensemble::Permission;
 use crate::ensemble::diff::Naming;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::notation::Notation;
+use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -240,9 +241,9 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
         return Err(Error::new(Kind::Refused, text));
     };
     if seen.updating {
-        let update = context.in_namespace(&seen.continue_update_command());
+        let status = context.in_namespace(&command!("kubectl zk status {}", seen.name));
         context.ui.warning(&format!(
-            "an update is not finished, so objects may still have the earlier settings; to continue: {update}"
+            "an update is not finished, so objects may still have the earlier settings; to see how to continue or go back: {status}"
         ));
     }
     let detection = args

@@ -24,7 +24,7 @@ impl Observed {
     }
 
     /// Whether the server's pod, or even its StatefulSet, has yet to get the latest pod template.
-    pub(crate) fn awaits_update(&self, member: &Member) -> bool {
+    pub(crate) fn lacks_update(&self, member: &Member) -> bool {
         let progress = self.update_progress();
         member.has_outdated_pod() || progress.is_some_and(|it| it.pending.contains(&member.id))
     }
@@ -33,7 +33,7 @@ impl Observed {
     pub(crate) fn updated_members(&self) -> impl Iterator<Item = &Member> {
         let has_revision = |it: &&Member| it.template_revision().is_some();
         let members = self.members.values().filter(has_revision);
-        members.filter(|it| !self.awaits_update(it))
+        members.filter(|it| !self.lacks_update(it))
     }
 
     /// Whether an update is unfinished, and no server is known to have served with its settings.
@@ -58,11 +58,7 @@ impl Observed {
         let Some((before, current)) = self.intent_before_update().zip(self.ensemble()) else {
             return false;
         };
-        let stays = [REPLICAS, OBSERVERS, STORAGE, STORAGE_CLASS];
-        let is_as_before = |other: &Ensemble| {
-            let (before, other) = (in_effect(before), in_effect(other));
-            settings::differing(&before, &other).all(|it| stays.contains(&it.name))
-        };
+        let is_as_before = |other| have_same_settings(before, other);
         // A move to new disks or a change of the users must not count as its own way back.
         is_as_before(desired)
             && (!is_as_before(current)
@@ -70,10 +66,24 @@ impl Observed {
                     && (desired.storage == before.storage || !self.is_moving_disks()))
     }
 
+    /// Whether an update to these settings is unfinished.
+    pub(crate) fn is_updating_to(&self, desired: &Ensemble) -> bool {
+        self.updating
+            && self
+                .ensemble()
+                .is_some_and(|it| have_same_settings(it, desired))
+    }
+
     /// Whether the unfinished update is itself the way back from another.
     pub(crate) fn is_going_back(&self) -> bool {
         self.ensemble().is_some_and(|it| self.is_way_back(it))
     }
+}
+
+/// Ignores the numbers of servers and the disks.
+fn have_same_settings(one: &Ensemble, other: &Ensemble) -> bool {
+    let ignored = [REPLICAS, OBSERVERS, STORAGE, STORAGE_CLASS];
+    settings::differing(&in_effect(one), &in_effect(other)).all(|it| ignored.contains(&it.name))
 }
 
 /// Spells out the defaults, because a flag may go back to one by naming its value.

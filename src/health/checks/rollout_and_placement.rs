@@ -148,7 +148,7 @@ fn is_stuck(seen: &Observed) -> bool {
     let goes_back = |change: &Announcement| change.aim.verb == Operation::Undo;
     let mut members = seen.members.values();
     !seen.change.as_ref().is_some_and(goes_back)
-        && members.any(|it| !seen.awaits_update(it) && it.is_stuck(seen) && !it.has_bad_disk(seen))
+        && members.any(|it| !seen.lacks_update(it) && it.is_stuck(seen) && !it.has_bad_disk(seen))
 }
 
 pub(super) const OLD_TEMPLATE: Rule = Rule {
@@ -192,7 +192,7 @@ fn outdated_servers(seen: &Observed) -> Vec<ServerId> {
     let old = seen
         .members
         .values()
-        .filter(|member| seen.awaits_update(member));
+        .filter(|member| seen.lacks_update(member));
     old.map(|member| member.id).collect()
 }
 

@@ -33,7 +33,7 @@ pub(crate) fn down_before(seen: &Observed, is_retry: bool) -> BTreeSet<u8> {
     let is_unrelated = |it: &&Member| {
         !seen.updating
             || seen.is_going_back()
-            || seen.awaits_update(it)
+            || seen.lacks_update(it)
             || it.has_bad_disk(seen)
             || recorded.contains(&it.id.get())
             || seen
@@ -114,7 +114,7 @@ pub(crate) fn is_rollback_target(seen: &Observed, desired: &Ensemble) -> bool {
             && seen.leader().is_some()
             && seen
                 .serving()
-                .all(|(it, _)| it.serves_clients() && !seen.awaits_update(it))
+                .all(|(it, _)| it.serves_clients() && !seen.lacks_update(it))
 }
 
 /// Returns the revisions of the new templates with which servers are down.
@@ -128,7 +128,9 @@ pub(crate) fn failed_revisions(seen: &Observed) -> BTreeSet<String> {
 /// Whether a server serves with the template for whose failure `apply` is reverting an update.
 pub(crate) fn has_recovered(seen: &Observed) -> bool {
     // The pod of a server that has just started is not ready yet.
-    let is_up = |pod: &&Pod| !pod.deleting && (pod.ready || !pod.is_running_stably(seen.now));
+    let is_up = |pod: &&Pod| {
+        !pod.deleting && (pod.ready || pod.other.is_none() && !pod.is_running_stably(seen.now))
+    };
     let mut revisions = seen
         .serving()
         .filter_map(|(it, _)| it.pod.as_ref().filter(is_up)?.revision.as_ref());
@@ -175,7 +177,7 @@ fn without_earlier_failures(
     run: &Run,
     down_before: &BTreeSet<u8>,
 ) -> Option<Next> {
-    if seen.is_moving_disks() || seen.members.values().any(|it| seen.awaits_update(it)) {
+    if seen.is_moving_disks() || seen.members.values().any(|it| seen.lacks_update(it)) {
         return None;
     }
     let is_excused = |it: &Member| {

@@ -143,7 +143,7 @@ fn renewed(seen: &Observed) -> Option<Vec<&Member>> {
     let goal = &seen.change.as_ref()?.aim;
     let is_target = |id| goal.servers.is_empty() || goal.servers.contains(&id);
     let serving = seen.serving().map(|(member, _)| member);
-    let renewed = serving.filter(|it| is_target(it.id) && !seen.awaits_update(it));
+    let renewed = serving.filter(|it| is_target(it.id) && !seen.lacks_update(it));
     matches!(
         goal.verb,
         Operation::Restart | Operation::Update | Operation::Undo

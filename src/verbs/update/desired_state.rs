@@ -40,12 +40,18 @@ pub(crate) async fn desired_ensemble(
         .change
         .policy
         .detection(current.network_policy, PolicyDetection::None);
-    let desired = apply_update(
-        current.clone(),
-        args.change.clone(),
-        &args.unset,
-        &args.disks,
-    )?;
+    let mut change = args.change.clone();
+    // Like `--undo`, the earlier flags keep the disks that an unfinished update has expanded.
+    if let Some(before) = seen.intent_before_update().and_then(Ensemble::disk_size)
+        && let Some(size) = current.disk_size().filter(|it| before < *it)
+        && !args.disks.replace_disks
+        && change.storage.take_if(|it| it == before).is_some()
+    {
+        context.ui.warning(&format!(
+            "the disks stay at {size}, because they cannot shrink back to {before} in place"
+        ));
+    }
+    let desired = apply_update(current.clone(), change, &args.unset, &args.disks)?;
     let desired = with_current_users(context, &current, desired).await?;
     with_updated_policy_mode(context, desired, detection).await
 }

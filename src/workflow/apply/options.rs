@@ -108,10 +108,10 @@ impl ApplyFlags {
     }
 
     /// Whether the run continues, unattended, an update that another run has begun.
-    pub(super) fn is_retry(&self, seen: &Observed) -> bool {
+    pub(super) fn is_retry(&self, seen: &Observed, desired: &Ensemble) -> bool {
         let release = seen.apply_history().and_then(|it| it.current_release());
         let has_begun = release.is_some() && release == self.release.as_deref();
-        seen.updating && is_own(seen) && (self.scheduled || has_begun)
+        seen.is_updating_to(desired) && is_own(seen) && (self.scheduled || has_begun)
     }
 
     /// Retained disks start with their own settings, so that the guard of the update sees the servers.
@@ -158,8 +158,8 @@ impl ApplyFlags {
             sets_disk_size: current.disk_size() != desired.disk_size(),
             follows_changes: false,
             limits: WaitLimits {
-                down_before: down_before(seen, self.is_retry(seen)),
-                is_retry: self.is_retry(seen),
+                down_before: down_before(seen, self.is_retry(seen, desired)),
+                is_retry: self.is_retry(seen, desired),
                 reverts: self.is_unattended(),
             },
             missing_rights: MissingRights::Named,

@@ -18,6 +18,7 @@ use crate::workflow::apply::hold::way_to_enforce;
 use crate::workflow::apply::lookup::observe;
 use crate::workflow::apply::options::ApplyFlags;
 use crate::workflow::apply::scripts;
+use crate::workflow::restore::settings_for_data::require_references;
 use crate::workflow::update;
 use crate::workflow::update::options::UpdateOptions;
 use crate::workflow::update::undo::previous_intent;
@@ -74,6 +75,15 @@ pub(super) async fn decide(
     else {
         return Ok(false);
     };
+    // The release may have removed a Secret that only the earlier pod template names.
+    if previous.pod_template != current.pod_template
+        && let Err(why) = Box::pin(require_references(context, &previous)).await
+    {
+        context
+            .ui
+            .warning(&format!("the earlier settings are not restored: {why}"));
+        return Ok(false);
+    }
     context
         .ui
         .warning(&format!("restoring the earlier settings: {error}"));

@@ -286,3 +286,54 @@ async fn going_back_fails_only_for_a_server_that_served_before() {
         assert_eq!(back.exit, exit, "{back}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn settings_whose_secret_is_gone_are_not_restored() {
+    let world = serving(1, "").await;
+    put_secret(&world, "new", &[("a", "b")]);
+    apply(&world, NAMES_SECRET, "").await.succeeded();
+    remove(&world, "secrets/new");
+    new_pods_end_as(&world, PENDING);
+    let release = apply(&world, "replicas: 1, cpu: 1", "--release 2 --timeout 9s").await;
+    assert_says(&release, "the earlier settings are not restored");
+    assert!(!intent(&world).contains("secretKeyRef"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_earlier_flags_keep_grown_disks() {
+    let world = applied("").await;
+    new_pods_end_as(&world, CRASHES);
+    world
+        .zk("update zk --memory 2Gi --storage 20Gi")
+        .await
+        .failed();
+    let back = world.zk("update zk --memory 1Gi --storage 8Gi").await;
+    assert_says(back.succeeded(), "the disks stay at 20Gi");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_revert_does_not_wait_for_a_failing_sidecar() {
+    let world = serving(3, "").await;
+    new_pods_end_as(&world, PENDING);
+    let fail = |pod: &mut Value| {
+        let state = json!({"waiting": {"reason": "ImagePullBackOff", "message": "not found"}});
+        let sidecar = json!({"name": "a", "image": "", "imageID": "", "ready": false, "restartCount": 0, "state": state});
+        pod["status"]["containerStatuses"]
+            .as_array_mut()
+            .unwrap()
+            .push(sidecar);
+        pod["status"]["conditions"][0]["status"] = "False".into();
+    };
+    let start = || {
+        world.api.store(|it| {
+            it.start_pod(&pod_key(2));
+            it.change("pods", "zk-server-2-0", fail);
+        })
+    };
+    let spec = "podTemplate: {spec: {containers: [{name: a, image: localhost/absent}]}}";
+    let release = apply(&world, spec, "--release 2 --timeout 20s");
+    meanwhile(release, || 3 < pod_starts(&world), start)
+        .await
+        .failed();
+    assert_eq!((reached(&world), is_updating(&world)), (vec![2], false));
+}

@@ -103,5 +103,5 @@ impl Cluster {
 
 fn awaits_start(seen: &Observed, member: &Member) -> bool {
     let waits = |pod: &Pod| pod.never_ran() && !pod.deleting;
-    !seen.awaits_update(member) && member.pod.as_ref().is_some_and(waits)
+    !seen.lacks_update(member) && member.pod.as_ref().is_some_and(waits)
 }

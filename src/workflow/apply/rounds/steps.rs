@@ -290,8 +290,8 @@ impl Run<'_> {
         {
             history.record_displaced(&other.file);
         }
-        history.down_before =
-            (!survey.stages.is_empty()).then(|| down_before(seen, self.flags.is_retry(seen)));
+        let is_retry = self.flags.is_retry(seen, &survey.declaration.ensemble);
+        history.down_before = (!survey.stages.is_empty()).then(|| down_before(seen, is_retry));
         history
             .disk_sizes
             .extend(grown_disks::size_of(survey.origin()).filter(|_| !survey.stages.is_empty()));
