@@ -45,6 +45,12 @@ pub(crate) async fn desired_ensemble(
     if let Some(before) = seen.intent_before_update().and_then(Ensemble::disk_size)
         && let Some(size) = current.disk_size().filter(|it| before < *it)
         && !args.disks.replace_disks
+        && !seen.is_moving_disks()
+        && context
+            .cluster
+            .largest_disk(&current)
+            .await?
+            .is_some_and(|it| *before < it)
         && change.storage.take_if(|it| it == before).is_some()
     {
         context.ui.warning(&format!(
