@@ -144,19 +144,10 @@ pub(crate) async fn refusal_error(
                 Some(fix) => error.hint(in_namespace(&fix)),
                 None => error,
             };
-            let has_bad_disk = |id| seen.members.get(id).is_some_and(|it| it.has_bad_disk(seen));
-            let next = if seen.updating && stuck.iter().all(|(id, _)| has_bad_disk(id)) {
-                format!(
-                    "the settings are not the cause; afterwards, {}",
-                    attempt.resume_hint
-                )
-            } else {
-                attempt.stuck_hint.clone()
-            };
             error
                 .caused_by(Setback::StuckServer)
                 .hint(status)
-                .hint(next)
+                .hint(stuck_hint(seen, stuck, attempt))
         }
         Refusal::Scaling => error.hint(status).hint("finish that first, as status says"),
         Refusal::NoMajority { voters: 1 | 2, .. } => {
@@ -170,6 +161,18 @@ pub(crate) async fn refusal_error(
              of some writes",
         ),
         _ => error.hint(status),
+    }
+}
+
+fn stuck_hint(seen: &Observed, stuck: &[(ServerId, String)], attempt: &Attempt<'_>) -> String {
+    let has_bad_disk = |id| seen.members.get(id).is_some_and(|it| it.has_bad_disk(seen));
+    if seen.updating && stuck.iter().all(|(id, _)| has_bad_disk(id)) {
+        format!(
+            "the settings are not the cause; afterwards, {}",
+            attempt.resume_hint
+        )
+    } else {
+        attempt.stuck_hint.clone()
     }
 }
 

@@ -139,16 +139,8 @@ pub(crate) async fn run_without_output(
     pod_admission::check(context, &pods, &steps).await?;
     let trial = Box::pin(disks.check(&seen, &plan.steps)).await?;
     if options.how.is_dry_run() {
-        let plan = Box::pin(with_later_passes(
-            context,
-            options,
-            seen.clone(),
-            plan,
-            desired,
-            &old_disks,
-        ))
-        .await?;
-
+        let plan = with_later_passes(context, options, seen.clone(), plan, desired, &old_disks);
+        let plan = Box::pin(plan).await?;
         return options
             .how
             .print_dry_run(context, &seen, plan, result_word(options))

@@ -167,14 +167,8 @@ impl Survey {
             )
             .await?;
             if mode.is_repeated {
-                held = Box::pin(hold::find(
-                    context,
-                    seen,
-                    &file,
-                    &mut declaration,
-                    mode.is_scheduled,
-                ))
-                .await?;
+                let found = hold::find(context, seen, &file, &mut declaration, mode.is_scheduled);
+                held = Box::pin(found).await?;
             }
             let found = repairs::find(context, seen, &declaration.ensemble, mode.spares_clients);
             repairs = Box::pin(found).await?;

@@ -29,7 +29,7 @@ pub(super) async fn check(
     let remaining = roles
         .keys()
         .filter_map(|id| running.get(id).or(seen.ensemble()));
-    let crowds = crowding::crowds(&list(context, seen).await, &Vec::from_iter(remaining));
+    let crowds = crowding::crowds(&list(context, seen).await, &remaining.collect::<Vec<_>>());
     let mut problems = Vec::new();
     for crowd in &crowds {
         let subject = match crowd.address {

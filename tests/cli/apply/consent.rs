@@ -164,7 +164,9 @@ async fn a_release_keeps_the_backups_unless_it_has_the_consent() {
 /// Returns the flags with this prefix that a refusal suggests.
 fn suggested(refusal: &Outcome, prefix: &str) -> String {
     let words = refusal.failed().stderr.split_whitespace();
-    Vec::from_iter(words.filter(|it| it.starts_with(prefix)))
+    words
+        .filter(|it| it.starts_with(prefix))
+        .collect::<Vec<_>>()
         .join(" ")
         .replace('\'', "")
 }
@@ -188,7 +190,7 @@ async fn a_refusal_names_the_values_that_lift_it() {
         set_data_size(&world, 150);
         run_client_in(&world, "app");
         world.api.store(|it| {
-            it.controllers.trial = Some(PodOutcome::Waits("ErrImagePull", "it is not found"))
+            it.controllers.trial = Some(PodOutcome::Waits("ErrImagePull", "it is not found"));
         });
         let given = suggested(&apply(&world, spec, "--release 2").await, "--force");
         assert!(given.starts_with(flags), "{given}");

@@ -328,7 +328,7 @@ async fn a_revert_does_not_wait_for_a_failing_sidecar() {
         world.api.store(|it| {
             it.start_pod(&pod_key(2));
             it.change("pods", "zk-server-2-0", fail);
-        })
+        });
     };
     let spec = "podTemplate: {spec: {containers: [{name: a, image: localhost/absent}]}}";
     let release = apply(&world, spec, "--release 2 --timeout 20s");

@@ -68,7 +68,7 @@ async fn a_deleted_policy_that_may_deny_a_client_returns_for_the_quorum_ports_on
     let open = policy(&applied("").await);
     let hide_pods: Fault = |it| {
         it.api
-            .fault(Trigger::Always("list pods in all"), ApiFault::Forbidden)
+            .fault(Trigger::Always("list pods in all"), ApiFault::Forbidden);
     };
     for (spec, fault, held) in [
         ("allowFrom: [shop]", hide_pods, Some("allowFrom")),

@@ -97,7 +97,7 @@ async fn the_trial_runs_as_long_as_a_server_serves() {
     let world = ensemble(1, 0).await;
     world.api.store(|it| {
         it.controllers
-            .set_image_outcome("localhost/typo", NOT_FOUND)
+            .set_image_outcome("localhost/typo", NOT_FOUND);
     });
     world
         .zk("update zk --image localhost/typo --force")

@@ -294,7 +294,7 @@ async fn a_timeout_offers_the_way_back() {
     let set = |outcome| {
         world
             .api
-            .store(|it| it.controllers.set_outcome("zk-server-1", outcome))
+            .store(|it| it.controllers.set_outcome("zk-server-1", outcome));
     };
     set(PodOutcome::Unschedulable("Insufficient memory"));
     for _ in 0..2 {
@@ -315,7 +315,7 @@ async fn a_failed_agent_is_named() {
         let world = ensemble(1, 0).await;
         world.api.store(|it| {
             it.controllers
-                .set_outcome("zk-server-1", PodOutcome::Ended(1, log))
+                .set_outcome("zk-server-1", PodOutcome::Ended(1, log));
         });
         assert_says(
             &world.zk("restart zk --timeout 20s").await,
