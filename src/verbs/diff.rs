@@ -243,7 +243,8 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
     if seen.updating {
         let status = context.in_namespace(&command!("kubectl zk status {}", seen.name));
         context.ui.warning(&format!(
-            "an update is not finished, so objects may still have the earlier settings; to see how to continue or go back: {status}"
+            "an update is not finished, so objects may still have the earlier settings; to see \
+             how to continue or go back: {status}"
         ));
     }
     let detection = args

@@ -237,7 +237,8 @@ impl Verdict<'_> {
             .all(|(it, _)| *it == Impact::CutOff(NEW_ISSUER))
         {
             return Err(error.hint(format!(
-                "add the new root CA to their trust stores, which the plugin cannot read, and then add {Force}"
+                "add the new root CA to their trust stores, which the plugin cannot read, and \
+                 then add {Force}"
             )));
         }
         let flags = self.flags_for_all_clients();
