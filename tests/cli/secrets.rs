@@ -133,7 +133,8 @@ async fn only_harmless_properties_in_the_jvm_flags_are_shown() {
         "-Djute.maxbuffer=4194304 -Dzookeeper.connection_throttle_tokens=9 -XX:MaxGCPauseMillis=50";
     let hidden = "-Dnewrelic.config.license_key=canary -Ddd.api-key=canary -Dzookeeper.mine=canary \
         -Dotel.exporter.otlp.headers=Authorization=canary\t-DhookPath=/canary -javaagent:/a.jar=canary \
-        -Dlogback.configurationFile=https://me:canary@localhost/l.xml -Xrunx:key=canary -XX:OnError=/canary";
+        -Dlogback.configurationFile=https://canary@localhost/l.xml \
+        -Djava.security.auth.login.config=https://me:canary@localhost/jaas -Xrunx:key=canary -XX:OnError=/canary";
     assert_hidden(&format!("jvmFlags: '{hidden} {shown}'"), shown).await;
 }
 

@@ -176,7 +176,13 @@ impl Case {
 
     async fn check(self) {
         let world = self.prepare().await;
-        let before = (intent(&world), revisions(&world, self.voters));
+        let stored = || intent(&world).parse::<Value>().unwrap();
+        let mut before = (stored(), revisions(&world, self.voters));
+        // A flag can return to the default CPU request only by stating it.
+        if self.way == Way::Flags && self.mistake.2 == "--cpu 250m" {
+            let defaults = before.0["defaults"].as_object_mut().unwrap();
+            before.0["cpu"] = defaults.remove("cpu").unwrap();
+        }
         let back = Box::pin(self.go_there_and_back(&world)).await;
         if self.may_keep_ttl() && back.stderr.contains("extendedTypesEnabled=true is kept") {
             return;
@@ -185,17 +191,7 @@ impl Case {
         if self.has_nothing_to_restore() {
             return;
         }
-        // A flag can return to the default CPU request only by stating it.
-        let default = r#""cpu": "250m""#;
-        let is_stated = self.way == Way::Flags
-            && self.mistake.2 == "--cpu 250m"
-            && intent(&world).contains(default);
-        let stored = if is_stated {
-            before.0.clone()
-        } else {
-            intent(&world)
-        };
-        let after = (stored, revisions(&world, self.voters));
+        let after = (stored(), revisions(&world, self.voters));
         assert!(before == after, "{self:?}: {back}{after:?}");
         // An only server that cannot run gets the old settings, but the command fails.
         if self.voters == 1 && self.stays_down() {
