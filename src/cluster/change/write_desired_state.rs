@@ -67,6 +67,18 @@ impl Cluster {
             .await
     }
 
+    /// Edits the intent and, during an update, the one before it, so that going back keeps the edit.
+    pub(crate) async fn edit_intents(
+        &self,
+        seen: &Observed,
+        current: &Ensemble,
+        edit: fn(&Ensemble) -> Ensemble,
+    ) -> Result<Written, Fault> {
+        let before = seen.intent_before_update().map(edit);
+        self.write_intent(seen, &edit(current), before.as_ref(), json!({}))
+            .await
+    }
+
     /// Records how far the update to the observed intent has come, if that has not changed since.
     pub(crate) async fn record_progress(
         &self,

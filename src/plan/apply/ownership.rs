@@ -13,6 +13,14 @@ pub(crate) fn users_goal() -> ChangeGoal {
     ChangeGoal::of(Operation::Update)
 }
 
+/// The announced goal while `apply` recreates missing objects.
+pub(crate) fn repairs_goal() -> ChangeGoal {
+    ChangeGoal {
+        desired: Some("missing-objects".to_owned()),
+        ..ChangeGoal::of(Operation::Update)
+    }
+}
+
 /// Whether `apply` has an unfinished change that no other command has taken over.
 pub(crate) fn is_own(seen: &Observed) -> bool {
     let Some(pending) = seen.applied_record().and_then(|it| it.pending.as_ref()) else {
@@ -33,6 +41,8 @@ pub(crate) fn is_own(seen: &Observed) -> bool {
 pub(crate) fn foreign_change(seen: &Observed) -> Option<String> {
     match &seen.change {
         _ if is_own(seen) => None,
+        // A repair interrupts no update but that of `apply` itself.
+        Some(change) if seen.updating && change.aim == repairs_goal() => None,
         Some(change) if classify_change(change, seen) != ChangeState::Over => {
             Some(change.describe(seen.now))
         }

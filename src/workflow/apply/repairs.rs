@@ -15,8 +15,6 @@ use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
-use crate::ensemble::announcement::ChangeGoal;
-use crate::ensemble::announcement::Operation;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::Change;
@@ -27,6 +25,7 @@ use crate::plan::apply::missing::Repairs;
 use crate::plan::apply::missing::admitting_all_clients;
 use crate::plan::apply::missing::without_data;
 use crate::plan::apply::ownership::foreign_change;
+use crate::plan::apply::ownership::repairs_goal;
 use crate::plan::guard::Transition;
 use crate::poll;
 use crate::workflow::apply::lookup::observe;
@@ -147,10 +146,7 @@ pub(super) async fn apply(
     seen: &Observed,
     repairs: &Repairs,
 ) -> Result<bool, Error> {
-    let goal = ChangeGoal {
-        desired: Some("missing-objects".to_owned()),
-        ..ChangeGoal::of(Operation::Update)
-    };
+    let goal = repairs_goal();
     let attempt = Attempt {
         action: "configure",
         ..Attempt::members()
@@ -183,7 +179,10 @@ pub(super) async fn apply(
         if repairs.admits_all_clients {
             // Once it is stored, the deletion is held like any manual change, and no update undoes it.
             let open = admitting_all_clients(current);
-            if context.cluster.set_intent(now, &open, &now.leaving).await? == Written::Stale {
+            let written = context
+                .cluster
+                .edit_intents(now, current, admitting_all_clients);
+            if Box::pin(written).await? == Written::Stale {
                 return Ok(false);
             }
             Box::pin(context.cluster.apply_changed(&open, &policy, options)).await?;

@@ -296,3 +296,28 @@ async fn the_night_that_continues_an_update_leaves_a_deleted_policy_open() {
     assert!(!policy["spec"].to_string().contains("shop"));
     assert_eq!(pod_starts(&world), 3 + 3);
 }
+
+#[tokio::test(start_paused = true)]
+async fn the_night_that_reverts_an_update_leaves_a_deleted_policy_open() {
+    for is_killed in [false, true] {
+        let (world, spec) = (
+            applied("allowFrom: [shop]").await,
+            format!("allowFrom: [shop], {BAD_IMAGE}"),
+        );
+        run_client_in(&world, "app");
+        break_image(&world);
+        let first = Trigger::Always("create pods/zk-server-2-0/eviction");
+        kill(&world, first, apply(&world, &spec, "--release 2")).await;
+        expire_lease(&world);
+        remove(&world, "networkpolicies/zk");
+        if is_killed {
+            let policy = Trigger::Always("patch networkpolicies/zk");
+            kill(&world, policy, apply(&world, &spec, NIGHT)).await;
+            expire_lease(&world);
+        }
+        let night = apply(&world, &spec, NIGHT).await;
+        assert_says(night.failed(), "had to be restored");
+        let policy = world.api.object("networkpolicies", "zk").unwrap();
+        assert!(!policy["spec"].to_string().contains("shop"), "{night}");
+    }
+}
