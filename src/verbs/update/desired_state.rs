@@ -13,6 +13,7 @@ use crate::flags::apply_to_intent::apply_update;
 use crate::flags::create::UpdateFlags;
 use crate::verbs::update::args::UpdateArgs;
 use crate::workflow::security::required_secrets::with_current_users;
+use crate::workflow::update::undo::on_present_disks;
 use crate::workflow::update::undo::previous_intent;
 
 /// Applies the flags to the current intent, or returns the previous intent for `--undo`.
@@ -40,24 +41,26 @@ pub(crate) async fn desired_ensemble(
         .change
         .policy
         .detection(current.network_policy, PolicyDetection::None);
-    let mut change = args.change.clone();
-    // Like `--undo`, the earlier flags keep the disks that an unfinished update has expanded.
-    if let Some(before) = seen.intent_before_update().and_then(Ensemble::disk_size)
-        && let Some(size) = current.disk_size().filter(|it| before < *it)
+    let (mut base, mut change) = (current.clone(), args.change.clone());
+    // The size before an unfinished expansion means what it means for `--undo`.
+    if let Some(before) = seen.intent_before_update()
+        && before.disk_size() < current.disk_size()
         && !args.disks.replace_disks
         && !seen.is_moving_disks()
-        && context
-            .cluster
-            .largest_disk(&current)
-            .await?
-            .is_some_and(|it| *before < it)
-        && change.storage.take_if(|it| it == before).is_some()
+        && let Some(asked) = change
+            .storage
+            .take_if(|it| Some(&*it) == before.disk_size())
     {
-        context.ui.warning(&format!(
-            "the disks stay at {size}, because they cannot shrink back to {before} in place"
-        ));
+        base.storage = on_present_disks(context, seen, &current, before.clone())
+            .await?
+            .storage;
+        if let Some(size) = base.disk_size().filter(|it| asked < **it) {
+            context.ui.warning(&format!(
+                "the disks stay at {size}, because they cannot shrink back to {asked} in place"
+            ));
+        }
     }
-    let desired = apply_update(current.clone(), change, &args.unset, &args.disks)?;
+    let desired = apply_update(base, change, &args.unset, &args.disks)?;
     let desired = with_current_users(context, &current, desired).await?;
     with_updated_policy_mode(context, desired, detection).await
 }

@@ -99,7 +99,7 @@ fn with_needed_ttl_keys(
 
 /// Keeps the current storage where going back would take new disks. The size of an expansion is
 /// reverted only if no disk has grown yet.
-async fn on_present_disks(
+pub(crate) async fn on_present_disks(
     context: &Context<'_>,
     seen: &Observed,
     current: &Ensemble,
