@@ -280,7 +280,7 @@ impl Rollout<'_> {
         let since = pod.and_then(|pod| pod.unready_since);
         // Going back removes a failing sidecar, so there is no point in waiting for it.
         since.is_some_and(|since| since + UNREADY_TIMEOUT_SECONDS < self.seen.now)
-            || pod.is_some_and(|it| !it.ready && it.other.is_some())
+            || pod.is_some_and(|it| !it.ready && it.has_failed_sidecar())
                 && self.seen.members[&id].has_outdated_pod()
                 && self.seen.is_going_back()
     }

@@ -129,7 +129,8 @@ pub(crate) fn failed_revisions(seen: &Observed) -> BTreeSet<String> {
 pub(crate) fn has_recovered(seen: &Observed) -> bool {
     // The pod of a server that has just started is not ready yet.
     let is_up = |pod: &&Pod| {
-        !pod.deleting && (pod.ready || pod.other.is_none() && !pod.is_running_stably(seen.now))
+        !pod.deleting
+            && (pod.ready || !pod.has_failed_sidecar() && !pod.is_running_stably(seen.now))
     };
     let mut revisions = seen
         .serving()

@@ -312,28 +312,61 @@ async fn the_earlier_flags_keep_grown_disks() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_revert_does_not_wait_for_a_failing_sidecar() {
-    let world = serving(3, "").await;
-    new_pods_end_as(&world, PENDING);
-    let fail = |pod: &mut Value| {
-        let state = json!({"waiting": {"reason": "ImagePullBackOff", "message": "not found"}});
-        let sidecar = json!({"name": "a", "image": "", "imageID": "", "ready": false, "restartCount": 0, "state": state});
+async fn the_earlier_flags_cancel_an_expansion_that_has_not_begun() {
+    let world = applied("").await;
+    let before = intent(&world);
+    let update = world.zk("update zk --storage 800Gi");
+    let reject = |it: &mut Store| {
+        for id in 1..=3 {
+            it.change(
+                "persistentvolumeclaims",
+                &format!("data-zk-server-{id}-0"),
+                |claim| {
+                    claim["spec"]["resources"]["requests"]["storage"] = "8Gi".into();
+                },
+            );
+        }
+    };
+    kill(&world, Trigger::Always("delete statefulsets"), update).await;
+    world.api.store(reject);
+    expire_lease(&world);
+    world.zk("update zk --storage 8Gi").await.succeeded();
+    assert_eq!(intent(&world), before);
+}
+
+/// Releases a sidecar that is not ready, and has this state once its server serves.
+async fn release_sidecar(world: &World, state: Value) -> Outcome {
+    new_pods_end_as(world, PENDING);
+    let sidecar = json!({"name": "a", "image": "", "imageID": "", "ready": false, "restartCount": 0, "state": state});
+    let add = |pod: &mut Value| {
         pod["status"]["containerStatuses"]
             .as_array_mut()
             .unwrap()
-            .push(sidecar);
+            .push(sidecar.clone());
         pod["status"]["conditions"][0]["status"] = "False".into();
     };
     let start = || {
         world.api.store(|it| {
             it.start_pod(&pod_key(2));
-            it.change("pods", "zk-server-2-0", fail);
+            it.change("pods", "zk-server-2-0", add);
         });
     };
     let spec = "podTemplate: {spec: {containers: [{name: a, image: localhost/absent}]}}";
-    let release = apply(&world, spec, "--release 2 --timeout 20s");
-    meanwhile(release, || 3 < pod_starts(&world), start)
-        .await
-        .failed();
+    let release = apply(world, spec, "--release 2 --timeout 20s");
+    meanwhile(release, || 3 < pod_starts(world), start).await
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_revert_does_not_wait_for_a_failing_sidecar() {
+    let world = serving(3, "").await;
+    let state = json!({"waiting": {"reason": "ImagePullBackOff", "message": "not found"}});
+    release_sidecar(&world, state).await.failed();
     assert_eq!((reached(&world), is_updating(&world)), (vec![2], false));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_revert_waits_for_a_sidecar_that_is_starting() {
+    let world = serving(3, "").await;
+    let release = release_sidecar(&world, json!({"running": {}})).await;
+    assert_eq!(pod_starts(&world), 3 + 1, "{release}");
 }

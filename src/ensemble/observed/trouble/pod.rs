@@ -225,6 +225,13 @@ impl Pod {
         })
     }
 
+    /// Whether another container has exited or lacks its image, unlike one that is only starting.
+    pub(crate) fn has_failed_sidecar(&self) -> bool {
+        self.other
+            .as_ref()
+            .is_some_and(|it| it.has_ended || it.fails_to_pull())
+    }
+
     pub(crate) fn never_ran(&self) -> bool {
         !self.running && self.last_end.is_none()
     }
