@@ -8,17 +8,13 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::security_settings::TlsStage;
 
-fn level(stage: TlsStage) -> usize {
-    (stage as usize).min(TlsStage::Both as usize)
-}
-
 /// Returns the stage closest to `goal` that can connect to all of `present`.
 fn next_stage(present: &[TlsStage], goal: TlsStage) -> TlsStage {
-    let levels = || present.iter().copied().map(level);
+    let levels = || present.iter().copied().map(TlsStage::level);
     let lowest = levels().max().unwrap_or(0).saturating_sub(1);
-    let highest = levels().min().map_or(level(goal), |it| it + 1);
-    match level(goal).min(highest).max(lowest) {
-        next if next == level(goal) => goal,
+    let highest = levels().min().map_or(goal.level(), |it| it + 1);
+    match goal.level().min(highest).max(lowest) {
+        next if next == goal.level() => goal,
         next => TlsStage::ALL[next],
     }
 }

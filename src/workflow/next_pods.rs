@@ -109,7 +109,7 @@ pub(super) async fn find_unschedulable(
             continue;
         }
         if !is_complete {
-            (nodes, is_complete) = (cluster.whole_nodes().await?, true);
+            (nodes, is_complete) = (cluster.all_nodes().await?, true);
         }
         // Admission may add tolerations or lower the requests.
         let admitted = Box::pin(cluster.as_admitted(&next.pod)).await;

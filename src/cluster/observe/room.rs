@@ -96,7 +96,7 @@ impl Cluster {
         ))
     }
 
-    pub(crate) async fn whole_nodes(&self) -> Result<Vec<Node>, Fault> {
+    pub(crate) async fn all_nodes(&self) -> Result<Vec<Node>, Fault> {
         list(&Api::all(self.client.clone()), &ListParams::default()).await
     }
 

@@ -84,6 +84,11 @@ impl AuthScheme {
 }
 
 impl TlsStage {
+    /// Returns the number of rolling restarts between `off` and this stage.
+    pub(crate) fn level(self) -> usize {
+        self.min(Self::Both) as usize
+    }
+
     pub(crate) const ALL: [Self; 5] = [
         Self::Off,
         Self::Accepting,

@@ -103,13 +103,10 @@ impl Member {
             Some(DataLoadError::NoValidSnapshot(_)) => update.is_none_or(|(old, new)| {
                 old.jvm_flags == new.jvm_flags && old.pod_template == new.pod_template
             }),
-            // So has another user or another mount.
+            // A pod template can make the disk unwritable, through its user or its mounts.
             _ => {
                 end.blames_disk()
-                    && update.is_none_or(|(old, new)| {
-                        old.placement.run_as_user == new.placement.run_as_user
-                            && old.pod_template == new.pod_template
-                    })
+                    && update.is_none_or(|(old, new)| old.pod_template == new.pod_template)
             }
         };
         self.answer().is_none()

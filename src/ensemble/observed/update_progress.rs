@@ -4,7 +4,6 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
-use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::observed::extension::UpdateProgress;
 use crate::ensemble::settings;
 use crate::ensemble::settings::servers::OBSERVERS;
@@ -46,10 +45,9 @@ impl Observed {
     /// Whether all servers have served with an earlier stage of the unfinished TLS migration.
     pub(crate) fn has_passed_tls_stage(&self) -> bool {
         let before = self.intent_before_update().map(|it| it.security.tls);
-        before.zip(self.ensemble()).is_some_and(|(before, now)| {
-            let level = |stage: TlsStage| stage.min(TlsStage::Both) as u8;
-            1 < level(before).abs_diff(level(now.security.tls))
-        })
+        before
+            .zip(self.ensemble())
+            .is_some_and(|(before, now)| 1 < before.level().abs_diff(now.security.tls.level()))
     }
 
     /// Whether `desired` returns from an unfinished update to the settings before it. The numbers

@@ -2,8 +2,6 @@
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
-use std::net::Ipv4Addr;
-use std::net::Ipv6Addr;
 
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -18,6 +16,7 @@ use crate::observation::network_policies::Admission;
 use crate::observation::network_policies::Peer;
 use crate::observation::network_policies::pod_labels;
 use crate::plan::client_impact::Impact;
+use crate::plan::client_impact::OWN_POD;
 use crate::plan::guard::Client;
 
 /// `update` has the current and the wanted settings.
@@ -77,7 +76,7 @@ pub(crate) async fn policy_can_return(
         sources.extend(connections.iter().map(|it| (it.address, it.uses_tls_port)));
     }
     // No policy applies to a port-forward.
-    sources.retain(|(it, _)| *it != Ipv4Addr::LOCALHOST && *it != Ipv6Addr::LOCALHOST);
+    sources.retain(|(it, _)| !OWN_POD.contains(it));
     let (policy, labels) = (objects.network_policy.as_slice(), pod_labels(&objects));
     for (address, uses_tls_port) in sources {
         let peer = peer(context, address, uses_tls_port).await;
