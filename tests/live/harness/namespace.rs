@@ -116,7 +116,21 @@ impl Namespace {
 
     /// kubectl in this namespace.
     pub(crate) fn kubectl(&self, args: &[&str]) -> Run {
-        self.kubectl_with(args, None)
+        if !matches!(args, ["delete", "pod" | "pods", ..]) || args.contains(&"--wait=false") {
+            return self.kubectl_with(args, None);
+        }
+        // kubectl 1.34 waits forever if a pod is recreated between its own read and its watch.
+        let deleted = self.kubectl_with(&[args, &["--wait=false", "-o=name"]].concat(), None);
+        for pod in deleted
+            .stdout
+            .lines()
+            .filter_map(|it| it.strip_prefix("pod/"))
+        {
+            await_until(&format!("pod {pod} is gone"), || {
+                self.get("pod", pod)["metadata"]["deletionTimestamp"].is_null()
+            });
+        }
+        deleted
     }
 
     /// kubectl in this namespace, with optional stdin.
