@@ -14,6 +14,7 @@ pub mod conflict;
 pub mod create;
 pub mod durable_majority_checks;
 pub(crate) mod guard;
+pub(crate) mod incident;
 pub mod members;
 pub(crate) mod observation_queries;
 pub(crate) mod quota_room;

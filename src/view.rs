@@ -9,6 +9,7 @@ pub mod diff;
 pub mod exec_json;
 pub mod log_json_and_excerpts;
 pub(crate) mod monitoring;
+mod next_step;
 pub mod preflight;
 pub mod schema;
 pub mod server_status;

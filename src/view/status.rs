@@ -12,6 +12,8 @@ use crate::health::failure_domains::summary_line;
 use crate::health::finding::Finding;
 use crate::health::finding::Severity;
 use crate::health::verdict::Verdict;
+use crate::plan::incident;
+use crate::plan::incident::next_step::NextStep;
 use crate::ui::Table;
 use crate::ui::TextOptions;
 use crate::ui::Tone;
@@ -21,6 +23,7 @@ use crate::view::API_VERSION;
 use crate::view::backup_summary::LastBackupView;
 use crate::view::log_json_and_excerpts::RecentWarnings;
 use crate::view::log_json_and_excerpts::finding_details;
+use crate::view::next_step;
 use crate::view::server_status::ServerStatus;
 
 /// The columns without `-o wide`.
@@ -84,6 +87,8 @@ pub struct EnsembleStatus {
     pub servers: Vec<ServerStatus>,
     /// The findings, most severe first.
     pub findings: Vec<FindingView>,
+    #[serde(skip)]
+    next_step: Option<NextStep>,
 }
 
 fn can_list_config_maps(seen: &Observed) -> bool {
@@ -158,6 +163,7 @@ impl EnsembleStatus {
                 .map(|member| ServerStatus::new(seen, member))
                 .collect(),
             findings: health.findings.iter().map(FindingView::new).collect(),
+            next_step: incident::next_step(seen),
         }
     }
 
@@ -273,6 +279,10 @@ impl View for EnsembleStatus {
         let notes: String = self.notes(look).map(|it| line(&it)).collect();
         let findings: String = self.findings.iter().map(|it| it.lines(look)).collect();
         let gap = if findings.is_empty() { "" } else { "\n" };
-        format!("{verdict}\n{notes}\n{}{gap}{findings}", self.tables(look))
+        let step = next_step::lines(self.next_step.as_ref(), look);
+        format!(
+            "{verdict}\n{step}{notes}\n{}{gap}{findings}",
+            self.tables(look)
+        )
     }
 }

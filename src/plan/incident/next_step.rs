@@ -1,0 +1,89 @@
+//! The advice for an incident: its root cause, and the one step to take now.
+
+use std::collections::BTreeSet;
+
+use crate::ensemble::ServerId;
+use crate::health::finding::Finding;
+
+/// Something that the user does.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Action {
+    /// What it does, and any condition that only a person can know.
+    pub(crate) description: String,
+    /// One line for a shell. A request to the cluster's administrator may have none.
+    pub(crate) command: Option<String>,
+}
+
+/// The root cause of an incident, and what to do about it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[must_use]
+pub(crate) struct NextStep {
+    pub(crate) cause: String,
+    pub(crate) action: Action,
+    /// What to do if the condition of `action` does not hold.
+    pub(crate) alternative: Option<Action>,
+    /// The ids of the findings that follow from the cause.
+    symptoms: Vec<&'static str>,
+    /// The servers that have those symptoms, or all if this is empty.
+    servers: BTreeSet<ServerId>,
+}
+
+impl NextStep {
+    pub(crate) fn new(cause: impl Into<String>, action: impl Into<String>) -> Self {
+        Self {
+            cause: cause.into(),
+            action: Action {
+                description: action.into(),
+                command: None,
+            },
+            alternative: None,
+            symptoms: Vec::new(),
+            servers: BTreeSet::new(),
+        }
+    }
+
+    /// Adds a rendered command, which runs only if those before it succeed.
+    pub(crate) fn command(mut self, command: impl Into<Option<String>>) -> Self {
+        let commands = self.action.command.into_iter().chain(command.into());
+        self.action.command = commands.reduce(|first, second| format!("{first} && {second}"));
+        self
+    }
+
+    pub(crate) fn otherwise(
+        mut self,
+        description: impl Into<String>,
+        command: impl Into<Option<String>>,
+    ) -> Self {
+        self.alternative = Some(Action {
+            description: description.into(),
+            command: command.into(),
+        });
+        self
+    }
+
+    pub(crate) fn explains(mut self, findings: &[&'static str]) -> Self {
+        self.symptoms.extend(findings);
+        self
+    }
+
+    pub(crate) fn about(mut self, servers: impl IntoIterator<Item = ServerId>) -> Self {
+        self.servers.extend(servers);
+        self
+    }
+
+    pub(crate) fn is_cause_of(&self, finding: &Finding) -> bool {
+        let is_affected = |id| self.servers.is_empty() || self.servers.contains(id);
+        self.symptoms.contains(&finding.id) && finding.servers.iter().all(is_affected)
+    }
+
+    /// Returns the step as the hints of an error.
+    pub(crate) fn hints(&self) -> Vec<String> {
+        let line = |label: &str, action: &Action| match &action.command {
+            Some(command) => format!("{label}: {}: {command}", action.description),
+            None => format!("{label}: {}", action.description),
+        };
+        let mut hints = vec![format!("cause: {}", self.cause), line("next", &self.action)];
+        hints.extend(self.alternative.iter().map(|it| line("otherwise", it)));
+        hints
+    }
+}
