@@ -190,6 +190,8 @@ impl ContainerExit {
     pub fn why(&self) -> &str {
         match (termination_cause(&self.message), self.reason.as_str()) {
             (_, "OOMKilled") => "it exceeded its memory limit",
+            // The runtime has lost track of the container, so its last log line is unrelated.
+            (_, "Unknown") if self.code == 255 => "its node or container runtime was restarted",
             ("", reason) => reason,
             (message, _) => message,
         }
