@@ -15,7 +15,7 @@ pub(crate) mod impact;
 mod max_buffer;
 pub(crate) mod mean_latency;
 pub(crate) mod outage;
-mod resource_limits;
+pub(crate) mod resource_limits;
 pub mod rule;
 pub mod rule_outcomes;
 pub(crate) mod running;

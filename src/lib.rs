@@ -18,7 +18,7 @@
 //! | [`poll`] | Waits for a condition, a deadline or a signal. |
 //! | [`cluster`] | The only module that uses the network. Its own layers, from the bottom, are `fault`, `api_client`, `bucket`, `server`, `observe` and `change`. |
 //! | `observation` | Builds observations from the objects and responses that `cluster` fetches. It is pure. |
-//! | [`plan`] | The planners, and the guard that judges a change by the findings. It is pure. |
+//! | [`plan`] | The planners, the guard that judges a change by the findings, and the next step of an incident. It is pure. |
 //! | [`manifest`], [`health`], [`rights`], [`zookeeper`] | Kubernetes objects, findings, Roles, and ZooKeeper's protocols over any byte stream. They do not use each other, and all but the last are pure. |
 //! | [`ensemble`] | The domain types. |
 //!
@@ -34,7 +34,7 @@
 //! 2. Changes: `plan::step`, `plan::members::scale`, `plan::rolling`, `plan::simulate`,
 //!    `engine::driver`, `engine::executor`.
 //! 3. Concurrent commands: `plan::conflict`, `engine::lease`.
-//! 4. Recovery: `backup`, `plan::restore`, `workflow::restore`.
+//! 4. Recovery: `plan::incident`, `backup`, `plan::restore`, `workflow::restore`.
 //! 5. Adoption: `ensemble::adoption`, `plan::adopt`, `manifest::adoption`, `workflow::adopt`.
 //! 6. Ensemble files: `flags::ensemble_file`, `ensemble::declaration`, `plan::apply`, `workflow::apply`.
 //!

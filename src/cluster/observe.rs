@@ -19,6 +19,7 @@ pub mod lists;
 pub(crate) mod load_sampler;
 pub mod logs;
 pub mod minimal_pod_observation;
+mod node_candidates;
 pub mod object_dump;
 pub mod poller;
 pub mod preflight;

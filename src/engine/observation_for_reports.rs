@@ -29,6 +29,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::room::Room;
+use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::error::Error;
 use crate::health::assess;
 use crate::health::checks::disk_forecast;
@@ -364,7 +365,14 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
         if let Depth::Volumes { always } = depth {
             add_volume_usage(context, seen, always).await;
         }
-        if disk_forecast::needs_larger_disks(seen) {
+        let has_advice = seen.is_managed() && seen.namespace == cluster.namespace;
+        if has_advice {
+            Box::pin(cluster.add_node_candidates(seen)).await;
+        }
+        let mut causes = seen.members.values().filter_map(|it| it.root_cause(seen));
+        if has_advice && causes.any(|it| it == RootCause::FullDisk)
+            || disk_forecast::needs_larger_disks(seen)
+        {
             seen.extension_mut().can_expand_disks = Box::pin(cluster.can_expand_disks(seen)).await;
         }
     }

@@ -100,6 +100,17 @@ pub(super) fn oom_fix(pod: &Pod, seen: &Observed) -> Option<String> {
 /// Returns the command that doubles the heap and the highest memory limit. Returns `None` during an
 /// unfinished update, if JVM flags set the heap, or if admission already withholds memory.
 pub(super) fn raise_memory_command(seen: &Observed) -> Option<String> {
+    Some(seen.advice(&more_memory(seen).filter(|_| !seen.updating)?))
+}
+
+/// Whether the server is down for lack of memory, or has recently filled its heap.
+pub(crate) fn needs_memory(member: &Member, seen: &Observed) -> bool {
+    let pod = member.pod.as_ref().filter(|it| it.lacks_memory(seen.now));
+    let end = pod.and_then(|it| it.last_end.as_ref());
+    end.is_some_and(|it| it.is_out_of_heap() || member.answer().is_none())
+}
+
+pub(crate) fn more_memory(seen: &Observed) -> Option<SettingChange> {
     let is_granted = limits_below_heap(seen).is_empty() || has_resource_drift(seen);
     let ensemble = seen.ensemble().filter(|_| is_granted)?;
     let pods = seen.members.values().filter_map(|it| it.pod.as_ref());
@@ -108,7 +119,8 @@ pub(super) fn raise_memory_command(seen: &Observed) -> Option<String> {
     let twice = |size: &Quantity| Quantity::from_mebibytes(2 * size.mebibytes());
     let heap = ensemble.heap.as_ref();
     let heap = heap.map(|it| HEAP.set(twice(it)));
-    update_advice(seen, MEMORY.set(twice(most)).and(heap).urgent())
+    let force = has_resource_drift(seen).then_some(ForceConflicts);
+    Some(MEMORY.set(twice(most)).and(heap).with(force).urgent())
         .filter(|_| heap::max_from_flags(&ensemble.jvm_flags).is_none())
 }
 

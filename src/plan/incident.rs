@@ -1,15 +1,119 @@
-//! Chooses the next step of an incident. The first rule that applies decides.
+//! Chooses the next step of an incident, for `status`, `check`, refusals and waits.
+//!
+//! The first rule that applies decides. Steps that save data come first, then those that lose
+//! nothing, and last those that may lose writes. A change is finished only when no fault is left.
 
+mod changes;
+mod commands;
+mod findings;
 pub(crate) mod next_step;
+mod servers;
 
+use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::observed::quorum::Unverified;
+use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::plan::incident::next_step::NextStep;
+use crate::plan::step::Reason;
 
 type Rule = fn(&Observed) -> Option<NextStep>;
 
-const RULES: &[Rule] = &[];
+/// The faults whose cause and cure are known.
+const FAULTS: &[Rule] = &[
+    findings::diverged_data,
+    findings::unusable_intent,
+    changes::exclusive,
+    servers::stopped,
+    servers::cordoned,
+    findings::lost_disks,
+    changes::missing_servers,
+    findings::missing_objects,
+    changes::failed_update,
+    servers::quota,
+    servers::replaceable,
+    servers::no_room,
+    servers::terminating_disk,
+    servers::full_disk,
+    servers::out_of_memory,
+    servers::node_down,
+    servers::lost_majority,
+];
 
-/// Returns `None` if there is no incident.
+const OTHERS: &[Rule] = &[
+    changes::blocking_scale,
+    findings::stuck_server,
+    changes::unfinished,
+    findings::starting_server,
+    findings::gravest,
+];
+
+/// Seconds within which a node that reboots is ready again.
+const REBOOT_SECS: i64 = 120;
+
+/// Returns `None` if there is no incident, or if the plugin does not manage the ensemble.
 pub(crate) fn next_step(seen: &Observed) -> Option<NextStep> {
-    RULES.iter().find_map(|rule| rule(seen))
+    let Some(change) = seen.change.as_ref().filter(|it| it.is_lease_held(seen.now)) else {
+        return first(FAULTS, seen).or_else(|| first(OTHERS, seen));
+    };
+    // The running command stops servers and deletes objects on purpose, and admits no other.
+    let is_faulty = |it: &&Member| it.is_stuck(seen) || is_beyond_waiting(it, seen);
+    let running = change.describe(seen.now);
+    let step = match seen.members.values().find(is_faulty) {
+        Some(member) => servers::step(
+            seen,
+            member,
+            format!("wait until the running command ends, or interrupt it; {running}"),
+        ),
+        None => NextStep::new(running, "wait until that command ends"),
+    };
+    Some(step.command(commands::wait(seen)).unconfirmed())
+}
+
+/// Returns the step for a known fault that has stopped the command which holds the lease, if any.
+/// A failed update is left to that command, because a release goes back by itself.
+pub(crate) fn cure(seen: &Observed) -> Option<NextStep> {
+    let mut seen = seen.clone();
+    if let Some(change) = &mut seen.change {
+        change.left = true;
+    }
+    first(FAULTS, &seen).filter(|it| Some(it) != changes::failed_update(&seen).as_ref())
+}
+
+fn first(rules: &[Rule], seen: &Observed) -> Option<NextStep> {
+    let is_own = seen.is_managed() || seen.has_lost_intent();
+    // During an adoption, the objects differ from the intent on purpose.
+    let applies = is_own && seen.unfinished_adoption().is_none();
+    rules.iter().filter(|_| applies).find_map(|rule| rule(seen))
+}
+
+/// Returns a server that the wait depends on, and that will not come back by itself.
+pub(crate) fn waits_in_vain<'a>(seen: &'a Observed, reason: &Reason) -> Option<&'a Member> {
+    let is_lost = |it: &Member| is_beyond_waiting(it, seen);
+    let is_awaited = |it: &Member| match reason {
+        Reason::Unsynced(id, _)
+        | Reason::Joining(id, _)
+        | Reason::Unready(id)
+        | Reason::Quorum(Unverified::Missing(id)) => *id == it.id,
+        Reason::Ending(ids) => ids.contains(&it.id),
+        Reason::Quorum(_) => !seen.is_majority(|it| !is_lost(it)),
+        _ => false,
+    };
+    seen.members
+        .values()
+        .find(|it| is_lost(it) && is_awaited(it))
+}
+
+/// An autoscaler or the end of a maintenance can still bring a pending pod its node.
+fn is_beyond_waiting(member: &Member, seen: &Observed) -> bool {
+    let since = member
+        .pod
+        .as_ref()
+        .and_then(|it| it.unready_since.or(it.created));
+    match member.root_cause(seen) {
+        Some(RootCause::NodeDown(_) | RootCause::NodeGone(_)) => {
+            since.is_some_and(|it| it + REBOOT_SECS < seen.now)
+        }
+        Some(RootCause::Stopped | RootCause::FullDisk | RootCause::DamagedData) => true,
+        _ => false,
+    }
 }

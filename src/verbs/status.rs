@@ -197,7 +197,7 @@ async fn render_one(
     let seen = refresh(context, name, depth, search).await?;
     warn_of_unread_schedule(context, &seen);
     let (view, health) = assess_status(&seen);
-    let view = if args.no_logs || !args.output.is_human_readable() {
+    let view = if args.no_logs || !args.output.is_human_readable() || !view.needs_log() {
         view
     } else {
         view.with_log(&down_server_warnings(context, &seen, &health.findings).await)

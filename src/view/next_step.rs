@@ -1,4 +1,7 @@
-//! The lines that name the root cause of an incident and the next step.
+//! The root cause of an incident and the next step.
+
+use schemars::JsonSchema;
+use serde::Serialize;
 
 use crate::plan::incident::next_step::Action;
 use crate::plan::incident::next_step::NextStep;
@@ -6,19 +9,52 @@ use crate::ui::TextOptions;
 use crate::ui::format::wrap;
 use crate::view::log_json_and_excerpts::finding_details;
 
-pub(super) fn lines(step: Option<&NextStep>, look: TextOptions) -> String {
-    let Some(step) = step else {
-        return String::new();
-    };
-    let prose = |label: &str, text| wrap::prose(label, &" ".repeat(label.len()), text, look.width);
-    let command = |it: &Action| finding_details("  ", it.command.as_deref(), &[], look);
-    let mut text = prose("cause: ", &step.cause);
-    text.extend([
-        prose("next: ", &step.action.description),
-        command(&step.action),
-    ]);
-    if let Some(other) = &step.alternative {
-        text.extend([prose("otherwise: ", &other.description), command(other)]);
+/// The root cause of an incident, and what to do about it.
+#[derive(Clone, Debug, JsonSchema, Serialize)]
+#[schemars(rename = "NextStep", deny_unknown_fields)]
+pub(super) struct NextStepView {
+    /// The root cause.
+    cause: String,
+    /// The step to take now.
+    next: ActionView,
+    /// The step to take if the condition of the first does not hold.
+    otherwise: Option<ActionView>,
+    #[serde(skip)]
+    pub(super) is_confirmed: bool,
+}
+
+/// Something to do.
+#[derive(Clone, Debug, JsonSchema, Serialize)]
+#[schemars(rename = "Action", deny_unknown_fields)]
+struct ActionView {
+    /// What it does, and any condition that only a person can know.
+    description: String,
+    /// One line for a shell; null if no command of the user can help.
+    command: Option<String>,
+}
+
+impl NextStepView {
+    pub(super) fn new(step: &NextStep) -> Self {
+        let view = |it: &Action| ActionView {
+            description: it.description.clone(),
+            command: it.command.clone(),
+        };
+        Self {
+            cause: step.cause.clone(),
+            next: view(&step.action),
+            otherwise: step.alternative.as_ref().map(view),
+            is_confirmed: step.is_confirmed,
+        }
     }
-    text
+
+    pub(super) fn lines(&self, look: TextOptions) -> String {
+        let prose = |label: &str, text: &str| {
+            wrap::prose(label, &" ".repeat(label.len()), text, look.width)
+        };
+        let action = |label: &str, it: &ActionView| {
+            prose(label, &it.description) + &finding_details("  ", it.command.as_deref(), &[], look)
+        };
+        let other = self.otherwise.as_ref().map(|it| action("otherwise: ", it));
+        prose("cause: ", &self.cause) + &action("next: ", &self.next) + &other.unwrap_or_default()
+    }
 }

@@ -23,7 +23,7 @@ use crate::view::API_VERSION;
 use crate::view::backup_summary::LastBackupView;
 use crate::view::log_json_and_excerpts::RecentWarnings;
 use crate::view::log_json_and_excerpts::finding_details;
-use crate::view::next_step;
+use crate::view::next_step::NextStepView;
 use crate::view::server_status::ServerStatus;
 
 /// The columns without `-o wide`.
@@ -87,8 +87,9 @@ pub struct EnsembleStatus {
     pub servers: Vec<ServerStatus>,
     /// The findings, most severe first.
     pub findings: Vec<FindingView>,
-    #[serde(skip)]
-    next_step: Option<NextStep>,
+    /// The root cause of an incident, and what to do about it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next_step: Option<NextStepView>,
 }
 
 fn can_list_config_maps(seen: &Observed) -> bool {
@@ -118,12 +119,20 @@ pub struct FindingView {
     /// The server's latest log warnings. Text output only.
     #[serde(skip)]
     log: Vec<String>,
+    /// Whether the text leaves the advice to the next step.
+    #[serde(skip)]
+    is_symptom: bool,
+    /// Whether the text has the message already, as the cause.
+    #[serde(skip)]
+    is_cause: bool,
 }
 
 impl EnsembleStatus {
     /// Creates the view of an observation and its health assessment.
     pub fn new(seen: &Observed, health: &Health) -> Self {
         let summary = &health.summary;
+        let step = incident::next_step(seen);
+        let symptom = |it| FindingView::new(it).beside(step.as_ref(), it);
         Self {
             api_version: API_VERSION,
             kind: "EnsembleStatus",
@@ -162,9 +171,14 @@ impl EnsembleStatus {
                 .values()
                 .map(|member| ServerStatus::new(seen, member))
                 .collect(),
-            findings: health.findings.iter().map(FindingView::new).collect(),
-            next_step: incident::next_step(seen),
+            findings: health.findings.iter().map(symptom).collect(),
+            next_step: step.as_ref().map(NextStepView::new),
         }
+    }
+
+    /// Whether a log could add to the diagnosis.
+    pub(crate) fn needs_log(&self) -> bool {
+        self.next_step.as_ref().is_none_or(|it| !it.is_confirmed)
     }
 
     /// Attaches the servers' latest log warnings to the `server-down` findings.
@@ -229,14 +243,28 @@ impl FindingView {
             message: finding.what.clone(),
             fix: finding.fix.clone(),
             log: Vec::new(),
+            is_symptom: false,
+            is_cause: false,
+        }
+    }
+
+    pub(super) fn beside(self, step: Option<&NextStep>, finding: &Finding) -> Self {
+        Self {
+            is_symptom: step.is_some_and(|it| it.is_cause_of(finding)),
+            is_cause: step.is_some_and(|it| it.repeats(finding)),
+            ..self
         }
     }
 
     /// Renders the message, the fix and the log excerpt.
     pub(super) fn lines(&self, look: TextOptions) -> String {
+        if self.is_cause && self.log.is_empty() {
+            return String::new();
+        }
+        let fix = self.fix.as_deref().filter(|_| !self.is_symptom);
         let label = format!("{}: ", self.severity);
         let what = wrap::prose(&label, &" ".repeat(label.len()), &self.message, look.width);
-        what + &finding_details("  ", self.fix.as_deref(), &self.log, look)
+        what + &finding_details("  ", fix, &self.log, look)
     }
 }
 
@@ -279,7 +307,11 @@ impl View for EnsembleStatus {
         let notes: String = self.notes(look).map(|it| line(&it)).collect();
         let findings: String = self.findings.iter().map(|it| it.lines(look)).collect();
         let gap = if findings.is_empty() { "" } else { "\n" };
-        let step = next_step::lines(self.next_step.as_ref(), look);
+        let step = self
+            .next_step
+            .as_ref()
+            .map(|it| it.lines(look))
+            .unwrap_or_default();
         format!(
             "{verdict}\n{step}{notes}\n{}{gap}{findings}",
             self.tables(look)

@@ -22,6 +22,7 @@ use crate::ensemble::observed::inheritance::Inheritance;
 use crate::ensemble::observed::known_or_hidden::Fact;
 use crate::ensemble::observed::launch::Launches;
 use crate::ensemble::observed::live_objects::LiveObjects;
+use crate::ensemble::observed::node_candidates::NodeCandidates;
 use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::security_state::SecurityState;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
@@ -49,6 +50,8 @@ pub struct ObservedExtension {
     /// The room for moving servers, or the reason why it is unknown. Observed only if the servers of
     /// a healthy ensemble share a node, or a zone that the quorum needs.
     pub(crate) room: Option<Result<Room, String>>,
+    /// The nodes that each unschedulable server could use.
+    pub(crate) node_candidates: BTreeMap<ServerId, NodeCandidates>,
     /// How the tree of each serving follower and observer compares with the leader's.
     pub(crate) data: BTreeMap<ServerId, Comparison>,
     /// The servers that are behind the leader and do not catch up. Only reports have this.

@@ -140,7 +140,7 @@ impl Observed {
 
     /// Whether the members that match `counts` are a majority of the voters. The voters are taken
     /// from the committed member list, else from the intent, else they are all members.
-    pub(super) fn is_majority(&self, counts: impl Fn(&Member) -> bool) -> bool {
+    pub(crate) fn is_majority(&self, counts: impl Fn(&Member) -> bool) -> bool {
         let all = match (self.committed(), self.ensemble()) {
             (Some(list), _) => voters(list),
             (None, Some(ensemble)) => ensemble.replicas.ids().collect(),

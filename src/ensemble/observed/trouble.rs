@@ -9,6 +9,7 @@ pub(crate) mod exception;
 mod image_pull;
 mod pending;
 mod pod;
+pub(crate) mod root_cause;
 mod unresponsive;
 
 use crate::ensemble::Member;
@@ -75,10 +76,7 @@ impl Member {
         pod.diagnose_missing_references()
             .or_else(|| self.diagnose_disk(pod, seen))
             .or_else(|| self.diagnose_load_error(pod, seen))
-            .or_else(|| {
-                let trouble = self.allow_for_stale_scheduler(pod, pod.trouble(seen)?);
-                Some(self.with_volume_affinity_hint(pod, seen, trouble))
-            })
+            .or_else(|| Some(self.allow_for_stale_scheduler(pod, pod.trouble(seen)?)))
             .or_else(|| pod.diagnose_unusable_store(seen))
             .or_else(|| self.diagnose_join_failure(pod, seen))
             .or_else(|| match (&self.probe, self.probe.failure_reason()) {
@@ -189,16 +187,7 @@ impl Member {
             }
             DataLoadError::Unwritable => {
                 let what = "it cannot write to its disk: mend the owner and the permissions of /data/version-2, or the volume";
-                let replace = self.replace_command(seen).map(|it| {
-                    format!(
-                        "; or give it an empty disk: {}",
-                        it.in_namespace(&seen.namespace)
-                    )
-                });
-                (
-                    format!("{what}{}", replace.unwrap_or_default()),
-                    Some(pod.crash_logs_command()),
-                )
+                (what.to_owned(), Some(pod.crash_logs_command()))
             }
             DataLoadError::Damaged(said) => {
                 return Some(self.diagnose_lost_data(
@@ -226,27 +215,6 @@ impl Member {
         }
     }
 
-    /// Adds a hint for a pod whose volume is bound to nodes that cannot run it. Waiting for one of
-    /// them to return keeps the data.
-    fn with_volume_affinity_hint(&self, pod: &Pod, seen: &Observed, trouble: Trouble) -> Trouble {
-        let why = pod.unschedulable.as_deref().unwrap_or_default();
-        match self
-            .replace_command(seen)
-            .filter(|_| error_cause_extraction::is_volume_affinity_conflict(why))
-        {
-            Some(replace) => Trouble {
-                what: format!(
-                    "{}; if the node of its disk is gone for good: {}",
-                    trouble.what,
-                    replace.in_namespace(&seen.namespace)
-                ),
-                fix: Some(command!("kubectl get nodes").unscoped()),
-                ..trouble
-            },
-            None => trouble,
-        }
-    }
-
     /// Returns the `replace` command if the ensemble is managed and the other servers can resync an
     /// empty disk.
     fn replace_command(&self, seen: &Observed) -> Option<Suggestion> {
@@ -257,35 +225,18 @@ impl Member {
     }
 
     /// Diagnoses a server whose data is unusable. If the others cannot resync an empty disk, every
-    /// recovery may lose writes, so it is mentioned in the message but not offered as the fix. A
-    /// single server has no peers to wait for, and its disk is newer than any backup.
+    /// recovery may lose writes, so `plan::incident` must weigh them. A single server has no peers
+    /// to wait for, and its disk is newer than any backup.
     fn diagnose_lost_data(&self, pod: &Pod, seen: &Observed, what: String) -> Trouble {
         if !seen.is_managed() || seen.can_resync(self.id) {
             return Trouble::new(what, true, self.replace_command(seen));
         }
-        let (name, namespace) = (&seen.name, &seen.namespace);
         let is_lost = self.claim.as_ref().is_some_and(|it| !it.lasts());
-        let restore =
-            command!("kubectl zk restore {} --from FILE", name).purpose("to go back to a backup");
-        let way = match seen.members.len() {
-            1 if is_lost => restore,
-            1 => {
-                let repair = "a repair continues with what can be read from its disk";
-                return Trouble::lasting(
-                    format!("{what}; {repair}; or, {}", restore.in_namespace(namespace)),
-                    command!("kubectl zk repair {} --quorum", name),
-                );
-            }
-            _ if is_lost => command!("kubectl zk repair {} --quorum --lost {}", name, self.id)
-                .purpose("if they do not come back"),
-            _ => {
-                command!("kubectl zk repair {} --quorum", name).purpose("if they do not come back")
-            }
-        };
-        let what = format!(
-            "{what}; no majority of other servers runs that could fill an empty disk; {}",
-            way.in_namespace(namespace)
-        );
+        if seen.members.len() == 1 && !is_lost {
+            return Trouble::lasting(what, command!("kubectl zk repair {} --quorum", seen.name));
+        }
+        let what =
+            format!("{what}; no majority of other servers runs that could fill an empty disk");
         Trouble::lasting(what, pod.crash_logs_command())
     }
 

@@ -10,7 +10,6 @@ use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::change_state::ChangeState;
 use crate::ensemble::observed::change_state::classify_change;
-use crate::ensemble::observed::change_state::revert_suggestion;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
@@ -111,7 +110,7 @@ pub(super) const CHANGE_LEFT: Rule = Rule {
     check: abandoned_change,
 };
 
-/// Reports an abandoned change, with the commands to resume and to revert it.
+/// Reports an abandoned change.
 fn abandoned_change(seen: &Observed) -> Vec<Case> {
     let left = |change: &Announcement| {
         let state = classify_change(change, seen);
@@ -120,10 +119,8 @@ fn abandoned_change(seen: &Observed) -> Vec<Case> {
     let Some(change) = seen.change.as_ref().filter(|it| left(it)) else {
         return Vec::new();
     };
-    let back = revert_suggestion(&change.aim, seen).map(|command| in_namespace(seen, &command));
-    let back = back.map_or_else(String::new, |command| format!("; to revert it: {command}"));
     let told = change.describe(seen.now);
-    let what = format!("{told}, but its command is no longer running{back}");
+    let what = format!("{told}, but its command is no longer running");
     let fix = change.aim.suggestion(&seen.name);
     let fix = fix.map(|command| in_namespace(seen, &command));
     vec![Case::new(what).with_fix(fix)]

@@ -112,7 +112,7 @@ pub(super) const UNFINISHED_UPDATE: Rule = Rule {
     check: unfinished_update,
 };
 
-/// Reports an interrupted or stuck update, with the commands to resume and to undo it.
+/// Reports an interrupted or stuck update.
 fn unfinished_update(seen: &Observed) -> Vec<Case> {
     if !seen.updating {
         return Vec::new();
@@ -123,23 +123,18 @@ fn unfinished_update(seen: &Observed) -> Vec<Case> {
     } else {
         format!(", {} not been updated yet", servers_have(&old))
     };
-    let update = seen.continue_update_command();
-    let undo = in_namespace(seen, &update.clone().args(["--undo"]));
-    let update = in_namespace(seen, &update);
-    let (other, fix) = if is_stuck(seen) {
-        (
-            format!("to continue once the cause is fixed: {update}"),
-            undo,
-        )
-    } else {
-        (format!("to go back: {undo}"), update)
-    };
+    let fix = in_namespace(
+        seen,
+        &seen
+            .continue_update_command()
+            .arg_if(is_stuck(seen), "--undo"),
+    );
     let loss = if seen.is_moving_disks() {
         "; it moves the servers to new disks, so continuing and going back both delete disks, one at a time"
     } else {
         ""
     };
-    let what = format!("an update is not finished{left}{loss}; {other}");
+    let what = format!("an update is not finished{left}{loss}");
     vec![Case::new(what).about(old).with_fix(fix)]
 }
 

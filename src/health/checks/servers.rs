@@ -232,14 +232,19 @@ fn digests(seen: &Observed) -> Vec<Case> {
         .filter(|(id, _)| !matches!(comparison(seen, *id), Comparison::Differs(_)))
         .map(|(id, number)| {
             // Mismatches are also counted if the leader kept writing while it sent its snapshot:
-            // `Learner.syncWithLeader` is not told how far ahead the snapshot is. `hash` matches
-            // again afterwards.
+            // `Learner.syncWithLeader` is not told how far ahead the snapshot is. Even `hash` can
+            // differ then.
             let what = format!(
                 "server {id} counted {number} transactions whose digest differs from the \
-                 leader's: its data is damaged if the number rises, or if its `hash` differs from \
-                 the others' at the newest transaction that they share"
+                 leader's: that is normal after it has synced under load, but its data is damaged \
+                 if the number rises"
             );
-            let fix = in_namespace(seen, &command!("kubectl zk exec {} hash", seen.name));
+            let fix = if seen.is_managed() {
+                command!("kubectl zk repair {} --data", seen.name)
+            } else {
+                command!("kubectl zk exec {} mntr", seen.name)
+            };
+            let fix = in_namespace(seen, &fix);
             Case::new(what).about([id]).with_fix(fix)
         })
         .collect()
@@ -278,10 +283,13 @@ pub(crate) const RESTARTED: Rule = Rule {
     check: restarted,
 };
 
-/// Reports serving servers whose container was restarted, with the termination reason.
+/// Reports running servers whose container was restarted, with the termination reason.
 fn restarted(seen: &Observed) -> Vec<Case> {
-    let ends = seen.serving().filter_map(|(member, _)| {
-        let pod = member.pod.as_ref()?;
+    let ends = seen.members.values().filter_map(|member| {
+        let pod = member
+            .pod
+            .as_ref()
+            .filter(|it| it.running && !member.is_stuck(seen))?;
         let end = pod.last_end.as_ref().filter(|_| 0 < pod.restarts)?;
         let what = format!(
             "server {} was restarted {}, most recently after exit code {}: {}{}",
@@ -293,7 +301,12 @@ fn restarted(seen: &Observed) -> Vec<Case> {
         );
         let fix = resource_limits::oom_fix(pod, seen).filter(|_| end.is_out_of_memory());
         let fix = fix.unwrap_or_else(|| in_namespace(seen, &pod.crash_logs_command()));
-        Some(Case::new(what).about([member.id]).with_fix(fix))
+        let case = Case::new(what).about([member.id]).with_fix(fix);
+        Some(if resource_limits::needs_memory(member, seen) {
+            case.with_severity(Severity::Warning)
+        } else {
+            case
+        })
     });
     ends.collect()
 }

@@ -5,6 +5,18 @@ use std::collections::BTreeSet;
 use crate::ensemble::ServerId;
 use crate::health::finding::Finding;
 
+/// The findings whose commands work only in the right order, so that each waits for its own step.
+const ORDERED: [&str; 8] = [
+    "server-down",
+    "member-without-pod",
+    "not-a-member",
+    "disk-going",
+    "lost-disks",
+    "unfinished-scale",
+    "unfinished-update",
+    "change-left",
+];
+
 /// Something that the user does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Action {
@@ -26,6 +38,10 @@ pub(crate) struct NextStep {
     symptoms: Vec<&'static str>,
     /// The servers that have those symptoms, or all if this is empty.
     servers: BTreeSet<ServerId>,
+    /// Whether the cause says all that those findings say.
+    is_summary: bool,
+    /// Whether the cause is known, so that the logs and the commands of symptoms would only distract.
+    pub(crate) is_confirmed: bool,
 }
 
 impl NextStep {
@@ -39,6 +55,8 @@ impl NextStep {
             alternative: None,
             symptoms: Vec::new(),
             servers: BTreeSet::new(),
+            is_summary: false,
+            is_confirmed: true,
         }
     }
 
@@ -66,12 +84,34 @@ impl NextStep {
         self
     }
 
+    pub(crate) fn summarizes(mut self, findings: &[&'static str]) -> Self {
+        self.is_summary = true;
+        self.explains(findings)
+    }
+
+    pub(crate) fn unconfirmed(mut self) -> Self {
+        self.is_confirmed = false;
+        self
+    }
+
     pub(crate) fn about(mut self, servers: impl IntoIterator<Item = ServerId>) -> Self {
         self.servers.extend(servers);
         self
     }
 
+    /// Whether the finding adds nothing to the cause.
+    pub(crate) fn repeats(&self, finding: &Finding) -> bool {
+        self.cause.contains(&finding.what) || self.is_summary && self.has_symptom(finding)
+    }
+
+    /// Whether the step takes the place of the finding's own command.
     pub(crate) fn is_cause_of(&self, finding: &Finding) -> bool {
+        self.has_symptom(finding)
+            || self.is_confirmed && ORDERED.contains(&finding.id)
+            || finding.fix.is_some() && finding.fix == self.action.command
+    }
+
+    fn has_symptom(&self, finding: &Finding) -> bool {
         let is_affected = |id| self.servers.is_empty() || self.servers.contains(id);
         self.symptoms.contains(&finding.id) && finding.servers.iter().all(is_affected)
     }

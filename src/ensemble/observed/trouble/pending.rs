@@ -41,7 +41,7 @@ impl Member {
     /// Whether the claim prevents the pod from being scheduled. With `WaitForFirstConsumer`, the
     /// scheduler reports nothing while the volume is provisioned, and a claim also stays pending
     /// while no node has capacity for the pod.
-    fn waits_for_volume(&self, pod: &Pod) -> bool {
+    pub(super) fn waits_for_volume(&self, pod: &Pod) -> bool {
         let is_pending = self.claim.as_ref().is_some_and(|it| it.phase == "Pending");
         let why = pod.unschedulable.as_deref();
         is_pending

@@ -1,0 +1,58 @@
+//! Finds the nodes that can mount the disks of unschedulable servers, because the scheduler only
+//! counts nodes. No printed Role may read nodes or volumes, so those are optional.
+
+use k8s_openapi::api::core::v1::Node;
+use k8s_openapi::api::core::v1::PersistentVolume;
+use kube::Api;
+use kube::ResourceExt as _;
+
+use crate::cluster::Cluster;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::observed::node_candidates::NodeCandidates;
+use crate::ensemble::observed::node_candidates::NodeState;
+use crate::observation::object_facts;
+use crate::observation::object_facts::scheduling;
+
+const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
+
+impl Cluster {
+    pub(crate) async fn add_node_candidates(&self, seen: &mut Observed) {
+        let pending = seen
+            .members
+            .values()
+            .filter(|it| it.scheduler_message(seen).is_some());
+        let pending: Vec<ServerId> = pending.map(|it| it.id).collect();
+        if pending.is_empty() {
+            return;
+        }
+        let (claims, nodes) = futures::join!(self.claims_in_use(seen), self.all_nodes());
+        let Ok(claims) = claims else { return };
+        let volumes = Api::<PersistentVolume>::all(self.client.clone());
+        for id in pending {
+            let claim = claims.get(&id);
+            let volume = match claim.and_then(|it| it.spec.as_ref()?.volume_name.as_ref()) {
+                Some(name) => volumes.get(name).await.ok(),
+                None => Some(PersistentVolume::default()),
+            };
+            let nodes = nodes.as_ref().ok().zip(volume).map(|(nodes, volume)| {
+                let near = nodes.iter().filter(|it| scheduling::can_mount(&volume, it));
+                near.map(state).collect()
+            });
+            let selected = claim.and_then(|it| it.annotations().get(SELECTED_NODE).cloned());
+            let all = &mut seen.extension_mut().node_candidates;
+            all.insert(id, NodeCandidates { selected, nodes });
+        }
+    }
+}
+
+fn state(node: &Node) -> NodeState {
+    NodeState {
+        name: node.name_any(),
+        is_ready: object_facts::node_trouble(node).is_none(),
+        is_cordoned: node
+            .spec
+            .as_ref()
+            .is_some_and(|it| it.unschedulable == Some(true)),
+    }
+}

@@ -1,0 +1,141 @@
+//! The steps that finish an interrupted change, or go back from it.
+
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::observed::change_state::revert_suggestion;
+use crate::ensemble::observed::trouble::root_cause::RootCause;
+use crate::health::finding::in_namespace;
+use crate::health::finding::recreate_command;
+use crate::plan::incident::commands;
+use crate::plan::incident::findings;
+use crate::plan::incident::next_step::NextStep;
+use crate::plan::incident::servers;
+use crate::plan::rolling::unresponsive::is_loading;
+
+/// Seconds within which a server with working settings joins, unless it is loading its data.
+const JOIN_SECS: i64 = 120;
+
+/// No other command runs beside these changes. The way that keeps the data comes first.
+pub(super) fn exclusive(seen: &Observed) -> Option<NextStep> {
+    let change = seen.change.as_ref();
+    let change =
+        change.filter(|it| it.aim.verb.reseeds_data() || it.aim.verb == Operation::Delete)?;
+    let cause = format!(
+        "{}, but its command is no longer running",
+        change.describe(seen.now)
+    );
+    let finish = in_namespace(seen, &change.aim.suggestion(&seen.name)?);
+    let back = revert_suggestion(&change.aim, seen).map(|it| in_namespace(seen, &it));
+    Some(
+        match back.filter(|_| change.aim.verb != Operation::Quorum) {
+            Some(back) => {
+                NextStep::new(cause, "start the servers again with the data that they had")
+                    .command(back)
+                    .otherwise("finish that change", finish)
+            }
+            None => NextStep::new(cause, "finish that change").command(finish),
+        },
+    )
+}
+
+pub(super) fn failed_update(seen: &Observed) -> Option<NextStep> {
+    let member = broken_by_update(seen)?;
+    let update = seen.continue_update_command();
+    let undo = in_namespace(seen, &update.clone().args(["--undo"]));
+    let mut step = servers::step(seen, member, "go back to the settings before the update");
+    step.cause = format!("an update has failed: {}", step.cause);
+    let other = "remove the cause, and continue the update";
+    Some(
+        step.command(undo)
+            .otherwise(other, in_namespace(seen, &update)),
+    )
+}
+
+/// Returns a server that is down for a reason that going back would remove.
+fn broken_by_update(seen: &Observed) -> Option<&Member> {
+    let is_undo = seen
+        .change
+        .as_ref()
+        .is_some_and(|it| it.aim.verb == Operation::Undo);
+    let before = seen
+        .intent_before_update()
+        .filter(|_| !is_undo && !seen.is_going_back())?;
+    let now = seen.ensemble()?;
+    let is_unproven = seen.is_update_unproven();
+    let is_late = |it: &Member| {
+        let created = it.pod.as_ref().and_then(|it| it.created);
+        created.is_some_and(|it| it + JOIN_SECS < seen.now) && !is_loading(it, seen.now)
+    };
+    let has_other_cause = seen.leader().is_none()
+        && seen
+            .members
+            .values()
+            .any(|it| it.root_cause(seen).is_some());
+    // Going back cannot cure a server that was down with the earlier settings too.
+    let was_down = |it: &Member| {
+        seen.update_progress()
+            .is_some_and(|all| all.down_before.contains(&it.id))
+    };
+    let mut down = seen.updated_members().filter(|it| !it.serves_clients());
+    down.find(|member| match member.root_cause(seen) {
+        Some(RootCause::OutOfMemory) => {
+            now.memory < before.memory
+                || now.effective_heap_mebibytes() < before.effective_heap_mebibytes()
+        }
+        Some(RootCause::NoRoom(_) | RootCause::Quota(_)) => is_unproven && !was_down(member),
+        Some(_) => false,
+        None => {
+            member.is_stuck(seen) && !member.has_bad_disk(seen)
+                || is_unproven && is_late(member) && !has_other_cause
+        }
+    })
+}
+
+pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
+    let found = findings::first(
+        seen,
+        &["unfinished-scale", "change-left", "unfinished-update"],
+    )?;
+    let back = match found.id {
+        "unfinished-update" => Some(seen.continue_update_command().args(["--undo"])),
+        _ => seen
+            .change
+            .as_ref()
+            .and_then(|it| revert_suggestion(&it.aim, seen)),
+    };
+    let step = NextStep::new(found.what, "finish that change").command(found.fix?);
+    Some(match back {
+        Some(back) => step.otherwise("go back", in_namespace(seen, &back)),
+        None => step,
+    })
+}
+
+/// A server is down, and the unfinished scale is all that stands in the way of its cure.
+pub(super) fn blocking_scale(seen: &Observed) -> Option<NextStep> {
+    let member = seen.members.values().find(|it| it.is_stuck(seen))?;
+    let action = "abandon the unfinished scale, which keeps all disks";
+    Some(servers::step(seen, member, action).command(commands::abandon_scale(seen)?))
+}
+
+/// A scale creates the servers that it adds, and does not need those that it removes.
+pub(super) fn missing_servers(seen: &Observed) -> Option<NextStep> {
+    let roles = seen
+        .ensemble()
+        .filter(|_| seen.missing_rights.is_empty())?
+        .roles();
+    let is_member = |id| {
+        seen.committed()
+            .is_none_or(|it| it.servers.contains_key(id))
+    };
+    let is_missing = |id| seen.members.get(id).is_none_or(|it| it.workload.is_none());
+    let missing = roles.keys().filter(|id| is_member(*id) && is_missing(*id));
+    let names: Vec<String> = missing.map(|id| seen.name.stateful_set(*id)).collect();
+    let cause = match &names[..] {
+        [] => return None,
+        [name] => format!("StatefulSet {name} is missing"),
+        _ => format!("StatefulSets {} are missing", names.join(", ")),
+    };
+    let step = NextStep::new(cause, findings::RECREATE).command(recreate_command(seen));
+    Some(step.explains(&["no-statefulset", "client-service", "server-service"]))
+}

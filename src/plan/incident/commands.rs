@@ -1,0 +1,114 @@
+//! The commands that a step can advise. Each is returned only if its planner would begin it.
+
+use std::collections::BTreeSet;
+
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::Size;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::suggestion::command;
+use crate::health::finding::in_namespace;
+use crate::plan::conflict;
+use crate::plan::conflict::Resolution;
+use crate::plan::members::scale;
+use crate::plan::restore;
+use crate::plan::rolling::replace;
+use crate::plan::rolling::update;
+use crate::plan::run_state::Run;
+use crate::plan::step::Next;
+
+pub(super) fn replace(seen: &Observed, id: ServerId) -> Option<String> {
+    let goal = replace::Goal {
+        id,
+        may_empty: true,
+        made_since: false,
+    };
+    begins(&replace::next(goal, seen, &Run::default()))?;
+    of_servers(seen, Operation::Replace, [id].into()).map(|(_, command)| command)
+}
+
+/// Returns to the committed member list, if servers were to be added to it.
+pub(super) fn abandon_scale(seen: &Observed) -> Option<String> {
+    let (list, desired) = (seen.committed()?, seen.ensemble()?);
+    let goal = scale::Goal {
+        voters: Size::try_from(u8::try_from(list.voters().count()).ok()?).ok()?,
+        observers: u8::try_from(list.observers().count()).ok()?,
+        delete_data: false,
+    };
+    if goal.roles() != list.roles() || desired.roles().len() <= list.servers.len() {
+        return None;
+    }
+    begins(&scale::next(&goal, seen, &Run::default()))?;
+    let change = ChangeGoal {
+        voters: Some(goal.voters.get()),
+        observers: Some(goal.observers),
+        ..ChangeGoal::of(Operation::Scale)
+    };
+    unless_blocked(seen, &change)
+}
+
+/// A cure cannot wait for a commit, so this is a command even if a file manages the ensemble.
+pub(super) fn update(seen: &Observed, change: &SettingChange) -> Option<String> {
+    let current = Some(Box::new(seen.ensemble()?.clone()));
+    let changes = update::Changes {
+        have: current.clone(),
+        desired: current,
+        intent: vec![change.to_string()],
+        objects: vec![seen.name.intent()],
+        ..update::Changes::default()
+    };
+    begins(&update::next(&changes, seen, &Run::default()))?;
+    unless_blocked(seen, &ChangeGoal::of(Operation::Update))?;
+    let command = change.command(&seen.name);
+    Some(in_namespace(
+        seen,
+        &command.arg_if(seen.is_moving_disks(), "--replace-disks"),
+    ))
+}
+
+pub(super) fn repair_quorum(seen: &Observed, lost: BTreeSet<ServerId>) -> Option<String> {
+    reseed(seen, Operation::Quorum, lost)
+}
+
+pub(super) fn restore(seen: &Observed) -> Option<String> {
+    reseed(seen, Operation::Restore, BTreeSet::new())
+}
+
+/// The lease of a killed command expires within the timeout.
+pub(super) fn wait(seen: &Observed) -> String {
+    in_namespace(
+        seen,
+        &command!("kubectl zk status {} --wait --timeout 90s", seen.name),
+    )
+}
+
+fn reseed(seen: &Observed, verb: Operation, lost: BTreeSet<ServerId>) -> Option<String> {
+    let (goal, command) = of_servers(seen, verb, lost)?;
+    restore::refusal(&goal, seen).is_none().then_some(command)
+}
+
+fn of_servers(
+    seen: &Observed,
+    verb: Operation,
+    servers: BTreeSet<ServerId>,
+) -> Option<(ChangeGoal, String)> {
+    let goal = ChangeGoal {
+        servers,
+        ..ChangeGoal::of(verb)
+    };
+    let command = unless_blocked(seen, &goal)?;
+    Some((goal, command))
+}
+
+fn begins(next: &Next) -> Option<()> {
+    matches!(next, Next::Do(_)).then_some(())
+}
+
+fn unless_blocked(seen: &Observed, goal: &ChangeGoal) -> Option<String> {
+    match conflict::resolve_observed(goal, seen) {
+        Resolution::Refused(_) => None,
+        _ => Some(in_namespace(seen, &goal.suggestion(&seen.name)?)),
+    }
+}

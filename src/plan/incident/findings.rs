@@ -1,0 +1,131 @@
+//! The steps for incidents whose finding knows its own cure.
+
+use crate::ensemble::Observed;
+use crate::ensemble::observed::Probe;
+use crate::health;
+use crate::health::checks;
+use crate::health::finding::Finding;
+use crate::health::finding::Severity;
+use crate::plan::incident::commands;
+use crate::plan::incident::next_step::NextStep;
+
+pub(super) const RECREATE: &str = "create the missing objects again, which keeps all data";
+
+/// Seconds within which a server normally starts and joins.
+const START_SECS: i64 = 60;
+
+/// Returns the first finding of the first of these rules that has one.
+pub(super) fn first(seen: &Observed, ids: &[&str]) -> Option<Finding> {
+    let mut rules = ids
+        .iter()
+        .filter_map(|id| checks::all().find(|it| it.id == *id));
+    rules.find_map(|it| it.findings(seen).into_iter().next())
+}
+
+fn step(seen: &Observed, ids: &[&str], action: &str) -> Option<NextStep> {
+    let found = first(seen, ids)?;
+    Some(NextStep::new(found.what, action).command(found.fix?))
+}
+
+pub(super) fn diverged_data(seen: &Observed) -> Option<NextStep> {
+    let action = "restart no server; save and compare the trees, and choose the one to keep";
+    step(seen, &["diverged-data"], action)
+}
+
+/// Every other command needs the intent, and finds the objects by their labels.
+pub(super) fn unusable_intent(seen: &Observed) -> Option<NextStep> {
+    step(seen, &["relabelled"], "restore the labels").or_else(|| {
+        step(
+            seen,
+            &["no-intent", "bad-intent"],
+            "correct that first, because no other command works",
+        )
+    })
+}
+
+pub(super) fn missing_objects(seen: &Observed) -> Option<NextStep> {
+    let ids = ["no-config", "server-service", "client-service"];
+    step(seen, &["unsealed"], RECREATE)
+        .or_else(|| {
+            step(
+                seen,
+                &ids,
+                "restore the ensemble's objects, which keeps all data",
+            )
+        })
+        .or_else(|| {
+            step(
+                seen,
+                &["address-differs"],
+                "give the servers the new address",
+            )
+        })
+}
+
+pub(super) fn lost_disks(seen: &Observed) -> Option<NextStep> {
+    let found = first(seen, &["lost-disks"])?;
+    let (action, command) = match found.fix {
+        Some(repair) => (
+            "save the remaining disks and continue with the newest of them",
+            repair,
+        ),
+        None => (
+            "restore a backup, which loses the writes after it",
+            commands::restore(seen)?,
+        ),
+    };
+    let action = format!("unless the old disks can come back, {action}");
+    Some(NextStep::new(found.what, action).command(command))
+}
+
+/// Returns the diagnosis of a server that will not come back by itself.
+pub(super) fn stuck_server(seen: &Observed) -> Option<NextStep> {
+    let down = checks::servers::SERVER_DOWN.findings(seen).into_iter();
+    let stuck = down.filter(|it| it.severity == Severity::Critical);
+    // A server that looks for a quorum only waits for the others.
+    let is_looking = |it: &Finding| {
+        it.servers
+            .iter()
+            .all(|id| matches!(seen.members[id].probe, Probe::NotServing))
+    };
+    stuck.min_by_key(is_looking).and_then(diagnosis)
+}
+
+pub(super) fn starting_server(seen: &Observed) -> Option<NextStep> {
+    let member = seen.members.values().find(|it| {
+        let since = it.pod.as_ref().map(|it| {
+            it.created
+                .max(it.running_since)
+                .max(it.unready_since)
+                .max(it.due)
+        });
+        let is_recent = since.is_none_or(|it| it.is_some_and(|it| seen.now < it + START_SECS));
+        it.answer().is_none()
+            && it.workload.is_some()
+            && !matches!(it.probe, Probe::Forbidden(_))
+            && is_recent
+    })?;
+    let cause = format!(
+        "server {} has not been down for long, and shows no lasting fault",
+        member.id
+    );
+    Some(NextStep::new(cause, "wait for it").command(commands::wait(seen)))
+}
+
+pub(super) fn gravest(seen: &Observed) -> Option<NextStep> {
+    let findings = health::assess(seen).findings.into_iter();
+    findings
+        .filter(|it| it.severity <= Severity::Warning)
+        .find_map(diagnosis)
+}
+
+fn diagnosis(found: Finding) -> Option<NextStep> {
+    let fix = found.fix?;
+    // Where a file manages the ensemble, the fix may be an edit.
+    let step = if fix.starts_with("kubectl ") {
+        NextStep::new(found.what, "run this command").command(fix)
+    } else {
+        NextStep::new(found.what, fix)
+    };
+    Some(step.unconfirmed())
+}

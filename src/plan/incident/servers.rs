@@ -1,0 +1,319 @@
+//! The steps for servers that are down for a known root cause.
+
+use std::collections::BTreeSet;
+
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::Quantity;
+use crate::ensemble::ServerId;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::intent::Storage;
+use crate::ensemble::observed::trouble::root_cause::RootCause;
+use crate::ensemble::settings::servers::STORAGE;
+use crate::ensemble::suggestion::command;
+use crate::health::finding::in_namespace;
+use crate::health::resource_limits;
+use crate::plan::incident::commands;
+use crate::plan::incident::next_step::NextStep;
+
+const ASK: &str = "ask the cluster's administrator to";
+
+/// Returns the servers that are down for a known cause.
+fn causes(seen: &Observed) -> impl Iterator<Item = (&Member, RootCause)> {
+    let members = seen.members.values();
+    members.filter_map(|it| Some((it, it.root_cause(seen)?)))
+}
+
+/// Returns a step whose cause is that of `member`, and of all servers with the same one.
+pub(super) fn step(seen: &Observed, member: &Member, action: impl Into<String>) -> NextStep {
+    let cause = member.root_cause(seen);
+    let alike = causes(seen).filter(|(_, it)| Some(it) == cause.as_ref());
+    let ids: BTreeSet<ServerId> = alike.map(|(it, _)| it.id).chain([member.id]).collect();
+    let who = servers(ids.iter().copied());
+    let text = match &cause {
+        Some(RootCause::Quota(name)) => format!("ResourceQuota {name} has no room for {who}"),
+        Some(RootCause::Cordoned(it)) => {
+            format!("{} is cordoned, so {who} cannot start", node(it.as_ref()))
+        }
+        Some(RootCause::NoRoom(_)) => format!("no node takes {who}"),
+        Some(RootCause::NodeDown(it)) => format!("{} of {who} is not ready", node(it.as_ref())),
+        Some(RootCause::NodeGone(it)) => format!(
+            "{} with the data of {who} no longer exists",
+            node(it.as_ref())
+        ),
+        Some(RootCause::FullDisk) => format!("there is no space left on the disk of {who}"),
+        Some(RootCause::LostDisk) => format!("the disk of {who} is lost"),
+        _ => {
+            let why = member.trouble(seen).map(|it| it.what);
+            let why = why.unwrap_or_else(|| "it does not serve".to_owned());
+            format!("server {}: {why}", member.id)
+        }
+    };
+    NextStep::new(text, action)
+}
+
+fn node(name: Option<&String>) -> String {
+    name.map_or_else(|| "a node".to_owned(), |it| format!("node {it}"))
+}
+
+pub(super) fn stopped(seen: &Observed) -> Option<NextStep> {
+    let sets = seen
+        .members
+        .values()
+        .filter_map(|it| Some((it.id, it.workload.as_ref()?)));
+    let stopped = sets.filter(|(_, it)| it.replicas == 0);
+    let (ids, names): (Vec<ServerId>, Vec<&String>) =
+        stopped.map(|(id, it)| (id, &it.name)).unzip();
+    ids.first()?;
+    let who = servers(ids.iter().copied());
+    let cause = if seen.is_stopped() {
+        "the ensemble is stopped, because its StatefulSets were scaled to 0".to_owned()
+    } else {
+        format!("the StatefulSet of {who} was scaled to 0")
+    };
+    let start = command!("kubectl scale statefulset")
+        .args(names)
+        .args(["--replicas", "1"]);
+    let step = NextStep::new(cause, format!("start {who}")).command(in_namespace(seen, &start));
+    Some(step.summarizes(&["server-down", "scaled"]).about(ids))
+}
+
+pub(super) fn cordoned(seen: &Observed) -> Option<NextStep> {
+    causes(seen).find_map(|(member, cause)| {
+        let RootCause::Cordoned(name) = cause else {
+            return None;
+        };
+        let step = match name {
+            Some(name) => {
+                let action =
+                    format!("if its maintenance is over or can wait, uncordon node {name}");
+                step(seen, member, action)
+                    .command(command!("kubectl uncordon {}", name).in_cluster())
+            }
+            None => step(seen, member, format!("{ASK} uncordon it")),
+        };
+        Some(or_move(step, seen, member))
+    })
+}
+
+/// Offers to move a server that its disk ties to a node.
+fn or_move(step: NextStep, seen: &Observed, member: &Member) -> NextStep {
+    let has_data = member.claim.as_ref().is_some_and(|it| it.marked);
+    match commands::replace(seen, member.id).filter(|_| has_data) {
+        Some(command) => {
+            let text = format!("if another node has room, {}", new_disk(member));
+            step.otherwise(text, command)
+        }
+        None => step,
+    }
+}
+
+fn new_disk(member: &Member) -> String {
+    format!(
+        "give server {} an empty disk, which it fills from the other servers",
+        member.id
+    )
+}
+
+/// A quota comes before a replacement, whose new pod it would reject.
+pub(super) fn quota(seen: &Observed) -> Option<NextStep> {
+    causes(seen).find_map(|(member, cause)| match cause {
+        RootCause::Quota(name) => Some(lack_of_room(
+            seen,
+            member,
+            &format!("raise ResourceQuota {name}"),
+        )),
+        _ => None,
+    })
+}
+
+pub(super) fn no_room(seen: &Observed) -> Option<NextStep> {
+    causes(seen).find_map(|(member, cause)| match cause {
+        RootCause::NoRoom(Some(name)) => {
+            let step = lack_of_room(seen, member, &format!("make room on node {name}"));
+            Some(if step.alternative.is_some() {
+                step
+            } else {
+                or_move(step, seen, member)
+            })
+        }
+        RootCause::NoRoom(None) => Some(lack_of_room(
+            seen,
+            member,
+            "add a node, or make room on one",
+        )),
+        _ => None,
+    })
+}
+
+fn lack_of_room(seen: &Observed, member: &Member, request: &str) -> NextStep {
+    let request = format!("{ASK} {request}; the server then starts by itself");
+    let is_listed = seen
+        .committed()
+        .is_some_and(|it| it.servers.contains_key(&member.id));
+    match commands::abandon_scale(seen).filter(|_| !is_listed) {
+        Some(command) => step(
+            seen,
+            member,
+            "abandon the unfinished scale, which keeps all disks",
+        )
+        .command(command)
+        .otherwise(request, None),
+        None => step(seen, member, request),
+    }
+}
+
+/// The other voters have every write, so nothing needs to be saved first. Voters have the lowest ids.
+pub(super) fn replaceable(seen: &Observed) -> Option<NextStep> {
+    causes(seen).find_map(|(member, cause)| {
+        let step = match &cause {
+            RootCause::DamagedData | RootCause::LostDisk => step(seen, member, new_disk(member)),
+            RootCause::NodeDown(name) | RootCause::NodeGone(name) => {
+                let action = format!(
+                    "if the node is switched off and gone for good, {}",
+                    new_disk(member)
+                );
+                step(seen, member, action).otherwise(bring_back(name.as_ref()), None)
+            }
+            _ => return None,
+        };
+        Some(step.command(commands::replace(seen, member.id)?))
+    })
+}
+
+fn bring_back(name: Option<&String>) -> String {
+    let node = name.map_or_else(|| "the node".to_owned(), |it| format!("node {it}"));
+    format!("{ASK} bring {node} back, which loses nothing")
+}
+
+/// Such a server keeps serving until its pod ends.
+pub(super) fn terminating_disk(seen: &Observed) -> Option<NextStep> {
+    seen.losing_disks().into_iter().find_map(|id| {
+        let cause = format!("the disk of server {id} is being deleted");
+        let step = NextStep::new(cause, new_disk(seen.members.get(&id)?));
+        Some(step.command(commands::replace(seen, id)?))
+    })
+}
+
+pub(super) fn full_disk(seen: &Observed) -> Option<NextStep> {
+    let (member, _) = causes(seen).find(|(_, it)| *it == RootCause::FullDisk)?;
+    let (claim, pod) = member.claim.as_ref().zip(member.pod.as_ref())?;
+    let storage = &seen.ensemble()?.storage;
+    let Storage::Claim { size, .. } = storage else {
+        return None;
+    };
+    let before = seen
+        .intent_before_update()
+        .filter(|_| !seen.is_moving_disks());
+    let has_grown = before.is_some_and(|it| it.storage != *storage);
+    if has_grown && claim.lasts() && pod.created <= seen.change.as_ref().map(|it| it.since) {
+        let action = "the disk has been enlarged, so start a new pod on it";
+        let delete = command!("kubectl delete pod {}", pod.name);
+        return Some(step(seen, member, action).command(in_namespace(seen, &delete)));
+    }
+    let present = claim
+        .size
+        .parse::<Quantity>()
+        .map_or(0, |it| it.mebibytes());
+    let larger = STORAGE.set(Quantity::from_mebibytes(2 * size.mebibytes().max(present)));
+    let enlarge = commands::update(seen, &larger).filter(|_| !has_grown);
+    let request = format!(
+        "{ASK} enlarge or free space on the volume of PersistentVolumeClaim {}",
+        claim.name
+    );
+    let can_expand = seen.extension().and_then(|it| it.can_expand_disks);
+    let (action, command) = match (can_expand, enlarge, commands::replace(seen, member.id)) {
+        (Some(true), Some(it), _) => ("enlarge the disks".to_owned(), it),
+        (_, _, Some(it)) => (new_disk(member), it),
+        (None, Some(it), _) => (
+            "if their StorageClass allows it, enlarge the disks".to_owned(),
+            it,
+        ),
+        _ => return Some(step(seen, member, request)),
+    };
+    Some(
+        step(seen, member, action)
+            .command(command)
+            .otherwise(request, None),
+    )
+}
+
+/// A server that has come back counts too, because its data has not become smaller.
+pub(super) fn out_of_memory(seen: &Observed) -> Option<NextStep> {
+    let desired = seen.ensemble()?;
+    let failed = seen
+        .members
+        .values()
+        .filter(|it| resource_limits::needs_memory(it, seen));
+    let (ids, pods): (Vec<ServerId>, Vec<_>) = failed
+        .filter_map(|it| Some((it.id, it.pod.as_ref()?)))
+        .unzip();
+    let pod = pods.first()?;
+    // The unfinished update is the cure, or admission withholds the memory.
+    if pod
+        .memory_limit
+        .as_ref()
+        .is_some_and(|it| *it < desired.memory)
+    {
+        return None;
+    }
+    let why = pod.last_end.as_ref()?.why();
+    let cause = format!("{} ran out of memory: {why}", servers(ids.into_iter()));
+    let command = commands::update(seen, &resource_limits::more_memory(seen)?)?;
+    Some(
+        NextStep::new(cause, "give the servers twice the memory")
+            .command(command)
+            .explains(&["restarted"]),
+    )
+}
+
+/// Without a majority of other servers, the node may hold the only copy of some writes.
+pub(super) fn node_down(seen: &Observed) -> Option<NextStep> {
+    causes(seen).find_map(|(member, cause)| {
+        let RootCause::NodeDown(name) = cause else {
+            return None;
+        };
+        let step = step(seen, member, bring_back(name.as_ref()));
+        let delete =
+            name.map(|it| command!("kubectl delete node {} --interactive", it).in_cluster());
+        let text =
+            "if the node is switched off and gone for good, have it removed from the cluster";
+        Some(step.otherwise(text, delete))
+    })
+}
+
+/// The last resort, when the servers with usable data are no majority.
+pub(super) fn lost_majority(seen: &Observed) -> Option<NextStep> {
+    let is_gone = |it: &RootCause| matches!(it, RootCause::NodeGone(_) | RootCause::LostDisk);
+    let is_lost = |it: &RootCause| is_gone(it) || *it == RootCause::DamagedData;
+    let (member, cause) = causes(seen).find(|(_, it)| is_lost(it))?;
+    let can_vote = |it: &Member| {
+        !it.root_cause(seen).as_ref().is_some_and(is_lost)
+            && it
+                .claim
+                .as_ref()
+                .is_some_and(|it| it.marked || seen.sealed.is(&false))
+    };
+    if seen.is_majority(can_vote) || seen.serving().next().is_some() {
+        return None;
+    }
+    let gone = causes(seen)
+        .filter(|(_, it)| is_gone(it))
+        .map(|(it, _)| it.id);
+    let restore = "restore a backup, which loses the writes after it";
+    if let Some(repair) = commands::repair_quorum(seen, gone.collect()) {
+        let action = "unless the lost data can come back, save the remaining disks and continue with the \
+                      newest of them, which may lack the last writes";
+        let step = step(seen, member, action).command(repair);
+        return Some(step.otherwise(restore, commands::restore(seen)));
+    }
+    if let (RootCause::NodeGone(name), Some(claim)) = (&cause, &member.claim) {
+        // A restore writes to the first disk, which must not be tied to that node.
+        let delete = command!("kubectl delete pvc {} --interactive", claim.name);
+        let action =
+            "if the node is gone for good, delete the claim, so that a backup can be restored";
+        let step = step(seen, member, action).command(in_namespace(seen, &delete));
+        return Some(step.otherwise(bring_back(name.as_ref()), None));
+    }
+    Some(step(seen, member, restore).command(commands::restore(seen)?))
+}
