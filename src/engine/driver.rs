@@ -32,6 +32,7 @@ use crate::engine::executor::StepOutcome;
 use crate::engine::executor::outcome_of_intent_write;
 use crate::engine::executor::perform;
 use crate::engine::four_letter::require_probe_permission;
+use crate::engine::incident_hints;
 use crate::engine::lease;
 use crate::engine::lease::ChangeLease;
 use crate::engine::pod_references;
@@ -50,6 +51,7 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
+use crate::plan::incident;
 use crate::plan::members::scale::PERSIST_DELAY;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::client_checks::ClientChecks;
@@ -121,6 +123,10 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
             };
             let Some(seen) = seen else { return Ok(None) };
             lease::check_conflict(self.context, &seen, goal, &self.attempt).await?;
+            // `--force-conflicts` resets the replicas.
+            if !self.apply_options.force {
+                incident_hints::require_started(&seen, self.attempt.action)?;
+            }
             match simulate::plan(seen.clone(), Run::default(), &self.next) {
                 Ok(plan) => Ok(Some((seen, plan))),
                 Err(refusal) if refusal.is_transient() && began.elapsed() < TRANSIENT_GRACE => {
@@ -190,13 +196,17 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
             reconciler,
         ))
         .await;
-        let state = state.into_inner();
+        let mut state = state.into_inner();
+        let diagnosis = std::mem::take(&mut state.diagnosis);
         match result {
             Ok(seen) => Ok(DriveResult {
                 seen,
                 steps: state.steps,
             }),
-            Err(error) => Err(self.report_failure(error, state)),
+            Err(error) => {
+                let error = self.report_failure(error, state);
+                Err(diagnosis.explain(self.context, error, incident::cure).await)
+            }
         }
     }
 
@@ -451,6 +461,12 @@ where
                     pace.expect_change();
                 }
                 show_wait_reason(state, &self.progress, &seen, reason.to_string());
+                let is_due = state.borrow_mut().diagnosis.record(&seen);
+                if is_due
+                    && let Some(why) = incident_hints::futility(drive.context, &seen, &reason).await
+                {
+                    return Err(refusal_error(drive.context, &seen, &why, &drive.attempt).await);
+                }
                 Ok(Decision::Wait)
             }
             Next::Refuse(refusal) => {

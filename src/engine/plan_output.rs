@@ -2,6 +2,7 @@
 
 use crate::engine::Context;
 use crate::engine::driver::DriveResult;
+use crate::engine::incident_hints::with_step;
 use crate::engine::observation_for_reports::Depth;
 use crate::engine::observation_for_reports::add_details;
 use crate::ensemble::Observed;
@@ -11,6 +12,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::health;
+use crate::plan::incident;
 use crate::plan::simulate::Plan;
 use crate::plan::step::Step;
 use crate::ui::Format;
@@ -31,7 +33,10 @@ pub(crate) fn require_complete_plan(
     let name = &seen.name;
     let text = format!("cannot tell what would be done to ensemble {name}: {reason}");
     let status = context.in_namespace(&command!("kubectl zk status {}", name));
-    Err(Error::new(Kind::Refused, text).hint(status))
+    Err(with_step(
+        Error::new(Kind::Refused, text).hint(status),
+        incident::cure(seen),
+    ))
 }
 
 /// Prints the steps of a dry run. `what` completes "ensemble/zk WHAT (dry run)".

@@ -14,12 +14,13 @@ use crate::cluster::observe::poller::Poller;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::deleted_error;
-use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::four_letter::STARTUP_PROBE_TIMEOUT;
 use crate::engine::four_letter::require_probe_permission;
+use crate::engine::incident_hints::WaitDiagnosis;
 use crate::engine::lease::ChangeLease;
 use crate::engine::lease::preempted_error;
 use crate::engine::startup_failure::explain_wait_error;
+use crate::engine::startup_failure::require_prospect;
 use crate::engine::startup_failure::startup_error;
 use crate::engine::startup_failure::wait_reason;
 use crate::ensemble::Ensemble;
@@ -36,6 +37,7 @@ use crate::plan::create::await_quorum;
 use crate::plan::create::await_quorum::Next;
 use crate::plan::create::await_quorum::Waiting;
 use crate::plan::guard::data::intent_for_disks;
+use crate::plan::incident;
 use crate::poll;
 use crate::poll::Pace;
 use crate::ui::Line;
@@ -58,6 +60,7 @@ pub(crate) async fn wait(
     });
     let (existing, was_sealed) = (Cell::new(false), Cell::new(false));
     let missing = RefCell::new(Vec::new());
+    let diagnosis = RefCell::new(WaitDiagnosis::default());
     let began = Instant::now();
     let pace = Pace::with_notifications(context.cluster.watch_pods(name));
     let probe_options = ProbeOptions {
@@ -114,7 +117,9 @@ pub(crate) async fn wait(
                 require_probe_permission(context, &seen).await?;
                 set_pace(&pace, &seen);
                 *last.borrow_mut() = wait_reason(&seen, why);
-                Ok(None)
+                require_prospect(context, &diagnosis, &seen, why)
+                    .await
+                    .map(|()| None)
             }
             Next::Stop(stuck) => Err(startup_error(context, &seen, stuck).await),
             Next::Seal | Next::Done(_) => match seal_and_mark(context, &seen).await {
@@ -143,13 +148,12 @@ pub(crate) async fn wait(
     };
     let result = poll::until_with_pace(&pace, timeout, step).await;
     drop(progress);
-    result.map_err(|error| {
-        let error = explain_wait_error(context, name, error, &last.borrow());
-        match missing.take() {
-            missing if missing.is_empty() || error.lacks.is_some() => error,
-            missing => error.hint(missing_permissions_hint(missing)),
-        }
-    })
+    let Err(error) = result else { return result };
+    let error = explain_wait_error(context, name, error, &last.take(), missing.take());
+    Err(diagnosis
+        .take()
+        .explain(context, error, incident::cure)
+        .await)
 }
 
 /// Adjusts the polling rate. A server starts serving seconds after its container starts, and the

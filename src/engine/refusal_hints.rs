@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use crate::engine::Context;
 use crate::engine::four_letter::require_probe_permission;
+use crate::engine::incident_hints;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::LEASE_DURATION_SECS;
@@ -18,7 +19,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
 use crate::plan::durable_majority_checks;
-use crate::plan::members::addresses;
+use crate::plan::incident;
 use crate::plan::refusal::Refusal;
 
 /// Describes an operation for error messages.
@@ -79,6 +80,34 @@ pub(crate) async fn refusal_error(
         attempt.action, seen.name
     );
     let error = Error::new(Kind::Refused, text);
+    let choose = match refusal {
+        Refusal::Scaling => incident::next_step,
+        Refusal::DisksGo { .. }
+        | Refusal::NoAddress(_)
+        | Refusal::NoServer(_)
+        | Refusal::Busy { driven: false, .. } => incident::cure,
+        _ if refusal.is_transient() => incident::cure,
+        _ => return with_own_hints(context, seen, refusal, attempt, error).await,
+    };
+    let Some(step) = choose(&*incident_hints::examine(context, seen).await) else {
+        return with_own_hints(context, seen, refusal, attempt, error).await;
+    };
+    let status = command!("kubectl zk status {}", seen.name).purpose("for the step after that");
+    let error = incident_hints::with_step(error, Some(step)).hint(context.in_namespace(&status));
+    match refusal {
+        Refusal::Stuck(_) => error.caused_by(Setback::StuckServer),
+        _ => error,
+    }
+}
+
+/// Adds the hints for a refusal that no known incident explains.
+async fn with_own_hints(
+    context: &Context<'_>,
+    seen: &Observed,
+    refusal: &Refusal,
+    attempt: &Attempt<'_>,
+    error: Error,
+) -> Error {
     let in_namespace = |command: &Suggestion| context.in_namespace(command);
     let status = in_namespace(&command!("kubectl zk status {}", seen.name));
     match refusal {
@@ -136,9 +165,6 @@ pub(crate) async fn refusal_error(
             "kubectl zk update {} --force-conflicts",
             seen.name
         ))),
-        Refusal::Unsynced { .. } if has_address_drift(seen) => {
-            error.hint(address_repair_command(seen))
-        }
         Refusal::Stuck(stuck) => {
             let error = match stuck.iter().find_map(|(id, _)| fix(seen, *id)) {
                 Some(fix) => error.hint(in_namespace(&fix)),
@@ -147,9 +173,8 @@ pub(crate) async fn refusal_error(
             error
                 .caused_by(Setback::StuckServer)
                 .hint(status)
-                .hint(stuck_hint(seen, stuck, attempt))
+                .hint(&attempt.stuck_hint)
         }
-        Refusal::Scaling => error.hint(status).hint("finish that first, as status says"),
         Refusal::NoMajority { voters: 1 | 2, .. } => {
             error.hint(seen.advice(&REPLICAS.set(3).urgent()))
         }
@@ -161,18 +186,6 @@ pub(crate) async fn refusal_error(
              of some writes",
         ),
         _ => error.hint(status),
-    }
-}
-
-fn stuck_hint(seen: &Observed, stuck: &[(ServerId, String)], attempt: &Attempt<'_>) -> String {
-    let has_bad_disk = |id| seen.members.get(id).is_some_and(|it| it.has_bad_disk(seen));
-    if seen.updating && stuck.iter().all(|(id, _)| has_bad_disk(id)) {
-        format!(
-            "the settings are not the cause; afterwards, {}",
-            attempt.resume_hint
-        )
-    } else {
-        attempt.stuck_hint.clone()
     }
 }
 
@@ -207,9 +220,4 @@ fn with_data_rescue_hints(
 fn fix(seen: &Observed, id: ServerId) -> Option<Suggestion> {
     let member = seen.members.get(&id)?;
     member.trouble(seen)?.suggestion()
-}
-
-fn has_address_drift(seen: &Observed) -> bool {
-    let list = seen.committed();
-    list.is_some_and(|list| !addresses::drifted(seen, list).is_empty())
 }

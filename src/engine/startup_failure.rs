@@ -1,13 +1,19 @@
 //! Explains why an ensemble fails to start, with recovery hints.
 
+use std::cell::RefCell;
+
 use crate::cluster::Fault;
 use crate::engine::Context;
+use crate::engine::ensemble_lookup::missing_permissions_hint;
+use crate::engine::incident_hints;
+use crate::engine::incident_hints::WaitDiagnosis;
 use crate::engine::refusal_hints::create::with_leftover_hints;
 use crate::engine::server_log::TailOptions;
 use crate::engine::server_log::read_tail;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::quorum::Unverified;
@@ -15,6 +21,8 @@ use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::plan::incident;
+use crate::plan::step::Reason;
 
 /// The number of lines shown from a crashed server's log.
 const LOG_LINES: i64 = 8;
@@ -57,6 +65,12 @@ pub(crate) async fn startup_error(
             causes.join("; ")
         ),
     );
+    // An ensemble without data can simply be created anew.
+    if seen.may_be_bootstrapped()
+        && let Some(step) = incident::cure(&*incident_hints::examine(context, seen).await)
+    {
+        return incident_hints::with_step(error, Some(step));
+    }
     if let Some((id, _)) = stuck.first()
         && let Some(log) = crash_log(context, seen, *id).await
     {
@@ -72,6 +86,28 @@ pub(crate) async fn startup_error(
         error = error.hint(context.in_namespace(&fix));
     }
     with_leftover_hints(context, &seen.name, seen.may_be_bootstrapped(), error)
+}
+
+/// Fails if the quorum depends on a server that will not come back by itself.
+pub(crate) async fn require_prospect(
+    context: &Context<'_>,
+    diagnosis: &RefCell<WaitDiagnosis>,
+    seen: &Observed,
+    why: &Unverified,
+) -> Result<(), Error> {
+    let (is_due, reason) = (
+        diagnosis.borrow_mut().record(seen),
+        Reason::Quorum(why.clone()),
+    );
+    if is_due && let Some(why) = incident_hints::futility(context, seen, &reason).await {
+        let error = Error::new(
+            Kind::Cluster,
+            format!("ensemble {} cannot come up; {why}", seen.name),
+        );
+        let step = incident::cure(&*incident_hints::examine(context, seen).await);
+        return Err(incident_hints::with_step(error, step));
+    }
+    Ok(())
 }
 
 async fn crash_log(context: &Context<'_>, seen: &Observed, id: ServerId) -> Option<String> {
@@ -100,9 +136,10 @@ pub(crate) fn explain_wait_error(
     name: &EnsembleName,
     error: Error,
     last: &str,
+    missing: Vec<Permission>,
 ) -> Error {
     let status = context.in_namespace(&command!("kubectl zk status {}", name));
-    match error.kind {
+    let error = match error.kind {
         Kind::Deadline => Error::new(Kind::Deadline, timeout_message(name, last))
             .caused_by(error)
             .hint(status)
@@ -111,6 +148,11 @@ pub(crate) fn explain_wait_error(
             .hint("nothing is lost: run the same command again to continue")
             .hint(status),
         _ => error,
+    };
+    if missing.is_empty() || error.lacks.is_some() {
+        error
+    } else {
+        error.hint(missing_permissions_hint(missing))
     }
 }
 

@@ -6,6 +6,7 @@ mod inheritance;
 mod join_failures;
 mod list;
 mod narrow_terminal;
+mod next_step;
 mod node_not_ready;
 mod relabelled;
 mod spreading;

@@ -9,6 +9,7 @@ use crate::cluster::server::access::Access;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::servers_with_pods;
 use crate::engine::four_letter::FourLetterClient;
+use crate::engine::incident_hints::require_started;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -37,6 +38,7 @@ pub(super) struct Leader {
 
 /// Queries all servers concurrently and returns the leader.
 pub(super) async fn find_leader(context: &Context<'_>, seen: &Observed) -> Result<Leader, Error> {
+    require_started(seen, "back up")?;
     let dial = context.cluster.dial(&seen.namespace);
     let servers = servers_with_pods(seen, &[])?;
     let is_one = servers.len() == 1;

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 
 use tokio::time::Instant;
 
+use crate::engine::incident_hints::WaitDiagnosis;
 use crate::engine::quorum_wait;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
@@ -26,6 +27,7 @@ pub(crate) struct DriverState {
     pub(crate) refused_since: Option<Instant>,
     /// The most recent reason for waiting.
     pub(crate) last: String,
+    pub(crate) diagnosis: WaitDiagnosis,
     /// Missing permissions that limit the observation.
     pub(crate) missing: Vec<Permission>,
     /// Whether an update was unfinished when last observed, so that an undo would revert that one.
@@ -70,6 +72,7 @@ impl DriverState {
     /// precondition.
     pub(crate) fn record_step(&mut self, step: Step) {
         self.pending = None;
+        self.diagnosis = WaitDiagnosis::default();
         self.last = format!("the last step was to {step}");
         self.run.did(&step);
         self.steps.push(step);

@@ -10,6 +10,7 @@ use crate::cluster::observe::poller::Poller;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found;
+use crate::engine::incident_hints::WaitDiagnosis;
 use crate::engine::observation_for_reports;
 use crate::engine::quorum_wait::progress_lines;
 use crate::engine::quorum_wait::stage_fingerprint;
@@ -22,6 +23,7 @@ use crate::error::Kind;
 use crate::health;
 use crate::health::verdict::Summary;
 use crate::health::verdict::Verdict;
+use crate::plan::incident;
 use crate::poll;
 use crate::poll::Pace;
 use crate::ui::Progress;
@@ -75,6 +77,7 @@ pub(super) async fn wait(
     let progress = RefCell::new(Progress::new(context.ui));
     let pace = Pace::with_notifications(context.cluster.watch_pods(name));
     let last = RefCell::new(String::new());
+    let diagnosis = RefCell::new(WaitDiagnosis::default());
     let looking = Poller::new(context.cluster, name, probe_options);
     let step = || async {
         let summed = |seen: &Observed| goal.evaluate(seen);
@@ -108,6 +111,7 @@ pub(super) async fn wait(
             .await;
             next = summed(&seen);
         }
+        diagnosis.borrow_mut().record(&seen);
         pace.record_state(stage_fingerprint(&seen));
         progress.borrow_mut().update(&progress_lines(&seen));
         let (is_reached, summary) = next;
@@ -127,7 +131,12 @@ pub(super) async fn wait(
         poll::until_with_pace(&pace, timeout, step).await
     };
     drop(progress);
-    waited.map_err(|error| explain_timeout(context, name, goal, error, &last.borrow()))
+    let Err(error) = waited else { return waited };
+    let error = explain_timeout(context, name, goal, error, &last.take());
+    Err(diagnosis
+        .take()
+        .explain(context, error, incident::next_step)
+        .await)
 }
 
 fn explain_timeout(

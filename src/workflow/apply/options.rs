@@ -46,7 +46,7 @@ pub(crate) struct ApplyFlags {
     force: Vec<String>,
     /// Take ownership of fields that other field managers own
     #[arg(long)]
-    force_conflicts: bool,
+    pub(super) force_conflicts: bool,
     /// Whether an ensemble that does not exist may be created without data
     #[arg(long, action = ArgAction::Set, default_value = "true", num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "true|false")]
     pub(super) bootstrap: bool,

@@ -7,6 +7,7 @@ use tokio::time::Instant;
 
 use crate::cluster::change::write_desired_state::Written;
 use crate::engine::Context;
+use crate::engine::incident_hints::with_step;
 use crate::engine::observation_for_reports;
 use crate::engine::observation_for_reports::Depth;
 use crate::ensemble::EnsembleName;
@@ -29,6 +30,7 @@ use crate::plan::apply::grown_disks;
 use crate::plan::apply::ownership;
 use crate::plan::conflict::Resolution;
 use crate::plan::conflict::resolve_observed;
+use crate::plan::incident;
 use crate::poll;
 use crate::workflow::apply::certificates;
 use crate::workflow::apply::lookup::observe;
@@ -80,11 +82,12 @@ pub(super) async fn check_health(
     if reasons.is_empty() {
         return Ok(seen);
     }
-    Err(Error::new(
+    let error = Error::new(
         Kind::Cluster,
         format!("ensemble {name} is not healthy: {}", reasons.join("; ")),
     )
-    .hint(context.in_namespace(&command!("kubectl zk status {}", name))))
+    .hint(context.in_namespace(&command!("kubectl zk status {}", name)));
+    Err(with_step(error, incident::cure(&seen)))
 }
 
 /// Writes nothing after a manual run that changed nothing, unless `status` is waiting for a success.

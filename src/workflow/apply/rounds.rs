@@ -11,6 +11,7 @@ use tokio::time::Instant;
 use crate::cluster::Fault;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
+use crate::engine::incident_hints::require_started;
 use crate::engine::lease;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Observed;
@@ -313,6 +314,9 @@ impl Run<'_> {
                     .map_or(Ok(false), Err);
             }
             preflight::check_other_change(context, flags, seen).await?;
+            if !flags.force_conflicts {
+                require_started(seen, "configure")?;
+            }
         } else if self.known_file.is_some() {
             return Err(refusal(&file.name, "it was deleted meanwhile").hint(self.status_command()));
         }

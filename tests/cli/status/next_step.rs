@@ -1,0 +1,186 @@
+//! `status`, refusals and waits name the root cause and the same next step.
+
+use std::time::Duration;
+
+use k8s_openapi::jiff::Timestamp;
+use serde_json::Value;
+use serde_json::json;
+use tokio::time::Instant;
+
+use crate::apply::applied;
+use crate::apply::apply;
+use crate::fake::World;
+use crate::fake::controllers::PodOutcome;
+use crate::fake::controllers::status;
+use crate::fake::ensemble::Behaviour;
+use crate::status::unhealthy::shown;
+
+/// Returns the lines between the verdict and the table.
+async fn advice(world: &World) -> String {
+    let text = shown(world).await;
+    let lines: Vec<&str> = text
+        .lines()
+        .skip(1)
+        .take_while(|it| !it.is_empty())
+        .collect();
+    lines.join("\n")
+}
+
+fn change_pod(world: &World, id: u8, change: impl FnOnce(&mut Value)) {
+    let name = format!("zk-server-{id}-0");
+    world.api.store(|store| store.change("pods", &name, change));
+}
+
+fn restart_container(world: &World, id: u8, termination: &Value, seconds_ago: u64) {
+    let started = Timestamp::now() - Duration::from_secs(seconds_ago);
+    change_pod(world, id, |pod| {
+        let container = &mut pod["status"]["containerStatuses"][0];
+        container["restartCount"] = 1.into();
+        container["state"] = json!({"running": {"startedAt": started.to_string()}});
+        container["lastState"] = json!({"terminated": termination});
+    });
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_stopped_ensemble_has_one_command() {
+    let start = "kubectl scale statefulset zk-server-1 zk-server-2 zk-server-3 --replicas 1";
+    let kubectl = |world: &World, line: &str| {
+        let words: Vec<&str> = line.split(' ').skip(1).collect();
+        world.api.store(|store| store.kubectl(&words));
+    };
+    let world = applied("").await;
+    kubectl(&world, &start.replace("replicas 1", "replicas 0"));
+    for verb in ["status zk", "check zk"] {
+        let text = world.zk(verb).await.stdout;
+        for part in [start, "kubectl scale", "scaled to 0"] {
+            assert_eq!(text.matches(part).count(), 1, "{text}");
+        }
+    }
+    let ids = world
+        .zk("status zk -o jsonpath={.findings[*].id}")
+        .await
+        .stdout;
+    assert_eq!(
+        ["server-down", "scaled"].map(|it| ids.matches(it).count()),
+        [3, 3]
+    );
+
+    let began = Instant::now();
+    for refusal in [
+        world.zk("scale zk --replicas 5 --dry-run").await,
+        world.zk("restart zk").await,
+        world.zk("backup zk --dry-run").await,
+        apply(&world, "", "").await,
+        apply(&world, "", "--dry-run").await,
+    ] {
+        assert!(refusal.failed().stderr.contains(start), "{refusal}");
+    }
+    assert!(began.elapsed() < Duration::from_secs(5));
+    kubectl(&world, start);
+    assert!(shown(&world).await.starts_with("healthy"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_full_heap_is_the_cause_while_the_servers_look_for_a_quorum() {
+    let world = World::with_zk().await;
+    let message = "Terminating due to java.lang.OutOfMemoryError: Java heap space";
+    let end = json!({"exitCode": 3, "reason": "Error", "message": message});
+    restart_container(&world, 3, &end, 3600);
+    assert_eq!(advice(&world).await, "");
+    restart_container(&world, 2, &end, 40);
+    assert!(
+        shown(&world)
+            .await
+            .contains("warning: server 2 was restarted")
+    );
+    for id in 1..=3 {
+        world
+            .servers
+            .set_behaviour(id, Behaviour::Electing(usize::MAX));
+    }
+    insta::assert_snapshot!(advice(&world).await, @"
+    cause: server 2 ran out of memory: java.lang.OutOfMemoryError: Java heap space
+    next: give the servers twice the memory
+      kubectl zk update zk --memory 2Gi -n default
+    ");
+    assert!(!shown(&world).await.contains("kubectl logs zk-server-1-0"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_reboot_is_not_blamed_on_the_last_log_line() {
+    let world = World::with_zk().await;
+    let end = json!({"exitCode": 255, "reason": "Unknown", "message": "Socket is closed"});
+    restart_container(&world, 2, &end, 40);
+    let text = shown(&world).await;
+    assert!(
+        text.contains("255: its node or container runtime was restarted"),
+        "{text}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_cordoned_node_is_named_without_the_right_to_read_nodes() {
+    let world = World::with_zk().await;
+    let why = "0/3 nodes are available: 1 node(s) were unschedulable, 2 node(s) didn't match \
+               PersistentVolume's node affinity.";
+    change_pod(&world, 3, |pod| {
+        pod["spec"]["nodeName"] = Value::Null;
+        pod["status"] = status(&Value::Null, &PodOutcome::Unschedulable(why));
+    });
+    world.api.store(|store| {
+        store.change("persistentvolumeclaims", "data-zk-server-3-0", |claim| {
+            claim["metadata"]["annotations"]["volume.kubernetes.io/selected-node"] = "n3".into();
+        });
+    });
+    world.api.deny("list nodes");
+    for id in [1, 2] {
+        world
+            .servers
+            .set_behaviour(id, Behaviour::Electing(usize::MAX));
+    }
+    insta::assert_snapshot!(advice(&world).await, @"
+    cause: node n3 is cordoned, so server 3 cannot start
+    next: if its maintenance is over or can wait, uncordon node n3
+      kubectl uncordon n3
+    ");
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_update_stops_waiting_for_a_pod_on_a_dead_node() {
+    let world = applied("").await;
+    world.servers.set_behaviour(3, Behaviour::Hangs);
+    world.api.store(|store| store.lose_node("node-3"));
+    let began = Instant::now();
+    let replace = "kubectl zk replace zk --id 3 -n default";
+    for line in [
+        "update zk --memory 2Gi --timeout 1h",
+        "status zk --wait --timeout 5s",
+    ] {
+        let said = world.zk(line).await;
+        for part in ["cause: node node-3 of server 3 is not ready", replace] {
+            assert!(said.stderr.contains(part), "{said}");
+        }
+    }
+    assert!(began.elapsed() < Duration::from_secs(180));
+    assert!(advice(&world).await.contains(replace));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_timeout_names_the_cause() {
+    let world = applied("").await;
+    let full = PodOutcome::Unschedulable("0/3 nodes are available: 3 Insufficient cpu.");
+    world
+        .api
+        .store(|store| store.controllers.set_outcome("zk-server-4", full));
+    let said = world.zk("scale zk --replicas 5 --timeout 2m").await;
+    assert!(
+        said.stderr.contains("cause: no node takes server 4"),
+        "{said}"
+    );
+    let back = "kubectl zk scale zk --replicas 3 -n default";
+    assert!(said.stderr.contains(back), "{said}");
+    let command = world
+        .zk("status zk -o jsonpath={.nextStep.next.command}")
+        .await;
+    assert_eq!(command.stdout.trim(), back);
+}
