@@ -36,7 +36,9 @@ use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::Membership;
 use crate::ensemble::Permission;
+use crate::ensemble::Size;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::suggestion::command;
@@ -95,7 +97,11 @@ impl BackupCapture<'_> {
         let (leader, received) = received.unwrap_or_else(|_| Err(timeout_error(self.name)))?;
         source.version = leader.version.map(|it| it.to_string());
         source.uid = source.uid.or(leader.uid);
-        self.build_backup(source, received)
+        let mut backup = self.build_backup(source, received)?;
+        if let Some(settings) = at_committed_size(&backup).filter(|_| adopted.is_none()) {
+            backup.manifest.ensemble = Some(settings);
+        }
+        Ok(backup)
     }
 
     /// Finds the leader, and returns the manifest of an exact backup without any data.
@@ -337,6 +343,18 @@ impl BackupCapture<'_> {
         self.context.ui.warning(&text);
         (None, None)
     }
+}
+
+/// Returns the backup's settings with the size of its member list, if that differs. The goal of an
+/// unfinished scale may not fit the cluster.
+fn at_committed_size(backup: &Backup) -> Option<serde_json::Value> {
+    let settings: Ensemble = serde_json::from_value(backup.manifest.ensemble.clone()?).ok()?;
+    let list: Membership = backup.manifest.members.join("\n").parse().ok()?;
+    let voters = Size::try_from(list.voters().map(|(id, _)| id.get()).max()?).ok()?;
+    let committed = settings.scaled(voters, list.observers().count().try_into().ok()?);
+    serde_json::to_value(&committed)
+        .ok()
+        .filter(|_| committed.roles() != settings.roles())
 }
 
 /// Fails if a copy from the leader does not have the leader's digest.
