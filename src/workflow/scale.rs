@@ -16,6 +16,7 @@ use crate::engine::lease::ChangeLease;
 use crate::engine::plan_output::print_dry_run;
 use crate::engine::plan_output::print_result;
 use crate::engine::plan_output::require_complete_plan;
+use crate::engine::pod_references::skipped;
 use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::refusal_hints::create;
@@ -27,10 +28,12 @@ use crate::ensemble::Size;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::format_member_counts;
+use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::suggestion::scale_command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
+use crate::plan::create::scheduling;
 use crate::plan::create::start_resume_or_refuse;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
@@ -39,6 +42,7 @@ use crate::plan::simulate::Plan;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 use crate::ui::Format;
+use crate::ui::PromptError;
 use crate::workflow::guard::Guard;
 use crate::workflow::guard::verdict::Route;
 use crate::workflow::new_server_quota;
@@ -141,6 +145,9 @@ pub(crate) async fn run_without_output(
     let (seen, plan) = Box::pin(checked_plan(context, options, &guard, first)).await?;
     if let Some(current) = seen.ensemble() {
         Box::pin(check_quotas(context, &seen, &desired(current))).await?;
+        if plan.steps.iter().any(|it| matches!(it, Step::Start { .. })) {
+            Box::pin(check_nodes(context, options, &desired(current))).await?;
+        }
         Box::pin(certificate_checks::advise(context, &desired(current))).await;
     }
     if options.dry_run != DryRun::None {
@@ -204,6 +211,38 @@ pub(crate) async fn check_quotas(
         return Ok(());
     }
     new_server_quota::check(context, desired, &servers).await
+}
+
+/// Servers that fit no node are never refused, because an autoscaler may add nodes.
+async fn check_nodes(
+    context: &Context<'_>,
+    options: &ScaleOptions,
+    desired: &Ensemble,
+) -> Result<(), Error> {
+    let ui = context.ui;
+    let problem = match context.cluster.nodes().await {
+        Ok(nodes) if !nodes.is_empty() => scheduling::node_problem(desired, &nodes),
+        // No Role can grant the right, so it is named only if each server needs a node of its own.
+        Err(fault) if desired.placement.anti_affinity == AntiAffinity::Required => {
+            ui.warning(&skipped("whether the new servers fit the nodes", &fault));
+            None
+        }
+        _ => None,
+    };
+    let Some(why) = problem else { return Ok(()) };
+    ui.warning(&format!(
+        "{why}; the scale cannot finish until nodes are added"
+    ));
+    let may_ask = !options.force && options.dry_run == DryRun::None;
+    if may_ask
+        && matches!(
+            ui.confirm("Add the servers regardless?"),
+            Ok(false) | Err(PromptError::Read(_))
+        )
+    {
+        return Err(Error::declined("changed"));
+    }
+    Ok(())
 }
 
 fn resize(goal: Goal) -> impl Fn(&Ensemble) -> Ensemble {
