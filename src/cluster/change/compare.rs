@@ -193,7 +193,7 @@ impl Cluster {
             return Ok(Some(missing(&set)));
         };
         let of_claims = claim_differences(&live, &set);
-        let loses_fields = !of_claims.is_empty() && !external_fields(&live.metadata).is_empty();
+        let loses_fields = !of_claims.is_empty() && has_external_values(&live, &set);
         if let (Some(to), Some(from)) = (&mut set.spec, &live.spec) {
             to.volume_claim_templates
                 .clone_from(&from.volume_claim_templates);
@@ -282,6 +282,17 @@ impl Cluster {
         let applied = api.patch(&name, &params, &Patch::Apply(object)).await;
         applied.map_err(|error| Fault::from(error).about(&qualified_name(object)))
     }
+}
+
+/// A field that another manager has set back to the desired value stays in its ownership.
+fn has_external_values(live: &StatefulSet, desired: &StatefulSet) -> bool {
+    let mut reverted = value(live);
+    revert_fields(
+        &mut reverted,
+        &external_fields(&live.metadata),
+        &value(desired),
+    );
+    reverted != value(live)
 }
 
 fn missing<K: Object>(object: &K) -> Compared {
