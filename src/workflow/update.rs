@@ -372,10 +372,18 @@ async fn with_later_passes(
     old_disks: &OldDisks,
 ) -> Result<Plan, Error> {
     let (mut pass, mut performed) = (next_pass(&seen, desired), 0);
-    // The restart of a single server is the last step, even if no quorum shows the member list.
-    let has_restarted = matches!(plan.steps.last(), Some(Step::Restart { .. }));
-    if has_restarted && seen.members.len() == 1 && pass == *desired {
-        plan.waits = None;
+    // Without a quorum, no member list shows what follows the restarts that are to restore it.
+    let restarts = plan
+        .steps
+        .iter()
+        .any(|it| matches!(it, Step::Restart { .. }));
+    if restarts && seen.committed().is_none() && plan.waits.take().is_some() {
+        if 1 < seen.members.len() || pass != *desired {
+            context
+                .ui
+                .status("further steps may follow once the ensemble has a quorum again");
+        }
+        return Ok(plan);
     }
     while pass != *desired && plan.waits.is_none() {
         simulate::complete(&mut seen, &plan.steps[performed..]);
