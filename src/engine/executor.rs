@@ -20,6 +20,7 @@ use crate::engine::quorum_wait;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::announcement::Operation;
 use crate::ensemble::client_addresses;
 use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::membership::Role;
@@ -27,6 +28,7 @@ use crate::ensemble::membership::ServerLine;
 use crate::ensemble::observed::Fact;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::plan::members::unfinished;
 use crate::plan::step::Step;
 use crate::poll;
 use crate::zookeeper::message::MembershipChange;
@@ -61,7 +63,7 @@ pub(crate) async fn perform(
         deadline: by,
     }: StepOptions<'_>,
 ) -> Result<StepOutcome, Error> {
-    let (cluster, name) = (context.cluster, &seen.name);
+    let cluster = context.cluster;
     // Check the lease after reading the objects to be changed: a later command writes to those
     // first.
     if let StepOutcome::Unconfirmed(why) =
@@ -121,6 +123,7 @@ pub(crate) async fn perform(
             outcome_of_intent_write(cluster.write_desired(seen, desired).await)
         }
         Step::Apply { objects, .. } => {
+            let desired = &seen.with_surplus_servers(desired);
             match cluster.apply_changed(desired, objects, apply_options).await {
                 Ok(UpdateOutcome::Deleting(sets)) => {
                     let why = format!("{} is deleted first, and then recreated", sets.join(", "));
@@ -129,25 +132,61 @@ pub(crate) async fn perform(
                 applied => outcome_of(applied.map(drop)),
             }
         }
-        Step::Grow { servers, size } => outcome_of(cluster.grow_disks(name, servers, size).await),
+        Step::Grow { servers, size } => grow_disks(context, seen, servers, size).await,
         Step::Empty { server, force } => {
             outcome_of(delete_disk_and_pod(cluster, seen, *server, *force).await)
         }
-        Step::Stop { servers } => {
-            let sets = match cluster.stateful_sets_of(name, servers).await {
-                Ok(sets) => sets,
-                Err(fault) => return outcome_of(Err(fault)),
-            };
-            let set = cluster.set_intent(seen, desired, servers).await;
-            match outcome_of_intent_write(set)? {
-                StepOutcome::Done => outcome_of(cluster.remove_all(&sets).await),
-                stale @ StepOutcome::Unconfirmed(_) => Ok(stale),
-            }
-        }
+        Step::Stop { servers } => stop_servers(cluster, seen, desired, servers).await,
         Step::Remove { services, disks } => {
             remove_leftovers(cluster, seen, desired, services, disks, apply_options).await
         }
     }
+}
+
+/// A replacement goes on with a disk that cannot grow, because the old one is gone by then.
+async fn grow_disks(
+    context: &Context<'_>,
+    seen: &Observed,
+    servers: &BTreeSet<ServerId>,
+    size: &str,
+) -> Result<StepOutcome, Error> {
+    let verb = seen.change.as_ref().map(|it| it.aim.verb);
+    match outcome_of(context.cluster.grow_disks(&seen.name, servers, size).await) {
+        Err(error) if verb == Some(Operation::Replace) => {
+            context
+                .ui
+                .warning(&format!("the new disk cannot grow to {size}: {error}"));
+            Ok(StepOutcome::Done)
+        }
+        outcome => outcome,
+    }
+}
+
+async fn stop_servers(
+    cluster: &Cluster,
+    seen: &Observed,
+    desired: &Ensemble,
+    servers: &BTreeSet<ServerId>,
+) -> Result<StepOutcome, Error> {
+    let sets = match cluster.stateful_sets_of(&seen.name, servers).await {
+        Ok(sets) => sets,
+        Err(fault) => return outcome_of(Err(fault)),
+    };
+    let recorded = outcome_of_intent_write(cluster.set_intent(seen, desired, servers).await)?;
+    let StepOutcome::Done = recorded else {
+        return Ok(recorded);
+    };
+    for pod in servers
+        .iter()
+        .filter_map(|id| unfinished::stranded_pod(seen, *id))
+    {
+        // Without the permission, the pod still disappears when its node is deleted.
+        if let Err(fault) = cluster.delete_pod(pod, Some(0)).await {
+            let why = format!("pod {} is on a lost node: {fault}", pod.name);
+            return Ok(StepOutcome::Unconfirmed(why));
+        }
+    }
+    outcome_of(cluster.remove_all(&sets).await)
 }
 
 async fn remove_leftovers(

@@ -11,6 +11,7 @@ use tokio::time::Instant;
 use crate::cluster::Fault;
 use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::cluster::change::lease_and_fencing::annotation;
 use crate::cluster::change::write_desired_state::Written;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
@@ -84,12 +85,7 @@ pub(crate) async fn acquire_within<'a>(
         && !goes_on
         && conflict::leaves_unfinished(goal, &before.aim)
     {
-        // With its old id, a stalled command would hold the lease again.
-        lease.overtaken = Some(Box::new(Announcement {
-            id: change_id()?,
-            left: true,
-            ..before.clone()
-        }));
+        lease.overtaken = Some(Box::new(abandoned(before.clone())?));
     }
     // A finished change has no requests in flight, so it is enough to fence the disks, which is
     // cheapest.
@@ -109,6 +105,16 @@ pub(crate) async fn acquire_within<'a>(
         }
     }
     Ok(lease)
+}
+
+/// Prepares a change for being announced again. With its old id, a stalled command would hold the
+/// lease again.
+fn abandoned(change: Announcement) -> Result<Announcement, Error> {
+    Ok(Announcement {
+        id: change_id()?,
+        left: true,
+        ..change
+    })
 }
 
 struct Acquisition {
@@ -214,6 +220,13 @@ pub(crate) async fn announcement_for(
             ..change.clone()
         });
     }
+    // `apply` finishes whatever it takes over.
+    let announced_for_verb = announced.filter(|_| !IS_EXCLUSIVE.with_borrow(|it| *it));
+    let mark = match announced_for_verb.and_then(|it| conflict::suspended_by(goal, it, resolution))
+    {
+        Some(suspended) => Some(annotation(&abandoned(suspended)?)),
+        None => (goal.verb == Operation::Restart).then(|| Timestamp::now().to_string()),
+    };
     Ok(Announcement {
         id: id_generation::change_id()?,
         aim: goal.clone(),
@@ -223,7 +236,7 @@ pub(crate) async fn announcement_for(
         seeded: announced
             .filter(|it| it.aim.verb.reseeds_data())
             .and_then(|it| it.seeded.clone()),
-        mark: (goal.verb == Operation::Restart).then(|| Timestamp::now().to_string()),
+        mark,
         by: context.cluster.current_user().await,
         left: false,
         continued: false,
@@ -306,10 +319,10 @@ impl<'a> ChangeLease<'a> {
         Self {
             context,
             name,
+            overtaken: change.suspended().map(Box::new),
             change: RefCell::new(change),
             begun: Cell::new(begun),
             renewed_at: Cell::new(0),
-            overtaken: None,
         }
     }
 
@@ -452,11 +465,13 @@ impl<'a> ChangeLease<'a> {
         }
     }
 
-    /// Releases the lease and removes its announcement from `seen`.
+    /// Like `hand_back`, but judges by `seen`, and updates its announcement.
     pub(crate) async fn release_and_update(&self, seen: &mut Observed) -> Result<(), Error> {
-        self.release().await?;
+        let next = self.overtaken.as_deref();
+        let next = next.filter(|it| classify_change(it, seen) != ChangeState::Over);
+        retry_transient(|| self.replace(move |_| next.cloned())).await?;
         if self.is_held_in(seen) {
-            seen.change = None;
+            seen.change = next.cloned();
         }
         Ok(())
     }

@@ -44,7 +44,8 @@ pub struct Announcement {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub disk: Option<String>,
     /// The restart timestamp (RFC 3339) for the pod templates. A template that has this value is
-    /// already marked.
+    /// already marked. A change that marks no template stores the change that it has suspended
+    /// here, where earlier releases preserve it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mark: Option<String>,
     /// Set once a change that replaces the data has passed its point of no return.
@@ -170,6 +171,17 @@ impl Announcement {
             left: false,
             continued: false,
         }
+    }
+
+    /// Returns the unfinished change that is announced again after this one.
+    pub(crate) fn suspended(&self) -> Option<Self> {
+        serde_json::from_str(self.mark.as_ref()?).ok()
+    }
+
+    /// Whether this change or the one that it has suspended is a scale.
+    pub(crate) fn involves_scale(&self) -> bool {
+        let is_scale = |it: &Self| it.aim.verb == Operation::Scale;
+        is_scale(self) || self.suspended().as_ref().is_some_and(is_scale)
     }
 
     /// Formats the start time: `since 14:03 UTC`, `for 3 days`.

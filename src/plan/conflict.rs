@@ -28,8 +28,13 @@ pub enum Resolution {
 
 /// Resolves `goal` against the announcement in an observation.
 pub fn resolve_observed(goal: &ChangeGoal, seen: &Observed) -> Resolution {
+    let is_down = |id| seen.response_of(id).is_none();
+    let stops_nobody = goal.verb == Operation::Replace && goal.servers.iter().copied().all(is_down);
     resolve(goal, seen.change.as_ref(), |change| {
-        classify_change(change, seen)
+        match classify_change(change, seen) {
+            ChangeState::Settling if stops_nobody => ChangeState::Left,
+            state => state,
+        }
     })
 }
 
@@ -78,6 +83,27 @@ pub(crate) fn leaves_unfinished(mine: &ChangeGoal, theirs: &ChangeGoal) -> bool 
         }
         (mine, _) => matches!(mine, ChangeDetail::User(_)),
     }
+}
+
+/// Returns the change that `mine` suspends, because it repairs the ensemble without finishing that
+/// change. Of two, it is the earlier one: the other is a repair, whose state can be observed.
+pub(crate) fn suspended_by(
+    mine: &ChangeGoal,
+    announced: &Announcement,
+    resolution: &Resolution,
+) -> Option<Announcement> {
+    let overtaken = || (*resolution == Resolution::Overtakes).then(|| announced.clone());
+    let theirs = announced.suspended().or_else(overtaken)?;
+    let outlasts = match mine.verb {
+        _ if mine.changes_logins() || mine.is_same(&theirs.aim) => false,
+        Operation::Replace => true,
+        Operation::Create | Operation::Update | Operation::Undo => {
+            theirs.aim.changes_logins() || theirs.aim.verb == Operation::Scale
+        }
+        Operation::Scale => theirs.aim.changes_logins(),
+        _ => false,
+    };
+    outlasts.then_some(theirs)
 }
 
 /// The conflict rule for each pair of verbs.

@@ -3,3 +3,4 @@
 pub mod addresses;
 pub(crate) mod reconfig;
 pub mod scale;
+pub(crate) mod unfinished;

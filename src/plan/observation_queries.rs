@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::quorum;
 use crate::plan::refusal::Refusal;
 use crate::plan::step::Next;
@@ -27,4 +28,14 @@ pub(crate) fn wait_for_server(
 pub(crate) fn voters(seen: &Observed) -> BTreeSet<ServerId> {
     let list = seen.leader().and_then(|(_, leader)| leader.config.as_ref());
     list.map(quorum::voters).unwrap_or_default()
+}
+
+/// The time that a pod may outlast its grace period before its kubelet counts as down, in seconds.
+const OVERDUE_SECONDS: i64 = 30;
+
+/// Whether the server's node cannot be expected to stop its pod.
+pub(crate) fn needs_force(id: ServerId, seen: &Observed) -> bool {
+    let pod = seen.members.get(&id).and_then(|it| it.pod.as_ref());
+    let overdue = |pod: &Pod| pod.due.is_some_and(|due| due + OVERDUE_SECONDS < seen.now);
+    pod.is_some_and(|pod| pod.node_trouble.is_some() || overdue(pod))
 }

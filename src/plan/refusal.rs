@@ -61,7 +61,7 @@ pub enum Refusal {
     #[error("it has no {}", servers(.0.iter().copied()))]
     NoServer(BTreeSet<ServerId>),
     /// No majority is in sync without this server.
-    #[error("without server {id} there is no majority in sync: {}", quorum_summary(*.voters, *.synced))]
+    #[error("without server {id} there would be no majority in sync: {synced} of {voters} voters would be in sync, a majority is {}", quorum(*.voters))]
     NoMajority {
         /// The server whose data would be deleted.
         id: ServerId,

@@ -53,6 +53,15 @@ impl Rollout<'_> {
     /// Refuses an unsafe start. Serving servers may be restarted only if all non-target servers are
     /// in sync.
     pub(crate) fn check_preconditions(&self) -> Option<Next> {
+        let scaling = self
+            .seen
+            .is_scaling()
+            .then_some(Next::Refuse(Refusal::Scaling));
+        scaling.or_else(|| self.check_servers())
+    }
+
+    /// Like `check_preconditions`, for a rollout that may run during an unfinished scale.
+    fn check_servers(&self) -> Option<Next> {
         let unknown = self
             .targets
             .iter()
@@ -60,9 +69,6 @@ impl Rollout<'_> {
         let unknown: BTreeSet<ServerId> = unknown.copied().collect();
         if !unknown.is_empty() {
             return Some(Next::Refuse(Refusal::NoServer(unknown)));
-        }
-        if self.seen.is_scaling() {
-            return Some(Next::Refuse(Refusal::Scaling));
         }
         if let Some(refusal) = durable_majority_checks::change_refusal(self.seen, &self.targets) {
             return Some(Next::Refuse(refusal));

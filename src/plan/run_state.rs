@@ -72,7 +72,7 @@ impl Run {
             Step::Barrier { .. } => self.barrier = self.version,
             Step::Mark { .. } | Step::Restart { .. } => self.marked = true,
             Step::WriteIntent { .. } => self.intended = true,
-            Step::Apply { .. } => self.applied = true,
+            Step::Apply { .. } | Step::Start { .. } => self.applied = true,
             Step::Grow { .. } => self.grown = true,
             Step::Empty { server, .. } => self.emptied = Some(*server),
             _ => {}

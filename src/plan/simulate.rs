@@ -165,7 +165,12 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
             seen.leaving.clone_from(servers);
             let members = seen.members.values_mut();
             let stopped = members.filter(|member| servers.contains(&member.id));
-            stopped.for_each(|member| member.workload = None);
+            for member in stopped {
+                // The second stop of a server force-deletes its pod.
+                if member.workload.take().is_none() {
+                    member.pod = None;
+                }
+            }
         }
         Step::Remove { services, disks } => {
             seen.leaving.clear();

@@ -21,6 +21,7 @@ use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
@@ -102,6 +103,7 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
     required_secrets::require_restartable(context, &first).await?;
     let id = args.id;
     let what = format!("replace server {id} of");
+    let size = Box::pin(grown_size(context, &first, id)).await?;
     let may_empty = Cell::new(true);
     let aim = ChangeGoal {
         servers: [id].into(),
@@ -120,7 +122,9 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
             stuck_hint: "once the cause is fixed, run the same command again".to_owned(),
             resume_hint: RUN_AGAIN.to_owned(),
         },
-        next: |seen: &Observed, run: &Run| replace::next(goal(seen), seen, run),
+        next: |seen: &Observed, run: &Run| {
+            replace::next_with_size(goal(seen), size.as_ref(), seen, run)
+        },
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout: args.how.timeout,
@@ -145,6 +149,26 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
         finish(context, &args, &lease, result).await
     };
     lease.abandon_on_error(Box::pin(work)).await
+}
+
+/// Returns the size to which the disk was expanded beyond the settings. The smallest of the other
+/// disks stands in for one that is already gone.
+async fn grown_size(
+    context: &Context<'_>,
+    seen: &Observed,
+    id: ServerId,
+) -> Result<Option<Quantity>, Error> {
+    let stored = seen.ensemble().and_then(Ensemble::disk_size);
+    let is_larger = |size: &Quantity| stored.is_some_and(|it| it < size);
+    let claims = seen.members.values().filter_map(|it| it.claim.as_ref());
+    let mut capacities = claims.filter_map(|it| it.size.parse::<Quantity>().ok());
+    if seen.is_moving_disks() || !capacities.any(|it| is_larger(&it)) {
+        return Ok(None);
+    }
+    let mut sizes = context.cluster.requested_sizes(&seen.name).await?;
+    let own = sizes.remove(&id);
+    sizes.retain(|other, _| seen.voters_in_sync().contains(other));
+    Ok(own.max(sizes.into_values().min()).filter(is_larger))
 }
 
 /// Whether this change has already deleted the disk that existed when it was announced.

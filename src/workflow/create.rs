@@ -21,6 +21,7 @@ use crate::error::Exit;
 use crate::flags::dry_run::DryRun;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
+use crate::plan::members::unfinished::has_pending_joiner;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::ui::Format;
@@ -159,6 +160,10 @@ async fn add_missing_members(
     seen: Observed,
     timeout: Duration,
 ) -> Result<Observed, Error> {
+    // The suspended scale is announced again, and can then be finished or abandoned.
+    if lease.change().involves_scale() && has_pending_joiner(&seen) {
+        return Ok(seen);
+    }
     let current = seen.ensemble().cloned();
     let unfinished = |current: &Ensemble| {
         seen.committed()
@@ -200,7 +205,7 @@ async fn exit_without_waiting(
     lease: &ChangeLease<'_>,
 ) -> Result<Exit, Error> {
     if found.existing.sealed {
-        lease.release().await?;
+        lease.hand_back().await?;
         return Ok(Exit::Success);
     }
     lease.abandon().await;

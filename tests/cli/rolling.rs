@@ -14,6 +14,7 @@ mod move_disks;
 mod next_pod;
 mod polling_cost;
 mod refusals;
+mod repairs;
 mod replace;
 mod restart;
 #[cfg(unix)]

@@ -1,5 +1,6 @@
 //! `scale`: output, order of steps, and resuming.
 
+pub(crate) mod abandoned;
 mod disks;
 mod interrupted;
 mod quotas;

@@ -24,7 +24,7 @@ fn damaged_data_and_a_server_that_serves() {
     let hint = assert_damage_reported(&zk, id);
     let other = if id == 2 { 3 } else { 2 };
     let refused = zk.roll(&format!("replace --id {other}")).exits_with(1);
-    refused.stderr_contains("there is no majority in sync: 1 of 3 voters are in sync");
+    refused.stderr_contains("there would be no majority in sync: 1 of 3 voters");
     let unasked = || {
         let words = ["replace", "zk", "--id", &id.to_string()];
         namespace.zk(&words).exits_with(1)

@@ -1,5 +1,6 @@
 //! Updates an ensemble's objects and disks to their desired state.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use k8s_openapi::api::apps::v1::StatefulSet;
@@ -141,6 +142,18 @@ impl Cluster {
             .max())
     }
 
+    /// Returns the storage request of each server's claim.
+    pub(crate) async fn requested_sizes(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<BTreeMap<ServerId, Quantity>, Fault> {
+        let claims = self.list_own::<PersistentVolumeClaim>(name).await?;
+        let sizes = claims
+            .iter()
+            .filter_map(|it| object_facts::server_id(&it.metadata).zip(requested_quantity(it)));
+        Ok(sizes.collect())
+    }
+
     /// Returns the existing claims of the ensemble's servers.
     async fn claims(
         &self,
@@ -161,9 +174,8 @@ impl Cluster {
         servers: &BTreeSet<ServerId>,
         size: &str,
     ) -> Result<(), Fault> {
-        for id in servers {
-            let claim: Option<PersistentVolumeClaim> = self.get(&name.claim(*id)).await?;
-            if let Some(claim) = claim {
+        for claim in self.list_all::<PersistentVolumeClaim>().await? {
+            if servers.iter().any(|id| name.claim(*id) == claim.name_any()) {
                 self.grow(&claim, size, false).await?;
             }
         }

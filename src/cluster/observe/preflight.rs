@@ -83,7 +83,12 @@ impl Cluster {
             Some(kept) => desired(&Intent::Known(Box::new(kept))),
             None => desired(&known),
         };
-        let objects = manifest::build(&ensemble);
+        let objects = Objects {
+            intent: config_maps::intent(&ensemble, None),
+            ..manifest::build(
+                &ensemble.with_further_servers(|id| may_still_vote(id, ours, &claims)),
+            )
+        };
         let policy = async {
             match &objects.network_policy {
                 Some(policy) => self.get::<NetworkPolicy>(&policy.name_any()).await,
@@ -160,6 +165,23 @@ impl Cluster {
         let api = self.api::<K>();
         lists::list(&api, &ListParams::default()).await
     }
+}
+
+/// Whether an unfinished scale may not have removed this voter yet, so that the quorum needs it.
+fn may_still_vote(
+    id: ServerId,
+    intent: Option<&ConfigMap>,
+    claims: &[&PersistentVolumeClaim],
+) -> bool {
+    let is_unfinished = |map: &ConfigMap| {
+        assemble::change(map).is_some_and(|it| it.involves_scale())
+            && object_facts::ids(&map.metadata, labels::LEAVING).is_empty()
+    };
+    intent.is_some_and(is_unfinished)
+        && claims.iter().any(|it| {
+            object_facts::server_id(&it.metadata) == Some(id)
+                && retained_disk(it).voters.contains(&id)
+        })
 }
 
 fn restored_records(claims: &[&PersistentVolumeClaim]) -> IdentityRecords {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::Member;
 use crate::ensemble::Membership;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -52,6 +53,20 @@ impl Ensemble {
 }
 
 impl Observed {
+    /// Returns the settings from which an update builds its objects. The quorum may depend on the
+    /// servers that an unfinished scale has yet to remove, so they are updated too.
+    pub(crate) fn with_surplus_servers(&self, desired: &Ensemble) -> Ensemble {
+        let keeps_size = self
+            .ensemble()
+            .is_some_and(|it| it.roles() == desired.roles());
+        // An expansion recreates the StatefulSets, and leaves their pods.
+        let exists =
+            |it: &Member| it.workload.is_some() || it.pod.as_ref().is_some_and(|pod| !pod.deleting);
+        desired.with_further_servers(|id| {
+            keeps_size && !self.leaving.contains(&id) && self.members.get(&id).is_some_and(exists)
+        })
+    }
+
     /// Whether a `scale` is in progress or was interrupted: the intent and the leader's member list
     /// differ, or servers are being removed.
     pub(crate) fn is_scaling(&self) -> bool {
@@ -99,6 +114,18 @@ impl Ensemble {
             founders: Some(founders).filter(|founders| *founders != voters),
             ..self.clone()
         }
+    }
+
+    /// Appends servers for as long as their ids match. A server's objects do not depend on its role.
+    pub(crate) fn with_further_servers(&self, matches: impl Fn(ServerId) -> bool) -> Self {
+        let mut all = self.clone();
+        let further = roles(self.replicas, MAX_OBSERVERS)
+            .into_keys()
+            .skip(self.roles().len());
+        for _ in further.take_while(|id| matches(*id)) {
+            all.observers += 1;
+        }
+        all
     }
 
     /// Makes the first server bootstrap the ensemble alone. The others join later.

@@ -7,6 +7,7 @@ use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::Pod;
 use crate::ensemble::service_address_drift::drifted;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
@@ -32,6 +33,10 @@ pub(crate) fn classify_change(change: &Announcement, seen: &Observed) -> ChangeS
         is_complete(&change.aim, seen),
     ) {
         (true, _) => ChangeState::Driven,
+        // Nothing else records a change of passwords.
+        (false, true) if change.suspended().is_some_and(|it| it.aim.changes_logins()) => {
+            ChangeState::Left
+        }
         (false, true) => ChangeState::Over,
         (false, false) if may_complete_unattended(&change.aim, seen) => ChangeState::Settling,
         (false, false) => ChangeState::Left,
@@ -61,7 +66,20 @@ pub(crate) fn revert_suggestion(goal: &ChangeGoal, seen: &Observed) -> Option<Su
             let (voters, observers) = (list.voters().count(), list.observers().count());
             let is_goal = goal.voters.map(usize::from) == Some(voters)
                 && goal.observers.map_or(0, usize::from) == observers;
-            (!is_goal).then(|| scale_command(name, voters, observers))
+            // The leader leaves last, and no server is stopped before that.
+            let running = seen
+                .members
+                .values()
+                .filter(|it| it.workload.is_some())
+                .count();
+            let is_halfway = goal.voters.map(|it| usize::from(it) + 1) == Some(voters);
+            let highest = list.voters().map(|(id, _)| usize::from(id.get())).max()?;
+            let before = if is_halfway {
+                highest.max(running.saturating_sub(observers))
+            } else {
+                highest
+            };
+            (!is_goal).then(|| scale_command(name, before.min(9), observers))
         }
         _ => None,
     }
@@ -103,13 +121,20 @@ fn has_rejoined(id: ServerId, seen: &Observed) -> bool {
     serves && seen.leader().is_some() && !seen.losing_disks().contains(&id)
 }
 
-/// Whether a replaced server may still sync by itself: its StatefulSet exists and it is not stuck.
+/// Whether a replaced server may still sync by itself: there is a leader, its StatefulSet exists,
+/// it is not stuck, and it has not had the time yet.
 fn may_complete_unattended(goal: &ChangeGoal, seen: &Observed) -> bool {
+    let is_hopeless = |pod: &Pod| {
+        let is_late = pod.running_since.is_some() && !pod.ready && !pod.may_be_loading(seen.now);
+        pod.node_trouble.is_some() || is_late && !pod.deleting
+    };
     let comes = |id: &ServerId| {
         let member = seen.members.get(id).filter(|it| it.workload.is_some());
-        member.is_some_and(|member| !member.is_stuck(seen))
+        member.is_some_and(|member| {
+            !member.is_stuck(seen) && !member.pod.as_ref().is_some_and(is_hopeless)
+        })
     };
-    goal.verb == Operation::Replace && goal.servers.iter().any(comes)
+    goal.verb == Operation::Replace && seen.leader().is_some() && goal.servers.iter().any(comes)
 }
 
 // Former public names, kept for compatibility.

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::ensemble::Member;
 use crate::ensemble::Membership;
 use crate::ensemble::Mode;
 use crate::ensemble::ServerId;
@@ -143,6 +144,20 @@ impl ScalePlanner<'_> {
         self.goal.delete_data.then(refusal).flatten()
     }
 
+    /// Refuses to stop servers that may be the only ones to write to a lasting disk.
+    pub(crate) fn check_last_copy(&self, surplus: &BTreeSet<ServerId>) -> Option<Next> {
+        let seen = self.seen;
+        let runs = |it: &Member| it.pod.as_ref().is_some_and(|pod| pod.running);
+        let lasting = surplus - &seen.losing_disks();
+        let has_copy = lasting
+            .iter()
+            .filter_map(|id| seen.members.get(id))
+            .any(runs);
+        let is_last = has_copy && durable_majority_checks::durable_voters(seen).is_empty();
+        let refusal = durable_majority_checks::change_refusal(seen, &BTreeSet::new());
+        refusal.filter(|_| is_last).map(Next::Refuse)
+    }
+
     /// Checks a scale while disks are being lost. Servers may join if the new list has a majority
     /// without those disks. No voter may leave, because its disk may be the last copy.
     pub(crate) fn disk_loss_refusal(&self, after: &BTreeSet<ServerId>) -> Option<Refusal> {
@@ -241,7 +256,8 @@ impl ScalePlanner<'_> {
                 Role::Participant => answer.votes(),
                 Role::Observer => answer.mode == Mode::Observer,
             };
-            !self.is_in_sync(**id, plays)
+            let is_excused = self.seen.response_of(**id).is_none() && self.only_cleans_up();
+            !is_excused && !self.is_in_sync(**id, plays)
         });
         late.map(|(id, _)| wait_for_server(self.seen, *id, Reason::Unsynced))
     }

@@ -3,7 +3,8 @@
 //! The first rule that applies decides. A joining server syncs before it votes. A leaving server is
 //! stopped only after it has left the member list and a write has been committed without it. The
 //! leader leaves last. An interrupted scale needs no special case: the same rules finish or revert
-//! it from any state.
+//! it from any state. A run that keeps the committed list moves no vote, and so does not depend on
+//! servers that are down.
 
 use std::collections::BTreeSet;
 
@@ -14,6 +15,7 @@ use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::intent::roles::roles;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
+use crate::plan::members::unfinished;
 use crate::plan::refusal::Refusal;
 use crate::plan::run_state::Run;
 use crate::plan::run_state::observation_refusal;
@@ -115,6 +117,9 @@ impl ScalePlanner<'_> {
                 self.seen.no_quorum_reason(),
             )));
         }
+        if self.only_cleans_up() {
+            return self.check_last_copy(&self.surplus());
+        }
         let drifted = self.drifted();
         if !drifted.is_empty() {
             return Some(Next::Refuse(Refusal::Drifted(drifted)));
@@ -210,20 +215,24 @@ impl ScalePlanner<'_> {
     }
 
     /// Stops surplus servers once the member list is as desired, all servers use it, and a write
-    /// has been committed under it.
+    /// has been committed under it. A reconfiguration that an abandoned scale has proposed would
+    /// be committed before that write.
     fn stop(&self) -> Option<Next> {
-        let wanted = |id: &ServerId| self.wanted.contains_key(id);
-        let extra: BTreeSet<ServerId> = self.present().filter(|id| !wanted(id)).collect();
+        let extra = self.surplus();
         let version = self.config()?.version;
         let (leader, _) = self.seen.leader()?;
         let has_barrier = version.is_some() && self.run.barrier == version;
-        if !self.run.changed && extra.is_empty() {
+        if !self.run.changed && !self.run.intended && extra.is_empty() {
             return None;
         }
-        if let Some(wait) = self.wait_for_sync() {
+        if let Some(wait) = self
+            .check_last_copy(&extra)
+            .or_else(|| self.wait_for_sync())
+        {
             return Some(wait);
         }
-        if !extra.is_empty() && !has_barrier && self.run.steady() < PERSIST_DELAY {
+        let must_be_steady = !extra.is_empty() || !self.run.changed;
+        if must_be_steady && !has_barrier && self.run.steady() < PERSIST_DELAY {
             return Some(Next::Wait(Reason::Guard));
         }
         if !has_barrier {
@@ -249,8 +258,8 @@ impl ScalePlanner<'_> {
             return None;
         }
         match self.seen.verify() {
-            Err(why) => Some(Next::Wait(Reason::Quorum(why))),
-            Ok(_) => self.wait_for_sync(),
+            Err(why) if !self.only_cleans_up() => Some(Next::Wait(Reason::Quorum(why))),
+            _ => self.wait_for_sync(),
         }
     }
 
@@ -262,8 +271,12 @@ impl ScalePlanner<'_> {
         };
         let running = some(|member| member.workload.is_some());
         let ending = some(|member| member.pod.is_some());
+        let is_stranded = |id: &ServerId| unfinished::stranded_pod(self.seen, *id).is_some();
         match (running.is_empty(), ending.is_empty()) {
             (false, _) => Some(Next::Do(Step::Stop { servers: running })),
+            (true, false) if ending.iter().all(is_stranded) => {
+                Some(Next::Do(Step::Stop { servers: ending }))
+            }
             (true, false) => Some(Next::Wait(Reason::Ending(ending))),
             (true, true) => None,
         }
@@ -279,6 +292,20 @@ impl ScalePlanner<'_> {
                 BTreeSet::new()
             },
         }
+    }
+
+    /// Whether the run moves no vote, starts no server and deletes no disk, and a majority of the
+    /// voters is in sync.
+    pub(crate) fn only_cleans_up(&self) -> bool {
+        !(self.run.changed || self.run.applied || self.goal.delete_data)
+            && self.config().is_some_and(|it| it.roles() == self.wanted)
+            && self.goal.voters.quorum() <= self.synced_voters().len()
+    }
+
+    fn surplus(&self) -> BTreeSet<ServerId> {
+        self.present()
+            .filter(|id| !self.wanted.contains_key(id))
+            .collect()
     }
 
     /// Servers that have a StatefulSet or a pod.

@@ -10,6 +10,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::plan::durable_majority_checks;
+use crate::plan::observation_queries::needs_force;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::Rollout;
 use crate::plan::rolling::replace;
@@ -109,7 +110,7 @@ fn replace_unusable_disk(
     }
     let wait = rollout
         .wait_for_termination()
-        .filter(|_| !replace::needs_force(id, rollout.seen));
+        .filter(|_| !needs_force(id, rollout.seen));
     Some(wait.unwrap_or_else(|| replace::give_up_disk(id, rollout.seen)))
 }
 

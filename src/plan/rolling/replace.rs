@@ -1,18 +1,22 @@
 //! The replace planner: recreates a server that lost its disk or node with an empty disk, which it
 //! syncs from the others.
 //!
-//! Nothing is deleted unless the others are a majority in sync. An unresponsive voter is replaced
-//! only if the leader no longer counts it.
+//! Nothing is deleted unless the others are a majority in sync, also in every member list that an
+//! unfinished scale may have proposed. An unresponsive voter is replaced only if the leader no
+//! longer counts it.
 
 use std::collections::BTreeSet;
 
 use crate::ensemble::Observed;
+use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::intent::voter_count;
+use crate::ensemble::membership::Role;
+use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::Fact;
-use crate::ensemble::observed::Pod;
-use crate::plan::durable_majority_checks;
+use crate::plan::members::unfinished;
+use crate::plan::observation_queries::needs_force;
 use crate::plan::observation_queries::voters;
 use crate::plan::observation_queries::wait_for_server;
 use crate::plan::refusal::Refusal;
@@ -22,9 +26,6 @@ use crate::plan::run_state::observation_refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
-
-/// The time that a pod may outlast its grace period before its kubelet counts as down, in seconds.
-const OVERDUE_SECONDS: i64 = 30;
 
 /// The desired state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,6 +57,30 @@ pub fn next(goal: Goal, seen: &Observed, run: &Run) -> Next {
         .unwrap_or(Next::Done)
 }
 
+/// Like `next`, but expands the new disk to `size` as soon as it has a volume, because the data may
+/// not fit before that.
+pub(crate) fn next_with_size(
+    goal: Goal,
+    size: Option<&Quantity>,
+    seen: &Observed,
+    run: &Run,
+) -> Next {
+    let decided = next(goal, seen, run);
+    let claim = seen.members.get(&goal.id).and_then(|it| it.claim.as_ref());
+    let can_grow = |it: &Claim| it.lasts() && it.phase == "Bound";
+    match (&decided, size) {
+        (Next::Wait(_) | Next::Done | Next::Refuse(Refusal::Stuck(_)), Some(size))
+            if !run.grown && claim.is_some_and(can_grow) =>
+        {
+            Next::Do(Step::Grow {
+                servers: [goal.id].into(),
+                size: size.to_string(),
+            })
+        }
+        _ => decided,
+    }
+}
+
 /// Refuses if a serving server would return with an unchecked image, or if that image may be the
 /// only reason why it is down. Does not block a server that is down for another reason or a
 /// replacement in progress, because `update` would refuse in those cases.
@@ -81,7 +106,7 @@ fn check_preconditions(id: ServerId, seen: &Observed) -> Option<Next> {
     let Some((_, leader)) = seen.leader() else {
         return refuse(Refusal::NoQuorum(seen.no_quorum_reason()));
     };
-    if seen.is_scaling() {
+    if seen.leaving.contains(&id) {
         return refuse(Refusal::Scaling);
     }
     let (mut others, all) = (synced_voters(seen), voters(seen));
@@ -95,10 +120,8 @@ fn check_preconditions(id: ServerId, seen: &Observed) -> Option<Next> {
     if synced < voter_count::quorum(voters) {
         return refuse(Refusal::NoMajority { id, voters, synced });
     }
-    let going: BTreeSet<ServerId> = durable_majority_checks::affected_voters(seen)
-        .intersection(&others)
-        .copied()
-        .collect();
+    let losing = seen.losing_disks();
+    let going = &losing & &others;
     let lasting = synced - going.len();
     if lasting < voter_count::quorum(voters) {
         return refuse(Refusal::DisksGo {
@@ -110,11 +133,26 @@ fn check_preconditions(id: ServerId, seen: &Observed) -> Option<Next> {
     if synced - going.union(&ending).count() < voter_count::quorum(voters) {
         return refuse(Refusal::Ending { id, ending });
     }
+    let remains = |it: &&ServerId| {
+        **it != id
+            && seen.is_converged(**it, Role::Participant)
+            && !losing.contains(*it)
+            && !is_terminating(seen, **it)
+    };
+    let lacks_majority = |list: &BTreeSet<ServerId>| {
+        list.iter().filter(remains).count() < voter_count::quorum(list.len())
+    };
+    if unfinished::proposable_lists(seen)
+        .iter()
+        .any(lacks_majority)
+    {
+        return refuse(Refusal::Scaling);
+    }
     let Some(followers) = leader.voting_followers() else {
         return refuse(Refusal::NoMonitor);
     };
     let silent = seen.response_of(id).is_none() && all.contains(&id);
-    if silent && others.len() as u64 <= followers {
+    if silent && others.len() as u64 <= followers || unfinished::may_follow_unseen(seen, id) {
         refuse(Refusal::StillThere(id))
     } else {
         None
@@ -133,19 +171,21 @@ fn seal(seen: &Observed) -> Option<Next> {
 }
 
 /// Deletes the disk. One that is unmarked or newer than the announcement is already syncing, so it
-/// is deleted only if its server is stuck.
+/// is deleted only if its server is stuck or its node is lost. A joining server's disk is unmarked
+/// however old it is.
 fn delete_disk(goal: Goal, seen: &Observed, run: &Run) -> Option<Next> {
     let (id, may_empty) = (goal.id, goal.may_empty);
     let member = seen.members.get(&id)?;
     let claim = member.claim.as_ref();
     let is_new = claim.is_some_and(|it| {
-        if it.marked {
+        if it.marked || unfinished::outsiders(seen).any(|it| it.id == id) {
             goal.made_since && it.lasts()
         } else {
             !it.deleting
         }
     });
-    if run.emptied.is_some() || is_new && !member.is_stuck(seen) || !may_empty {
+    let may_sync = !member.is_stuck(seen) && !needs_force(id, seen);
+    if run.emptied.is_some() || is_new && may_sync || !may_empty {
         return None;
     }
     Some(empty(id, seen))
@@ -162,13 +202,6 @@ pub(super) fn give_up_disk(id: ServerId, seen: &Observed) -> Next {
 fn empty(id: ServerId, seen: &Observed) -> Next {
     let force = needs_force(id, seen);
     Next::Do(Step::Empty { server: id, force })
-}
-
-/// Whether the server's node cannot be expected to stop its pod.
-pub(super) fn needs_force(id: ServerId, seen: &Observed) -> bool {
-    let pod = seen.members.get(&id).and_then(|it| it.pod.as_ref());
-    let overdue = |pod: &Pod| pod.due.is_some_and(|due| due + OVERDUE_SECONDS < seen.now);
-    pod.is_some_and(|pod| pod.node_trouble.is_some() || overdue(pod))
 }
 
 /// Waits until the server is serving and in sync.

@@ -10,6 +10,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::client_addresses;
 use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::observed::extension::UpdateProgress;
+use crate::plan::members::unfinished;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::Rollout;
 use crate::plan::rolling::canary::CanaryPlan;
@@ -59,7 +60,9 @@ impl Pass {
         was_down: impl Fn(ServerId) -> bool,
     ) -> Self {
         let desired = changes.desired.as_deref();
-        let roles = desired.map(Ensemble::roles).unwrap_or_default();
+        let roles = desired
+            .map(|it| seen.with_surplus_servers(it).roles())
+            .unwrap_or_default();
         let others = &changes.templates | &changes.left;
         let new = seen.members.values();
         let new = new.filter(|it| roles.contains_key(&it.id) && !others.contains(&it.id));
@@ -113,10 +116,12 @@ fn decide(changes: &Changes, canaries: &CanaryPlan, seen: &Observed, run: &Run) 
     let refused = observation_refusal(seen).map(Next::Refuse);
     refused
         .or_else(|| {
-            if begins(run) {
-                roll.check_preconditions()
-            } else {
+            if !begins(run) {
                 None
+            } else if may_interrupt_scale(changes, seen) {
+                roll.check_servers()
+            } else {
+                roll.check_preconditions()
             }
         })
         .or_else(|| {
@@ -139,6 +144,15 @@ fn decide(changes: &Changes, canaries: &CanaryPlan, seen: &Observed, run: &Run) 
         })
         .or_else(|| restate_client_addresses(seen))
         .unwrap_or(Next::Done)
+}
+
+/// An update may be what lets an unfinished scale go on. The scale must end first if the rollout
+/// would wait for its servers, or if the security settings change, which can alter the member list.
+fn may_interrupt_scale(changes: &Changes, seen: &Observed) -> bool {
+    let [have, desired] =
+        [&changes.have, &changes.desired].map(|it| it.as_ref().map(|it| &it.security));
+    seen.leader().is_none()
+        || have == desired && seen.leaving.is_empty() && !unfinished::has_pending_joiner(seen)
 }
 
 /// Returns the servers to skip: those with externally edited templates that this update does not
@@ -168,7 +182,7 @@ fn restate_client_addresses(seen: &Observed) -> Option<Next> {
 
 fn targets(changes: &Changes, seen: &Observed) -> BTreeSet<ServerId> {
     let mut all = Targets::All.ids(seen);
-    all.retain(|id| !changes.left.contains(id));
+    all.retain(|id| !changes.left.contains(id) && !seen.leaving.contains(id));
     all
 }
 

@@ -36,10 +36,11 @@ pub(super) async fn changes(
         .ensemble()
         .map(|current| current.changes(desired, naming(&options.how.output)));
     let intent = current.unwrap_or_default();
+    let all = &seen.with_surplus_servers(desired);
     let force = options.force_conflicts;
     let compared = context
         .cluster
-        .compare(desired, CompareMethod::DryRun { force });
+        .compare(all, CompareMethod::DryRun { force });
     let compared = Box::pin(compared).await?;
     if let Some(set) = compared.iter().find(|it| it.loses_fields && !force) {
         let text = format!(
@@ -90,7 +91,7 @@ pub(super) async fn changes(
         left,
         templates,
         same,
-        disks: disks_to_grow(context, desired, is_kept).await?,
+        disks: disks_to_grow(context, all, is_kept).await?,
     };
     Ok((changes, new_templates))
 }

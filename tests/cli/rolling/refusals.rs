@@ -69,7 +69,7 @@ async fn another_server_is_down() {
     hint: kubectl zk status zk -n default
     ");
     insta::assert_snapshot!(refused(&world, "replace zk --id 2 --yes").await, @"
-    error: cannot replace server 2 of ensemble zk: without server 2 there is no majority in sync: 1 of 3 voters are in sync, a majority is 2, there is no quorum
+    error: cannot replace server 2 of ensemble zk: without server 2 there would be no majority in sync: 1 of 3 voters would be in sync, a majority is 2
     hint: kubectl zk status zk -n default
     hint: bring another server back first: emptying this one now could destroy the last copy of some writes
     ");
@@ -84,18 +84,14 @@ async fn a_scale_is_not_finished() {
         .members(|members| members.refusals = vec![-14; 9999]);
     world.zk("scale zk --replicas 5 --timeout 20s -q").await;
     world.api.reset();
-    for line in [
-        "restart zk",
-        "update zk --memory 2Gi",
-        "replace zk --id 2 --yes",
-    ] {
+    for line in ["restart zk", "update zk --tls"] {
         let said = refused(&world, line).await;
         assert!(
             said.contains("a membership change is not finished"),
             "{said}"
         );
     }
-    insta::assert_snapshot!(refused(&world, "update zk --memory 2Gi").await, @"
+    insta::assert_snapshot!(refused(&world, "update zk --sasl").await, @"
     error: cannot update ensemble zk: a membership change is not finished
     hint: kubectl zk status zk -n default
     hint: finish that first, as status says
@@ -152,11 +148,11 @@ async fn data_that_is_only_in_the_pods() {
         .succeeded();
     world.api.reset();
     insta::assert_snapshot!(refused(&world, "restart zk").await, @"
-    error: cannot restart ensemble zk: without server 1 there is no majority in sync: 0 of 1 voters are in sync, a majority is 1, there is no quorum
+    error: cannot restart ensemble zk: without server 1 there would be no majority in sync: 0 of 1 voters would be in sync, a majority is 1
     hint: kubectl zk scale zk --replicas 3 -n default
     ");
     insta::assert_snapshot!(refused(&world, "update zk --memory 2Gi").await, @"
-    error: cannot update ensemble zk: without server 1 there is no majority in sync: 0 of 1 voters are in sync, a majority is 1, there is no quorum
+    error: cannot update ensemble zk: without server 1 there would be no majority in sync: 0 of 1 voters would be in sync, a majority is 1
     hint: kubectl zk scale zk --replicas 3 -n default
     ");
     insta::assert_snapshot!(world.zk("update zk --storage 9Gi").await.stderr, @"error: --storage sets the size of a disk, but this ensemble keeps its data in its pods");

@@ -11,6 +11,7 @@ pub(crate) mod model;
 pub(crate) mod randomized;
 mod reconfig_invariants;
 mod refusals;
+mod repairs;
 mod rules;
 mod steps;
 

@@ -41,11 +41,11 @@ fn one_or_two_voters_are_not_restarted() {
     for (voters, text) in [
         (
             1,
-            "without server 1 there is no majority in sync: 0 of 1 voters are in sync, a majority is 1, there is no quorum",
+            "without server 1 there would be no majority in sync: 0 of 1 voters would be in sync, a majority is 1",
         ),
         (
             2,
-            "without server 1 there is no majority in sync: 1 of 2 voters are in sync, a majority is 2, there is no quorum",
+            "without server 1 there would be no majority in sync: 1 of 2 voters would be in sync, a majority is 2",
         ),
     ] {
         let world = ephemeral(World::new(goal(voters, 1), id(1)));

@@ -21,7 +21,7 @@ fn last(size: Goal) -> ServerId {
 }
 
 /// Calls `look` at every intermediate state of a scale.
-fn every_moment(from: Goal, to: Goal, mut look: impl FnMut(&TestDriver<World>, &World)) {
+pub(super) fn every_moment(from: Goal, to: Goal, mut look: impl FnMut(&TestDriver<World>, &World)) {
     let mut world = World::new(from, last(from));
     let mut plan = TestDriver::new(to, &world);
     loop {

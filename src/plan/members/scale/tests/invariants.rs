@@ -28,6 +28,8 @@ pub(crate) struct InvariantChecker {
     /// The member list's version, and when it was first observed.
     version: (Option<u64>, i64),
     now: i64,
+    /// Whether the run has changed the member list or started a server.
+    has_resized: bool,
 }
 
 /// The error names the violated invariant.
@@ -45,6 +47,7 @@ impl InvariantChecker {
             barrier: None,
             version: (None, 0),
             now: 0,
+            has_resized: false,
         }
     }
 
@@ -57,6 +60,7 @@ impl InvariantChecker {
     }
 
     pub(crate) fn did(&mut self, step: &Step) {
+        self.has_resized |= matches!(step, Step::Reconfigure { .. } | Step::Start { .. });
         if matches!(step, Step::Barrier { .. }) {
             self.barrier = self.version.0;
         }
@@ -100,7 +104,7 @@ impl InvariantChecker {
         });
         let synced = stay.all(|id| in_step(seen, list, id, &VOTES));
         holds(
-            synced,
+            synced || self.may_omit_down_servers(seen, list),
             "nothing is begun while one that stays is not in sync",
         )
     }
@@ -115,9 +119,18 @@ impl InvariantChecker {
         holds(!any, "who runs is not started")
     }
 
+    fn may_omit_down_servers(&self, seen: &Observed, list: &Membership) -> bool {
+        let synced = list
+            .voters()
+            .filter(|(id, _)| in_step(seen, list, *id, &VOTES));
+        let has_majority = list.voters().count() < 2 * synced.count();
+        has_majority && list.roles() == self.wanted && !self.has_resized && !self.goal.delete_data
+    }
+
     /// Whether all desired servers serve in their roles under the list.
     fn all_in_step(&self, seen: &Observed, list: &Membership) -> bool {
         self.wanted.iter().all(|(id, role)| match role {
+            _ if seen.response_of(*id).is_none() => self.may_omit_down_servers(seen, list),
             Role::Participant => in_step(seen, list, *id, &VOTES),
             Role::Observer => in_step(seen, list, *id, &[Mode::Observer]),
         })

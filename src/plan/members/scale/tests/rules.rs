@@ -129,7 +129,7 @@ fn servers_get_time_to_persist_the_member_list() {
         Next::Do(Step::Barrier { .. })
     ));
     world.crash([id(4)]);
-    let late = waits(fresh.decide(&world));
+    let late = waits(plan.decide(&world));
     assert!(matches!(late, Reason::Unsynced(late, _) if late == id(4)));
 }
 

@@ -4,7 +4,6 @@
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
 use crate::ensemble::observed::Fact;
-use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::fixture::response_mut;
@@ -57,20 +56,15 @@ fn missing_permissions_and_unknown_servers_are_refused() {
 }
 
 #[test]
-fn nothing_is_emptied_while_members_change() {
-    let leaving = after(&world(3, 0), |seen| seen.leaving = ids(&[4]));
-    assert_eq!(refused(leaving), Refusal::Scaling);
-    let shrinks = after(&world(3, 1), |seen| {
-        if let Intent::Known(intent) = &mut seen.intent {
-            intent.observers = 0;
-        }
-    });
-    assert_eq!(refused(shrinks), Refusal::Scaling);
+fn a_server_that_is_being_stopped_is_not_replaced() {
+    let leaving = |number| after(&world(3, 0), |seen| seen.leaving = ids(&[number]));
+    assert_eq!(refused(leaving(3)), Refusal::Scaling);
+    assert_eq!(leaving(4), empty(3, false));
 }
 
 #[test]
 fn the_others_are_a_majority() {
-    let text = "without server 3 there is no majority in sync: 2 of 5 voters are in sync, a majority is 3, there is no quorum";
+    let text = "without server 3 there would be no majority in sync: 2 of 5 voters would be in sync, a majority is 3";
     let mut world = world(5, 0);
     world.crash(ids(&[4, 5]));
     let refusal = refused(after(&world, |_| {}));

@@ -149,7 +149,7 @@ fn objects_need_no_quorum() {
 }
 
 #[test]
-fn updates_are_refused_during_a_scale() {
+fn updates_are_refused_while_servers_are_being_removed() {
     let changing = |seen: &mut Observed| seen.leaving = ids(&[4]);
     let world = world();
     for order in [policy(&world), update_to(NEWER, &world)] {
