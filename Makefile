@@ -110,6 +110,7 @@ soak-live:
 
 soak-search:
 	SEARCH=all cargo test --locked $(optimised) --test cli search::all -- --nocapture
+	CASES=all INCIDENT_PAIRS=5000 cargo test --locked $(optimised) --test cli search::incidents -- --nocapture
 	DAMAGE_CASES=3000 cargo test --locked $(optimised) --test cli no_single_damage -- --nocapture
 	APPLY_PAIRS=300 cargo test --locked $(optimised) --test cli any_two_files
 

@@ -41,6 +41,8 @@ pub(crate) struct Controllers {
     pub(crate) made: Vec<String>,
     /// Pods of deleted StatefulSets remain, as on an unreachable node.
     pub(crate) pods_stay: bool,
+    /// The test keeps nodes and readiness up to date, so controllers and evictions go by them.
+    pub(crate) has_kubelets: bool,
     /// A StatefulSet whose pods and claims the test creates itself.
     pub(crate) leaves_pods_of: Option<&'static str>,
     /// The outcome of the pod that tries a new disk.
@@ -144,7 +146,7 @@ impl Controllers {
             if (first..first + replicas).contains(&ordinal) {
                 sync_claim(store, &object, &pod);
                 sync_pod(store, key, &pod);
-            } else if is_managed {
+            } else if is_managed && !store.strand(&pod) {
                 store.objects.remove(&pod);
             }
         }
@@ -242,7 +244,7 @@ fn gone(store: &mut Store, namespace: &str, set: &str) {
     let key = ("pods".to_owned(), namespace.to_owned(), format!("{set}-0"));
     let is_released =
         |pod: &Value| set.contains("-server-") && pod["metadata"]["labels"]["server"].is_null();
-    if store.objects.get(&key).is_some_and(is_released) {
+    if store.objects.get(&key).is_some_and(is_released) || store.strand(&key) {
         return;
     }
     if store.controllers.pods_stay {

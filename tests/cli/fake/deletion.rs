@@ -95,14 +95,28 @@ impl Store {
         self.put("nodes", "", object);
     }
 
-    /// Terminates a pod: at once if forced, otherwise never if its node is unreachable.
-    fn end(&mut self, key: &Key, forced: bool) {
+    /// Leaves a pod terminating if its kubelet cannot confirm its end. Returns whether it did.
+    pub(crate) fn strand(&mut self, key: &Key) -> bool {
+        let stays = self.controllers.has_kubelets
+            && self.objects.contains_key(key)
+            && self.is_on_lost_node(key);
+        if stays && self.objects[key]["metadata"]["deletionTimestamp"].is_null() {
+            self.mark(key);
+        }
+        stays
+    }
+
+    pub(crate) fn is_on_lost_node(&self, key: &Key) -> bool {
         let node = &self.objects[key]["spec"]["nodeName"];
         let node = node.as_str().unwrap_or_default().to_owned();
-        let lost = self
-            .objects
+        self.objects
             .get(&("nodes".to_owned(), String::new(), node))
-            .is_some_and(|it| it["status"]["conditions"][0]["status"] != "True");
+            .is_some_and(|it| it["status"]["conditions"][0]["status"] != "True")
+    }
+
+    /// Terminates a pod: at once if forced, otherwise never if its node is unreachable.
+    fn end(&mut self, key: &Key, forced: bool) {
+        let lost = self.is_on_lost_node(key);
         let looks = self.controllers.pace.ending;
         match (forced, lost, looks) {
             (true, _, _) | (false, false, 0) => self.remove_pod(key),
@@ -137,7 +151,9 @@ impl Store {
             let healthy = pods.filter(|pod| is_healthy(pod)).count() as u64;
             let needed = budget["spec"]["minAvailable"].as_u64().unwrap_or(0);
             let name = budget["metadata"]["name"].as_str().unwrap();
-            (healthy <= needed).then(|| {
+            let is_exempt = self.controllers.has_kubelets && !is_healthy(pod)
+                && (needed <= healthy || pod["status"]["phase"] == "Pending" || budget["spec"]["unhealthyPodEvictionPolicy"] == "AlwaysAllow");
+            (healthy <= needed && !is_exempt).then(|| {
                 format!("The disruption budget {name} needs {needed} healthy pods and has {healthy} currently")
             })
         })

@@ -57,6 +57,24 @@ pub(crate) struct Actor {
 
 impl Actor {
     pub(crate) fn new(world: &Shared, number: usize, line: &str) -> Self {
+        let (shared, line) = (world.clone(), line.to_owned());
+        Self::running(world, number, async move {
+            let folder: LazyCell<TempDir> = LazyCell::new(|| TempDir::new().unwrap());
+            let words = line.split_whitespace().map(|word| argument(word, &folder));
+            run(shared, number, words.collect(), None).await
+        })
+    }
+
+    /// A command on a terminal, which shows both streams and has these answers to its prompts.
+    pub(crate) fn on_terminal(world: &Shared, words: &[String], answers: &[&'static str]) -> Self {
+        Self::running(
+            world,
+            0,
+            run(world.clone(), 0, words.to_vec(), Some(answers.to_vec())),
+        )
+    }
+
+    fn running(world: &Shared, number: usize, verb: impl Future<Output = Ended> + 'static) -> Self {
         let runtime = Builder::new_current_thread()
             .enable_all()
             .start_paused(true)
@@ -65,7 +83,7 @@ impl Actor {
             world: world.clone(),
             number,
             runtime: runtime.unwrap(),
-            verb: Some(Box::pin(run(world.clone(), number, line.to_owned()))),
+            verb: Some(Box::pin(verb)),
             ended: None,
         }
     }
@@ -124,19 +142,26 @@ fn argument(word: &str, folder: &LazyCell<TempDir>) -> String {
     }
 }
 
-async fn run(world: Shared, number: usize, line: String) -> Ended {
-    let folder: LazyCell<TempDir> = LazyCell::new(|| TempDir::new().unwrap());
-    let words = line.split_whitespace().map(|word| argument(word, &folder));
+async fn run(
+    world: Shared,
+    number: usize,
+    words: Vec<String>,
+    answers: Option<Vec<&'static str>>,
+) -> Ended {
     let Ok(cli) = Cli::read(std::iter::once("kubectl-zk".to_owned()).chain(words)) else {
         return failed("it is no command");
     };
     let (ui, capture) = Ui::capture_with(cli.ui_options());
+    for answer in answers.iter().flatten() {
+        capture.pretend_terminal(10_000);
+        capture.answer(answer);
+    }
     let verb = cli.run(&ui, async |_| Ok(cluster(&world, number)));
     let exit = tokio::time::timeout(Duration::from_secs(86_400), verb).await;
     match exit {
         Ok(exit) => Ended {
             code: Some(exit as u8),
-            said: capture.stderr(),
+            said: capture.stderr() + &answers.map(|_| capture.stdout()).unwrap_or_default(),
         },
         Err(_) => failed("it never ends"),
     }

@@ -51,15 +51,22 @@ pub(crate) fn last_write(snapshot: &[u8]) -> u64 {
     }
 }
 
+pub(crate) fn last_write_znode(last: u64) -> StoredZnode {
+    znode(ZNODE, last.to_be_bytes().to_vec())
+}
+
+fn znode(path: &str, data: Vec<u8>) -> StoredZnode {
+    StoredZnode {
+        path: path.to_owned(),
+        data: Some(data),
+        acl: -1,
+        stat: StatPersisted::new(3, 1000, 0),
+    }
+}
+
 fn snapshot(zxid: i64, last: u64) -> Vec<u8> {
     let mut writer = Writer::new(Vec::new(), &Head::default()).unwrap();
-    for (path, data) in [("", Vec::new()), (ZNODE, last.to_be_bytes().to_vec())] {
-        let node = StoredZnode {
-            path: path.to_owned(),
-            data: Some(data),
-            acl: -1,
-            stat: StatPersisted::new(3, 1000, 0),
-        };
+    for node in [znode("", Vec::new()), last_write_znode(last)] {
         writer.node(&node).unwrap();
     }
     writer.end_at(zxid).unwrap().0

@@ -65,6 +65,8 @@ pub(crate) struct Process {
 pub(crate) struct EnsembleModel {
     pub(crate) claims: BTreeMap<String, Disk>,
     pub(crate) servers: BTreeMap<String, Process>,
+    /// The pods in the phase `Running` in which no server runs.
+    pub(crate) down: BTreeSet<String>,
     leader: Option<String>,
     /// The list that was committed last.
     pub(crate) list: MemberList,

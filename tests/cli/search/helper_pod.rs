@@ -43,6 +43,9 @@ impl Helper {
 
     fn in_phase(store: &Store, phase: &str) -> Option<Self> {
         let pod = one(store, "pods", HELPER).filter(|it| it["status"]["phase"] == phase)?;
+        if pod["status"]["conditions"][0]["reason"] == "Unschedulable" {
+            return None;
+        }
         let claim = pod["spec"]["volumes"][0]["persistentVolumeClaim"]["claimName"].as_str()?;
         let text = &pod["spec"]["containers"][0]["command"][2];
         let script = match variable(pod, "BESIDE") {

@@ -72,6 +72,7 @@ impl EnsembleModel {
         let pods: BTreeMap<String, (&str, &Value)> = all(store, "pods")
             .filter(running)
             .map(|(name, pod)| (uid(pod), (name, pod)))
+            .filter(|(uid, _)| !self.down.contains(uid))
             .collect();
         self.servers.retain(|uid, _| pods.contains_key(uid));
         for (uid, (name, pod)) in pods {

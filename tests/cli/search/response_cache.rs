@@ -56,18 +56,22 @@ impl ResponseCache {
         let mut text = head.to_vec();
         for (number, (key, object)) in wanted.enumerate() {
             text.extend_from_slice(if number == 0 { b"" } else { b"," });
-            text.extend_from_slice(&self.item(key, object));
+            text.extend_from_slice(&self.item(key, object, store.controllers.has_kubelets));
         }
         text.extend_from_slice(b"]}");
         text.into()
     }
 
-    fn item(&mut self, key: &Key, object: &Value) -> Bytes {
+    fn item(&mut self, key: &Key, object: &Value, is_whole: bool) -> Bytes {
         let shape = shape(object);
         if let Some((_, bytes)) = self.items.get(key).filter(|(known, _)| *known == shape) {
             return bytes.clone();
         }
-        let bytes = Bytes::from(slim(&key.0, object.clone()).to_string());
+        let bytes = Bytes::from(if is_whole {
+            object.to_string()
+        } else {
+            slim(&key.0, object.clone()).to_string()
+        });
         self.items.insert(key.clone(), (shape, bytes.clone()));
         bytes
     }

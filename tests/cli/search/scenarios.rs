@@ -238,7 +238,7 @@ fn source(size: u8, method: Method) -> World {
 }
 
 /// The world after a command.
-fn after(world: &World, line: &str) -> World {
+pub(crate) fn after(world: &World, line: &str) -> World {
     let shared = Shared::new(world.copy(Safeguards::default()));
     let mut actor = Actor::new(&shared, 0, line);
     actor.go(usize::MAX);

@@ -16,8 +16,10 @@ use tokio::io::AsyncWrite;
 use tokio::io::ReadBuf;
 
 use crate::fake::closed_port::ClosedPort;
+use crate::fake::leader_sync;
 use crate::fake::request::Request;
 use crate::fake::session;
+use crate::search::data;
 use crate::search::helper_connection::Transfer;
 use crate::search::model_sync::HELPER;
 use crate::search::request_gate::Pass;
@@ -51,6 +53,9 @@ impl Dial for ModelDialer {
         ports: &'a [u16],
         _: Duration,
     ) -> BoxFuture<'a, Result<Vec<Box<dyn Stream>>, Unreachable>> {
+        if let Some(error) = self.world.lock().dial_error(pod) {
+            return Box::pin(async { Err(error) });
+        }
         if pod == HELPER {
             let transfer = Transfer::open(&self.world, self.actor).ok_or(Unreachable::NoPod);
             return Box::pin(async { Ok(vec![Box::new(transfer?) as Box<dyn Stream>]) });
@@ -60,6 +65,7 @@ impl Dial for ModelDialer {
             match port {
                 // The model has no AdminServer.
                 8080 => Box::new(ClosedPort),
+                2888 if there && self.world.lock().platform.is_some() => self.observer_port(pod),
                 _ => Box::new(self.wire(pod)),
             }
         };
@@ -85,6 +91,17 @@ impl Dial for ModelDialer {
 }
 
 impl ModelDialer {
+    /// Sends the acknowledged writes to `backup`.
+    fn observer_port(&self, pod: &str) -> Box<dyn Stream> {
+        let world = self.world.lock();
+        let (server, mut tree) = (world.disks.server(pod).unwrap(), world.tree.clone());
+        tree.copied
+            .push(data::last_write_znode(world.disks.acknowledged));
+        let (near, mut far) = tokio::io::duplex(1 << 16);
+        tokio::spawn(async move { leader_sync::serve(&mut far, &server, &tree).await });
+        Box::new(near)
+    }
+
     fn wire(&self, pod: &str) -> Wire {
         Wire {
             world: self.world.clone(),

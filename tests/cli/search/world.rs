@@ -12,6 +12,7 @@ use std::sync::MutexGuard;
 use std::time::Duration;
 
 use bytes::Bytes;
+use kubectl_zk::cluster::Unreachable;
 use serde_json::Value;
 
 use crate::fake::api_request::ApiRequest;
@@ -34,6 +35,7 @@ use crate::search::helper_pod::Helper;
 use crate::search::model_sync::HELPER;
 use crate::search::model_sync::one;
 use crate::search::old_servers;
+use crate::search::platform::Platform;
 use crate::search::request_gate::Gate;
 use crate::search::request_gate::Waiting;
 use crate::search::response_cache::ResponseCache;
@@ -48,6 +50,8 @@ pub(crate) struct World {
     pub(crate) disks: EnsembleModel,
     /// The votes of an adoption whose old servers are in the model.
     pub(crate) handover: Option<Handover>,
+    /// Nodes, volumes and their faults. Without them, every pod runs.
+    pub(crate) platform: Option<Platform>,
     pub(crate) knobs: Safeguards,
     pub(crate) gates: [Gate; 2],
     pub(crate) log: Vec<Event>,
@@ -100,6 +104,7 @@ impl World {
             store: self.store.clone(),
             disks: self.disks.clone(),
             handover: self.handover.clone(),
+            platform: self.platform.clone(),
             tree: self.tree.clone(),
             answers: self.answers.clone(),
             knobs,
@@ -117,6 +122,8 @@ impl World {
         Duration::from_secs(match (looks, *looked, *reads) {
             (true, 0..7, _) => 3,
             (true, 7..10, _) => 8,
+            // A wait must end by its own timeout, so that it prints its advice.
+            _ if self.platform.is_some() => 25 * u64::from(looks),
             (true, _, _) => 200,
             (false, _, 0..200) => 0,
             (false, _, _) => 10,
@@ -136,6 +143,13 @@ impl World {
     pub(crate) fn api(&mut self, actor: usize, mut asked: ApiRequest) -> (u16, Bytes) {
         if let Some(output) = self.exec(actor, &asked) {
             return (200, output.into());
+        }
+        if let Some((code, body)) = self
+            .platform
+            .as_ref()
+            .and_then(|it| it.answer(&self.store, &asked))
+        {
+            return (code, body.into());
         }
         let text = asked.to_string();
         let question = question(&asked, &text);
@@ -228,7 +242,18 @@ impl World {
     pub(crate) fn prepare(&mut self, change: impl FnOnce(&mut Store)) {
         change(&mut self.store);
         self.answers = ResponseCache::default();
-        self.disks.sync_with_store(&self.store);
+        self.reconcile();
+    }
+
+    fn reconcile(&mut self) {
+        match &mut self.platform {
+            Some(platform) => platform.reconcile(&mut self.store, &mut self.disks),
+            None => self.disks.sync_with_store(&self.store),
+        }
+    }
+
+    pub(crate) fn dial_error(&self, pod: &str) -> Option<Unreachable> {
+        self.platform.as_ref()?.dial_error(&self.store, pod)
     }
 
     /// The announced change, or null.
@@ -245,6 +270,10 @@ impl World {
             self.disks.tick();
             if self.disks.shape() != shape {
                 self.wrote(all_of_kind("servers"));
+                if self.platform.is_some() {
+                    let before = self.shapes();
+                    self.changed(&before);
+                }
             }
         }
         self.disks.write();
@@ -255,7 +284,7 @@ impl World {
         if let Some(handover) = &self.handover {
             old_servers::reconcile(&mut self.store, handover.size);
         }
-        self.disks.sync_with_store(&self.store);
+        self.reconcile();
         self.follow_votes();
         Helper::start(&mut self.store, &mut self.disks);
         let now = self.shapes();

@@ -1,0 +1,95 @@
+//! The simulated user's shell: fills in file names, runs one command and answers its prompts.
+
+use std::path::Path;
+use std::sync::LazyLock;
+
+use regex::Regex;
+
+use crate::search::actor::Actor;
+use crate::search::actor::Ended;
+use crate::search::incidents::changes::Scene;
+use crate::search::incidents::changes::copy;
+use crate::search::incidents::kubectl;
+use crate::search::world::Shared;
+use crate::search::world::World;
+
+pub(super) static PROMPT: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r"\(y/N\): |type the ensemble's name: ").unwrap());
+static ESCAPE: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r"\x1b\[[0-9;?]*[A-Za-z]|\r").unwrap());
+
+/// Runs a command as if `folder` were the working directory.
+pub(super) fn run(scene: &mut Scene, folder: &Path, command: &str) -> Ended {
+    let words = shlex::split(command).unwrap_or_default();
+    let words: Vec<&str> = words.iter().map(String::as_str).collect();
+    let result = match &words[..] {
+        ["kubectl", "zk", rest @ ..] => match with_files(scene, folder, rest) {
+            Some(words) => return plugin(&mut scene.world, &words),
+            None => Err("the user has no such file".to_owned()),
+        },
+        ["kubectl", rest @ ..] => kubectl::run(&mut scene.world.store, rest),
+        _ => Err("this is no kubectl command".to_owned()),
+    };
+    scene.world.prepare(|_| ());
+    Ended {
+        code: Some(result.is_err().into()),
+        said: result
+            .err()
+            .map(|it| format!("error: {it}\n"))
+            .unwrap_or_default(),
+    }
+}
+
+fn with_files(scene: &mut Scene, folder: &Path, words: &[&str]) -> Option<Vec<String>> {
+    let has = |flags: &[&str]| flags.iter().any(|it| words.contains(it));
+    let more: &[&str] = match words[0] {
+        "backup" if !has(&["-o", "--file", ".", "FOLDER"]) => &["-o", "FILE"],
+        "restore" | "repair"
+            if has(&["--from", "--quorum", "--data"]) && !has(&["--save-to", "--no-backup"]) =>
+        {
+            &["--save-to", "."]
+        }
+        _ => &[],
+    };
+    let mut filled = vec![words[0].to_owned()];
+    for pair in [words, more].concat().windows(2) {
+        let word = match (pair[0], pair[1]) {
+            ("-f", _) => scene.file.clone()?,
+            ("--from", "FILE") => scene.backup.clone()?,
+            (_, "." | "FOLDER") => folder.to_owned(),
+            ("--from" | "--save-to", name) => folder.join(name),
+            ("-o" | "--file", name) if words[0] == "backup" => {
+                let fresh = format!("{}.tgz", scene.world.disks.acknowledged);
+                scene
+                    .backup
+                    .insert(folder.join(name.replace("FILE", &fresh)))
+                    .clone()
+            }
+            (_, word) => word.into(),
+        };
+        filled.push(word.display().to_string());
+    }
+    Some(filled)
+}
+
+/// Answers must be queued before their questions are known, so a wrong guess is tried again on
+/// another copy of the world.
+fn plugin(world: &mut World, words: &[String]) -> Ended {
+    let mut answers = vec!["y"; 9];
+    loop {
+        let shared = Shared::new(copy(world));
+        let mut actor = Actor::on_terminal(&shared, words, &answers);
+        actor.go(usize::MAX);
+        let Ended { code, said } = actor.ended.take().unwrap();
+        let said = ESCAPE.replace_all(&said, "");
+        let mut questions = PROMPT.find_iter(&said).zip(&answers);
+        let Some(wrong) =
+            questions.position(|(it, answer)| it.as_str().contains("name") && *answer == "y")
+        else {
+            *world = copy(&shared.lock());
+            let said = PROMPT.replace_all(&said, "$0\n").into_owned();
+            return Ended { code, said };
+        };
+        answers[wrong] = "zk";
+    }
+}
