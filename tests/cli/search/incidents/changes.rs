@@ -23,12 +23,13 @@ use crate::search::scenarios::after;
 use crate::search::world::Shared;
 use crate::search::world::World;
 
-/// The unfinished changes, each with the fewest servers that it needs. No vote has moved in
-/// `growing`, and one has in `promoting`.
-pub(super) const CHANGES: [(&str, u8); 10] = [
+/// The unfinished changes, each with the fewest servers that it needs. One new server runs in
+/// `growing`, both do in `joining`, and they vote in `promoting`.
+pub(super) const CHANGES: [(&str, u8); 11] = [
     ("none", 1),
     ("creating", 1),
     ("growing", 1),
+    ("joining", 1),
     ("promoting", 1),
     ("shrinking", 3),
     ("updating", 1),
@@ -71,7 +72,7 @@ impl fmt::Display for Setup {
 impl Setup {
     fn replicas(self) -> u8 {
         match self.change {
-            "growing" | "promoting" => self.size + 2,
+            "growing" | "joining" | "promoting" => self.size + 2,
             "shrinking" => self.size - 2,
             _ => self.size,
         }
@@ -116,6 +117,7 @@ impl Setup {
         match self.change {
             "creating" => size / 2 < sets,
             "growing" => size < sets,
+            "joining" => size + 1 < sets,
             "promoting" | "shrinking" => new.list.voters().len() != size,
             "updating" | "rotating" => old.servers.keys().any(|it| !new.servers.contains_key(it)),
             "replacing" | "moving" => old.claims.keys().any(|it| !new.claims.contains_key(it)),

@@ -72,6 +72,20 @@ fn with_files(scene: &mut Scene, folder: &Path, words: &[&str]) -> Option<Vec<St
     Some(filled)
 }
 
+/// What remains visible of output that redraws its progress.
+fn screen(output: &str) -> String {
+    let (mut screen, mut start) = (String::new(), 0);
+    for escape in ESCAPE.find_iter(output) {
+        screen += &output[start..escape.start()];
+        start = escape.end();
+        if let Some(up) = escape.as_str().strip_suffix('A') {
+            let kept = screen.rmatch_indices('\n').nth(up[2..].parse().unwrap());
+            screen.truncate(kept.map_or(0, |(at, _)| at + 1));
+        }
+    }
+    screen + &output[start..]
+}
+
 /// Answers must be queued before their questions are known, so a wrong guess is tried again on
 /// another copy of the world.
 fn plugin(world: &mut World, words: &[String]) -> Ended {
@@ -81,7 +95,7 @@ fn plugin(world: &mut World, words: &[String]) -> Ended {
         let mut actor = Actor::on_terminal(&shared, words, &answers);
         actor.go(usize::MAX);
         let Ended { code, said } = actor.ended.take().unwrap();
-        let said = ESCAPE.replace_all(&said, "");
+        let said = screen(&said);
         let mut questions = PROMPT.find_iter(&said).zip(&answers);
         let Some(wrong) =
             questions.position(|(it, answer)| it.as_str().contains("name") && *answer == "y")

@@ -199,9 +199,15 @@ fn remaining_harm(world: &World) -> Option<String> {
             .values()
             .any(|it| it.id == *id && it.synced && !disks.claims[&it.claim].going)
     };
+    // Only the lease may be left of a change whose result the other checks cover.
+    let is_unfinished = match world.change()["verb"].as_str() {
+        None | Some("replace" | "create") => false,
+        Some("scale") => world.store.of("statefulsets").count() != disks.list.lines.len(),
+        Some(_) => true,
+    };
     if let Some(id) = disks.list.voters().iter().find(|id| !is_well(id)) {
         Some(format!("server {id} is not in sync on a lasting disk"))
-    } else if world.change().is_object() {
+    } else if is_unfinished {
         Some(format!("{} is unfinished", world.change()["verb"]))
     } else if one(&world.store, "services", "zk-client").is_none() {
         Some("the clients have no Service".to_owned())

@@ -92,7 +92,8 @@ pub(crate) fn place(store: &mut Store, name: &str) -> Result<(), String> {
     let message = |why: &str| {
         let none = format!("0/{total} nodes are available");
         format!(
-            "{none}: {why}. preemption: {none}: {total} Preemption is not helpful for scheduling."
+            "{none}: {why}. no new claims to deallocate, \
+             preemption: {none}: {total} Preemption is not helpful for scheduling."
         )
     };
     let claim = volumes::claim_name(pod).unwrap_or_default().to_owned();

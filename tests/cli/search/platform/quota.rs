@@ -55,7 +55,7 @@ pub(crate) fn admit(store: &mut Store, pod: &str, used: usize) -> bool {
     let event = json!({
         "metadata": {"name": pod}, "type": "Warning", "reason": "FailedCreate",
         "involvedObject": {"kind": "StatefulSet", "name": set},
-        "message": format!("create Pod {pod} in StatefulSet {set} failed error: {why}"),
+        "message": format!("Create Pod {pod} in StatefulSet {set} failed error: {why}"),
     });
     store.put("events", "default", event);
     store.remove("pods", pod);
