@@ -30,6 +30,7 @@ pub mod version;
 pub(crate) mod znode;
 
 use clap::Subcommand;
+use futures::TryFutureExt as _;
 use futures::future::LocalBoxFuture;
 
 use crate::engine::Context;
@@ -168,7 +169,17 @@ impl Command {
         self,
         invocation: &'a Invocation<'_>,
     ) -> LocalBoxFuture<'a, Result<Exit, Error>> {
-        Box::pin(self.dispatch(invocation))
+        let verb = self.verb().name;
+        let words: Vec<&str> = match &self {
+            Self::Exec(args) => args.words.iter().map(|it| it.as_str()).collect(),
+            _ => Vec::new(),
+        };
+        Box::pin(self.dispatch(invocation).map_err(move |mut error| {
+            let object = error.find_cause::<member_lookup::ObjectName>();
+            let meant = object.map(|it| it.meant_command(verb, &words));
+            error.hints.extend(meant);
+            error
+        }))
     }
 
     /// Returns the name argument of the verbs that accept `pod/NAME` and `statefulset/NAME`.

@@ -14,6 +14,41 @@ use crate::zookeeper::four_letter::word::Word;
 
 const SHELLS: [&str; 5] = ["bash", "sh", "/bin/bash", "/bin/sh", "zkCli.sh"];
 
+/// Our flags, and the names that other tools have for them, without hyphens.
+const FLAG_SYNONYMS: [(&str, &str); 7] = [
+    (
+        "replicas",
+        "size servers nodes members voters instances count replicacount",
+    ),
+    (
+        "storage",
+        "disk disksize volumesize storagesize pvcsize capacity",
+    ),
+    ("memory", "ram memorylimit"),
+    ("image", "version tag imagetag"),
+    ("id", "pod member myid serverid"),
+    ("tls", "ssl"),
+    ("disruption-budget", "pdb"),
+];
+
+/// Returns our name for an unknown flag, whichever verb has it. A size with a unit is that of a disk.
+pub(crate) fn flag_synonym(flag: &str, words: &[String]) -> Option<&'static str> {
+    let name = flag.strip_prefix("--")?.replace('-', "").to_lowercase();
+    let mut rest = words
+        .iter()
+        .flat_map(|it| it.split('='))
+        .skip_while(|it| *it != flag);
+    if name == "size"
+        && rest
+            .nth(1)
+            .is_some_and(|it| it.ends_with(char::is_alphabetic))
+    {
+        return Some("storage");
+    }
+    let mut all = FLAG_SYNONYMS.into_iter();
+    all.find_map(|(ours, theirs)| theirs.split(' ').any(|it| it == name).then_some(ours))
+}
+
 /// Returns the hint for an unexpected argument that is the value of the verb's main flag.
 pub(crate) fn missing_flag(
     program: &Command,

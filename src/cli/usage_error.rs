@@ -9,6 +9,7 @@ use clap::error::ContextValue;
 use clap::error::ErrorKind;
 
 use crate::cli::complete::cursor;
+use crate::cli::meant_command::flag_synonym;
 use crate::cli::meant_command::missing_flag;
 use crate::cli::meant_command::mistaken_exec;
 use crate::ensemble::EnsembleName;
@@ -106,7 +107,7 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
             format!("{}\n\nDid you mean this?\n\t{meant}", message(error, &path)),
         );
     }
-    if let Some(other) = misplaced_flag_hint(error, render) {
+    if let Some(other) = other_flag_hint(error, typed.command, &texts, render) {
         return told.hint(other);
     }
     if let Some(meant) = suggestion(error) {
@@ -267,13 +268,21 @@ fn missing(arguments: &[String]) -> String {
     }
 }
 
-/// Returns the hint for an unknown flag that belongs to another verb.
-fn misplaced_flag_hint(
+/// Returns the hint for an unknown flag that belongs to another tool or another verb.
+fn other_flag_hint(
     error: &clap::Error,
+    verb: &Command,
+    words: &[String],
     render: impl Fn(Suggestion) -> String,
 ) -> Option<String> {
-    let command = match argument_name(&context_value(error, ContextKind::InvalidArg)) {
+    let argument = context_value(error, ContextKind::InvalidArg);
+    let synonym = flag_synonym(argument_name(&argument), words);
+    let flag = synonym.map_or(argument, |it| format!("--{it}"));
+    let mut own = verb.get_arguments().filter_map(clap::Arg::get_long);
+    let command = match argument_name(&flag) {
         _ if error.kind() != ErrorKind::UnknownArgument => return None,
+        _ if own.any(|it| Some(it) == synonym) => return Some(format!("did you mean {flag}?")),
+        _ if synonym.is_some() && verb.get_name() != "update" => return None,
         "--replicas" => {
             command!("kubectl zk scale NAME --replicas N").purpose("to change the number of voters")
         }

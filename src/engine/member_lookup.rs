@@ -7,10 +7,55 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+
+/// The cause of a "not found" error whose name is that of one of an ensemble's objects.
+#[derive(Debug, thiserror::Error)]
+#[error("that is a {kind} of ensemble {ensemble}")]
+pub(crate) struct ObjectName {
+    kind: &'static str,
+    ensemble: String,
+    namespace: String,
+    server: Option<ServerId>,
+}
+
+impl ObjectName {
+    pub(crate) fn find(seen: &Observed, name: &str) -> Option<Self> {
+        let has_pod = |it: &&Member| it.pod.as_ref().is_some_and(|pod| pod.name == name);
+        let (kind, server) = if let Some(member) = seen.members.values().find(has_pod) {
+            ("pod", Some(member.id))
+        } else {
+            let mut kinds = ["Pod", "StatefulSet", "Service", "PersistentVolumeClaim"].into_iter();
+            let kind = kinds.find(|it| seen.is_managed() && seen.name.owns(it, name))?;
+            (kind, seen.name.server_of(kind, name))
+        };
+        Some(Self {
+            kind,
+            ensemble: seen.name.to_string(),
+            namespace: seen.namespace.clone(),
+            server,
+        })
+    }
+
+    /// Returns the command that was probably meant. It only reads, because a change that was meant
+    /// for one object must not be repeated on its whole ensemble.
+    pub(crate) fn meant_command(&self, verb: &str, words: &[&str]) -> String {
+        let same = command!("kubectl zk {} {}", verb, self.ensemble).args(words);
+        let command = match verb {
+            "exec" | "logs" => same.flag("--id", self.server),
+            "restart" => same.args(["--dry-run"]).flag("--id", self.server),
+            "check" | "top" | "connection-string" | "export" => same,
+            _ => command!("kubectl zk status {}", self.ensemble),
+        };
+        command
+            .purpose("name the ensemble instead")
+            .in_namespace(&self.namespace)
+    }
+}
 
 /// Replaces `pod/NAME` or `statefulset/NAME` with the name of its ensemble. Any other name stays
 /// as it is, without a request.

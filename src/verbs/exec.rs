@@ -66,7 +66,7 @@ pub struct ExecArgs {
     pub name: EnsembleName,
     /// Four-letter words to send
     #[arg(required = true, value_name = "WORD")]
-    words: Vec<Word>,
+    pub(super) words: Vec<Word>,
     /// Only the servers with these ids: 2, or 1,2
     #[arg(long = "id", value_name = "N", value_delimiter = ',')]
     ids: Vec<ServerId>,

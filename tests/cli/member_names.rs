@@ -130,11 +130,19 @@ async fn changes_and_malformed_names_are_refused_before_any_request() {
 #[tokio::test(start_paused = true)]
 async fn a_bare_pod_name_is_answered_with_a_command_that_only_reads() {
     let world = World::with_zk().await;
-    for line in ["logs zk-server-2-0", "delete zk-server-2-0 --yes"] {
+    for (line, meant) in [
+        ("exec zk-server-1-0 ruok", "exec zk ruok --id 1"),
+        ("exec zk-server-2 srvr mntr", "exec zk srvr mntr --id 2"),
+        ("exec zk-client ruok", "exec zk ruok"),
+        ("logs zk-server-2-0", "logs zk --id 2"),
+        ("check data-zk-server-3-0", "check zk"),
+        ("restart zk-server-2-0", "restart zk --dry-run --id 2"),
+        ("delete zk-server-2-0 --yes", "status zk"),
+    ] {
         let outcome = world.zk(line).await;
         let said = &outcome.failed().stderr;
-        let (_, logs) = said.split_once("kubectl zk ").expect(said);
-        assert_eq!(logs, "logs pod/zk-server-2-0 --id 2 -n default\n");
-        world.zk(logs).await.succeeded();
+        let (_, command) = said.split_once("kubectl zk ").expect(said);
+        assert_eq!(command, format!("{meant} -n default\n"));
+        world.zk(command).await.succeeded();
     }
 }

@@ -102,3 +102,22 @@ async fn the_syntax_of_other_tools_leads_to_the_command_that_was_meant() {
     let meant = "scale zk --replicas 1 --dry-run --observers=2";
     world.zk(meant).await.succeeded();
 }
+
+#[tokio::test(start_paused = true)]
+async fn another_tools_name_for_a_flag() {
+    for (line, meant) in [
+        ("create zk --size 3", "did you mean --replicas?"),
+        ("create zk --size=10Gi", "did you mean --storage?"),
+        ("create zk --replicaCount=3", "did you mean --replicas?"),
+        ("scale zk --nodes 5", "did you mean --replicas?"),
+        ("update zk --size 5", "kubectl zk scale NAME --replicas N"),
+        ("update zk --disk-size 20Gi", "did you mean --storage?"),
+        ("update zk --ram 2Gi", "did you mean --memory?"),
+        ("update zk --tag 3.9.7", "did you mean --image?"),
+        ("restart zk --pod 2", "did you mean --id?"),
+        ("status zk --ram 2Gi", "see kubectl zk status --help"),
+    ] {
+        let said = World::default().zk(line).await;
+        assert!(said.stderr.contains(meant), "{said}");
+    }
+}
