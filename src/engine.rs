@@ -31,11 +31,14 @@ pub(crate) mod service_address;
 pub(crate) mod startup_failure;
 pub(crate) mod unmanaged_error;
 
+use k8s_openapi::api::core::v1::ConfigMap;
+
 use crate::cluster::Cluster;
 use crate::ensemble::intent::name::EnsembleName;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::suggestion::Suggestion;
 use crate::error::Error;
+use crate::observation::assemble::applied_record;
 use crate::ui::Ui;
 
 /// The terminal and the cluster connection that are passed to a verb.
@@ -65,9 +68,35 @@ impl Context<'_> {
         command.in_namespace(&self.cluster.namespace)
     }
 
+    /// Whether a file manages the ensemble, or `None` if its intent cannot be read. Some Roles may
+    /// only get ConfigMaps, and others may only list them.
+    pub(crate) async fn is_declared(&self, name: &EnsembleName) -> Option<bool> {
+        let intent = if let Ok(intent) = self.cluster.get(&name.intent()).await {
+            intent
+        } else {
+            let maps: Vec<ConfigMap> = self.cluster.list_of_ensemble(name).await.ok()?;
+            maps.into_iter()
+                .find(|it| it.metadata.name == Some(name.intent()))
+        };
+        Some(intent.as_ref().and_then(applied_record).is_some())
+    }
+
     /// Like `Observed::advice`, for a caller that has not read the ensemble's intent.
-    pub(crate) fn advice(&self, name: &EnsembleName, change: &SettingChange) -> String {
-        change.advice(name, &self.cluster.namespace, false)
+    pub(crate) async fn look_up_advice(
+        &self,
+        name: &EnsembleName,
+        change: &SettingChange,
+    ) -> String {
+        let [edit, command] =
+            [true, false].map(|it| change.advice(name, &self.cluster.namespace, it));
+        if edit == command {
+            return command;
+        }
+        match Box::pin(self.is_declared(name)).await {
+            Some(true) => edit,
+            Some(false) => command,
+            None => format!("{edit}, or if it has neither: {command}"),
+        }
     }
 }
 

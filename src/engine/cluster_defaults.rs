@@ -77,7 +77,9 @@ async fn default_cpu_request(
                 "no CPU request is added, because it is unknown whether the namespace allows one; \
                  this right is missing: {right}"
             ));
-            let update = context.advice(name, &CPU.set(usual));
+            let update = CPU
+                .set(usual)
+                .advice(name, &context.cluster.namespace, false);
             ui.hint(&format!("to add it later: {update}"));
         }
     }

@@ -5,7 +5,6 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::declaration::APPLIED;
 use crate::ensemble::suggestion::command;
-use crate::observation::assemble::applied_record;
 
 pub(crate) fn warn_if_declared(context: &Context<'_>, seen: &Observed) {
     if seen.applied_record().is_some() {
@@ -15,9 +14,7 @@ pub(crate) fn warn_if_declared(context: &Context<'_>, seen: &Observed) {
 
 /// Like `warn_if_declared`, for a verb that works without the ensemble or the right to read it.
 pub(crate) async fn look_up_and_warn(context: &Context<'_>, name: &EnsembleName) {
-    if let Ok(Some(intent)) = context.cluster.get(&name.intent()).await
-        && applied_record(&intent).is_some()
-    {
+    if context.is_declared(name).await == Some(true) {
         warn(context, name);
     }
 }

@@ -50,8 +50,13 @@ impl FourLetterClient<'_> {
                 })),
             Err(QueryError::NotWhitelisted) => {
                 let why = format!("{} is not in 4lw.commands.whitelist", word.as_str());
-                self.query_admin(word, &why, self.not_whitelisted(word))
+                match self
+                    .query_admin(word, &why, self.not_whitelisted(word))
                     .await
+                {
+                    Err(error) => Err(error.hint(self.whitelist_hint().await)),
+                    answer => answer,
+                }
             }
             // Before its 128th transaction, a server has no digest to report.
             Err(QueryError::Empty) if word == Word::Hash => Ok(Vec::new()),
@@ -108,12 +113,12 @@ impl FourLetterClient<'_> {
             self.id,
             word.as_str()
         );
-        Error::new(Kind::Cluster, text).hint(self.whitelist_hint())
+        Error::new(Kind::Cluster, text)
     }
 
     /// Explains how to whitelist the word. Only pods were observed, so a managed server is
     /// recognised by its pod's owner.
-    fn whitelist_hint(&self) -> String {
+    async fn whitelist_hint(&self) -> String {
         let name = &self.seen.name;
         let pod = self
             .seen
@@ -128,7 +133,7 @@ impl FourLetterClient<'_> {
         let update = CONFIG.set_entry("4lw.commands.whitelist", "*");
         format!(
             "to allow all words, with a rolling restart: {}",
-            self.seen.advice(&update)
+            self.context.look_up_advice(name, &update).await
         )
     }
 

@@ -110,7 +110,10 @@ async fn with_default_policy(context: &Context<'_>, ensemble: Ensemble) -> Resul
         "no NetworkPolicy is added to close ports {PEER_PORT} and {ELECTION_PORT} to other pods; \
          {reason}"
     ));
-    let update = context.advice(&ensemble.name, &NETWORK_POLICY.set("auto"));
+    let update =
+        NETWORK_POLICY
+            .set("auto")
+            .advice(&ensemble.name, &context.cluster.namespace, false);
     context.ui.hint(&format!("to add it later: {update}"));
     Ok(ensemble)
 }

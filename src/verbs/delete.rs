@@ -49,7 +49,7 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
-use crate::view::monitoring::objects::MONITORS;
+use crate::workflow::apply::monitoring::leftovers_hint;
 
 /// Examples and required permissions of `delete`. Permissions are listed in request order.
 pub const VERB: VerbSpec = VerbSpec {
@@ -175,10 +175,10 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
     let live = seen.as_ref().and_then(Observed::live_objects);
     let lookalikes = live.map(|it| it.lookalikes.join(", ")).unwrap_or_default();
     let has_schedule = seen.as_ref().is_some_and(Observed::has_backup_schedule);
-    let has_monitoring = seen
+    let monitored = seen
         .as_ref()
-        .and_then(Observed::applied_record)
-        .is_some_and(|it| it.monitoring);
+        .filter(|it| it.applied_record().is_some_and(|it| it.monitoring))
+        .and_then(|it| it.ensemble().cloned());
     let (going, staying): (Vec<_>, Vec<_>) = objects.into_iter().partition(goes);
     if args.dry_run == DryRun::None {
         confirm(context, name, seen.as_ref(), &going, &staying)?;
@@ -201,15 +201,10 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
             "these only have the ensemble's labels, and are not deleted: {lookalikes}"
         ));
     }
-    if has_monitoring {
-        let remove = context.in_namespace(&command!(
-            "kubectl delete podmonitor,prometheusrule,configmap -l {}={}",
-            MONITORS,
-            name
-        ));
-        context.ui.hint(&format!(
-            "its alerts stay, and will fire; to remove them: {remove}"
-        ));
+    if let Some(ensemble) = &monitored
+        && let Some(hint) = Box::pin(leftovers_hint(context, ensemble)).await
+    {
+        context.ui.hint(&hint);
     }
     if has_schedule {
         let end = context.in_namespace(&command!("kubectl zk backup {} --schedule none", name));

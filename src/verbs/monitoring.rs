@@ -113,7 +113,7 @@ pub(crate) async fn run(context: &Context<'_>, args: MonitoringArgs) -> Result<E
         None
     };
     let target = monitoring::alert_target(namespace, &ensemble, certificate_expiry);
-    monitoring::warn_of_obstacles(context, &ensemble);
+    monitoring::warn_of_obstacles(context, &ensemble).await;
     let file = match args.file {
         Some(PlainFile::PrometheusRules) => rules::rule_file(&target),
         Some(PlainFile::PrometheusScrape) => scrape::scrape_file(namespace, name),

@@ -43,7 +43,7 @@ pub(crate) async fn certificate_expiry(
         .min())
 }
 
-pub(crate) fn warn_of_obstacles(context: &Context<'_>, ensemble: &Ensemble) {
+pub(crate) async fn warn_of_obstacles(context: &Context<'_>, ensemble: &Ensemble) {
     let (ui, name, port) = (context.ui, &ensemble.name, METRICS.1);
     if ensemble.has_metrics_disabled() {
         ui.warning(&format!(
@@ -74,7 +74,9 @@ pub(crate) fn warn_of_obstacles(context: &Context<'_>, ensemble: &Ensemble) {
         ));
     }
     if !ensemble.exports_metrics() {
-        let update = context.advice(name, &access::METRICS.set(true));
+        let update = context
+            .look_up_advice(name, &access::METRICS.set(true))
+            .await;
         ui.hint(&format!("to turn the metrics on: {update}"));
     }
 }

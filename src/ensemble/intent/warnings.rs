@@ -14,6 +14,7 @@ use crate::ensemble::redact;
 use crate::ensemble::settings::access::ALLOW_FROM;
 use crate::ensemble::settings::access::LOAD_BALANCER_SOURCE_RANGES;
 use crate::ensemble::settings::access::NODE_PORTS;
+use crate::ensemble::settings::access::REQUIRE_AUTH;
 use crate::ensemble::settings::servers::CPU;
 use crate::ensemble::settings::servers::CPU_LIMIT;
 use crate::ensemble::settings::servers::DEFAULT_IMAGE;
@@ -40,10 +41,13 @@ impl Ensemble {
             && self.service.source_ranges.is_empty()
             && self.security.require_auth.is_none()
         {
+            let setting = match self.service.kind {
+                ServiceType::LoadBalancer => LOAD_BALANCER_SOURCE_RANGES,
+                _ => REQUIRE_AUTH,
+            };
             advice.push(format!(
                 "a {:?} Service opens the ensemble to everyone who can reach it, and ZooKeeper \
-                 does not authenticate clients: restrict it with {LOAD_BALANCER_SOURCE_RANGES} or \
-                 a firewall",
+                 does not authenticate clients: restrict it with {setting} or a firewall",
                 self.service.kind
             ));
         }

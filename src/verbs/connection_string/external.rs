@@ -38,7 +38,7 @@ pub(crate) async fn find(
 ) -> Result<Resolved, Error> {
     let name = &args.name;
     let service = in_cluster::client_service(context, name).await?;
-    let service = in_cluster::select_port(context, args, service)?;
+    let service = in_cluster::select_port(context, args, service).await?;
     let port = in_cluster::port_of(context, name, &service)?;
     let seen = match external_address(context, &service, port).await? {
         ExternalAddress::Pending(_) if args.wait => {
@@ -52,7 +52,7 @@ pub(crate) async fn find(
             return Err(pending_error(context, name, &service.name, &why));
         }
         ExternalAddress::NotExposed(kind) => {
-            return Err(not_exposed(context, name, &service, &kind));
+            return Err(not_exposed(context, name, &service, &kind).await);
         }
     };
     let mut routes = Vec::new();
@@ -144,7 +144,7 @@ async fn external_address(
     }
 }
 
-fn not_exposed(
+async fn not_exposed(
     context: &Context<'_>,
     name: &EnsembleName,
     service: &ClientService,
@@ -154,13 +154,15 @@ fn not_exposed(
     let (is_ours, service) = (service.is_ours, &service.name);
     let forward = command!("kubectl port-forward service/{} {}", service, port);
     let expose = if is_ours {
-        SERVICE_TYPE.set("LoadBalancer").command(name)
+        context
+            .look_up_advice(name, &SERVICE_TYPE.set("LoadBalancer"))
+            .await
     } else {
-        command!(
+        context.in_namespace(&command!(
             "kubectl patch service {} -p {}",
             service,
             r#"{"spec":{"type":"LoadBalancer"}}"#
-        )
+        ))
     };
     Error::new(
         Kind::NotFound,
@@ -174,8 +176,7 @@ fn not_exposed(
         context.in_namespace(&forward)
     ))
     .hint(format!(
-        "for all clients (NodePort works as well): {}",
-        context.in_namespace(&expose)
+        "for all clients (NodePort works as well): {expose}"
     ))
 }
 

@@ -34,7 +34,7 @@ pub(crate) async fn resolve_client_service(
     args: &ConnectionStringArgs,
 ) -> Result<Resolved, Error> {
     let service = client_service(context, &args.name).await?;
-    let service = select_port(context, args, service)?;
+    let service = select_port(context, args, service).await?;
     let port = port_of(context, &args.name, &service)?;
     let domain = args.cluster_domain.as_deref();
     let route = Route {
@@ -63,7 +63,7 @@ pub(crate) async fn resolve_servers(
     let mut services = context.cluster.peer_services(&args.name).await?;
     services.retain(|id, _| ids.contains(id));
     for service in services.values_mut() {
-        *service = select_port(context, args, service.clone())?;
+        *service = select_port(context, args, service.clone()).await?;
     }
     let mut routes = Vec::new();
     for id in ids {
@@ -176,7 +176,7 @@ fn no_service(context: &Context<'_>, name: &EnsembleName) -> Error {
 }
 
 /// Applies `--plaintext` to a Service.
-pub(crate) fn select_port(
+pub(crate) async fn select_port(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     service: ClientService,
@@ -184,17 +184,18 @@ pub(crate) fn select_port(
     if !args.security.plaintext || !service.is_tls {
         return Ok(service);
     }
-    service.plaintext.map(|it| *it).ok_or_else(|| {
-        let name = &args.name;
-        let update = context.advice(name, &TLS.set("both"));
-        Error::new(
-            Kind::Refused,
-            format!("ensemble {name} serves clients only over TLS"),
-        )
-        .hint(format!(
-            "leave out --plaintext, or open the plaintext port: {update}"
-        ))
-    })
+    if let Some(plaintext) = service.plaintext {
+        return Ok(*plaintext);
+    }
+    let name = &args.name;
+    let update = context.look_up_advice(name, &TLS.set("both")).await;
+    Err(Error::new(
+        Kind::Refused,
+        format!("ensemble {name} serves clients only over TLS"),
+    )
+    .hint(format!(
+        "leave out --plaintext, or open the plaintext port: {update}"
+    )))
 }
 
 /// Returns the Service's client port.

@@ -50,7 +50,7 @@ pub(super) async fn resolve(
         return Err(Error::new(Kind::Refused, text).hint("finish the update, or add --plaintext"));
     }
     if !is_tls && flags.tls_dir.is_some() {
-        let update = context.advice(name, &TLS.enable("both"));
+        let update = context.look_up_advice(name, &TLS.enable("both")).await;
         let text = format!("ensemble {name} has no TLS");
         return Err(Error::new(Kind::Refused, text)
             .hint(format!("leave out --tls-dir, or turn it on: {update}")));
@@ -67,7 +67,7 @@ pub(super) async fn resolve(
         let text = format!("ensemble {name} requires a client certificate, which needs TLS");
         return Err(Error::new(Kind::Refused, text).hint("leave out --plaintext"));
     }
-    let mut login = password_login(context, args, &servers, is_tls)?;
+    let mut login = password_login(context, args, &servers, is_tls).await?;
     let mut password = None;
     if let Some(login) = &mut login {
         password = read_password(context, args, login).await?;
@@ -114,7 +114,7 @@ async fn server_settings(
 }
 
 /// Returns `None` without `--login`, and for a client that can only log in with its certificate.
-fn password_login(
+async fn password_login(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     servers: &[ServerSecurity],
@@ -142,7 +142,7 @@ fn password_login(
             let hint = if args.security.plaintext {
                 "leave out --plaintext".to_owned()
             } else {
-                context.advice(name, &TLS.enable("both"))
+                context.look_up_advice(name, &TLS.enable("both")).await
             };
             return Err(Error::new(Kind::Refused, text).hint(hint));
         }
@@ -153,7 +153,7 @@ fn password_login(
         Some(form) if is_tls && form != For::Jaas => return Ok(None),
         Some(_) => {
             let text = format!("this login needs SASL, which ensemble {name} does not have");
-            let update = context.advice(name, &SASL.enable("true"));
+            let update = context.look_up_advice(name, &SASL.enable("true")).await;
             return Err(Error::new(Kind::Refused, text).hint(update));
         }
     };

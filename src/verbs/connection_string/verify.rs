@@ -80,13 +80,7 @@ pub(super) async fn verify(
     if checks.iter().all(|check| check.result.is_ok()) {
         return Ok(());
     }
-    Err(verification_error(
-        context,
-        args,
-        connector,
-        &checks,
-        Kind::Cluster,
-    ))
+    Err(verification_error(context, args, connector, &checks, Kind::Cluster).await)
 }
 
 async fn wait(
@@ -111,12 +105,13 @@ async fn wait(
     };
     let result = poll::until(timeout, step).await;
     drop(progress);
-    result.map_err(|error: Error| match error.kind {
-        Kind::Deadline => {
-            verification_error(context, args, connector, &last.borrow(), Kind::Deadline)
-        }
-        _ => error,
-    })
+    match result {
+        Err(Error {
+            kind: kind @ Kind::Deadline,
+            ..
+        }) => Err(verification_error(context, args, connector, &last.take(), kind).await),
+        result => result,
+    }
 }
 
 async fn check_all(
@@ -137,7 +132,7 @@ async fn check_all(
 }
 
 /// Builds the error that lists the failed addresses.
-fn verification_error(
+async fn verification_error(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     connector: &Connector<'_>,
@@ -202,7 +197,9 @@ fn verification_error(
             ))
             .hint(format!(
                 "for other hosts, list them all: {}",
-                context.advice(&args.name, &TLS_NAMES.set_list([host]))
+                context
+                    .look_up_advice(&args.name, &TLS_NAMES.set_list([host]))
+                    .await
             )),
         Some(Failure::Certificate(_)) => error.hint(command("tls status")),
         _ => error.hint(command("status")),

@@ -55,7 +55,8 @@ async fn check_enforcement(client: &mut ZnodeClient<'_>) -> Result<Option<bool>,
                 .ui
                 .warning("the servers do not enforce quotas, because they lack enforceQuota=true");
             if !client.seen.is_third_party() {
-                let update = client.seen.advice(&CONFIG.set_entry("enforceQuota", true));
+                let enforce = CONFIG.set_entry("enforceQuota", true);
+                let update = context.look_up_advice(&client.seen.name, &enforce).await;
                 context.ui.hint(&format!(
                     "to enforce them, with a rolling restart: {update}"
                 ));

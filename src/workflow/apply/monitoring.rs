@@ -89,7 +89,7 @@ pub(crate) async fn apply(
         }
     }
     if declaration.monitoring.is_some() {
-        monitoring::warn_of_obstacles(context, &declaration.ensemble);
+        monitoring::warn_of_obstacles(context, &declaration.ensemble).await;
     }
     Ok(())
 }
@@ -108,6 +108,29 @@ pub(crate) async fn current(
         Lookup::Found(live) => declared_labels(&live),
         Lookup::Missing | Lookup::UnknownKind => None,
     })
+}
+
+/// Says how to remove the objects that outlive a deleted ensemble. One that cannot be read may exist.
+pub(crate) async fn leftovers_hint(context: &Context<'_>, ensemble: &Ensemble) -> Option<String> {
+    let mut kinds = Vec::new();
+    for document in documents(context, ensemble, &Labels::new(), None) {
+        if let Ok(Lookup::Found(_)) | Err(_) = context.cluster.monitoring_object(&document).await {
+            kinds.extend(document["kind"].as_str().map(str::to_lowercase));
+        }
+    }
+    kinds.first()?;
+    let what = if kinds.iter().any(|it| it == "prometheusrule") {
+        "its alerts stay, and will fire"
+    } else {
+        "its monitoring objects stay"
+    };
+    let remove = command!(
+        "kubectl delete {} -l {}={}",
+        kinds.join(","),
+        MONITORS,
+        ensemble.name
+    );
+    Some(context.in_namespace(&remove.purpose(format!("{what}; to remove them"))))
 }
 
 async fn compare(context: &Context<'_>, declaration: &Declaration) -> Result<Comparison, Error> {

@@ -238,7 +238,9 @@ impl<'a> ZnodeClient<'a> {
     ) -> Error {
         let is_refused = matches!(why, SessionError::Server(Code::NoAuth));
         let error =
-            errors::request_error(self.context, &self.seen.name, self.flags, action, path, why);
+            errors::request_error(self.context, &self.seen.name, self.flags, action, path, why)
+                .boxed_local()
+                .await;
         if is_refused {
             self.with_access_hints(error, &action.guarded_by(path))
                 .boxed_local()

@@ -95,7 +95,7 @@ pub(crate) fn command(
     context.in_namespace(&command)
 }
 
-pub(crate) fn request_error(
+pub(crate) async fn request_error(
     context: &Context<'_>,
     name: &EnsembleName,
     flags: &SessionFlags,
@@ -147,7 +147,9 @@ pub(crate) fn request_error(
         }
         (Code::Unimplemented, Action::Create) => {
             let text = format!("{failure}: the servers do not support this kind of znode");
-            let update = context.advice(name, &CONFIG.set_entry("extendedTypesEnabled", true));
+            let update = context
+                .look_up_advice(name, &CONFIG.set_entry("extendedTypesEnabled", true))
+                .await;
             let hint = format!("to enable TTLs, with a rolling restart: {update}");
             return Error::new(Kind::Cluster, text).hint(hint);
         }

@@ -419,8 +419,16 @@ async fn a_denial_is_an_error_only_if_the_crds_exist() {
 async fn delete_names_the_alerts_that_stay() {
     let world = applied("monitoring: true").await;
     says(
+        &world.zk("delete zk --dry-run").await,
+        "will fire; to remove them: kubectl delete podmonitor,prometheusrule,configmap -l",
+    );
+    for request in ["list podmonitors", "list prometheusrules"] {
+        let unknown_kind = ApiFault::Message(404, "page not found");
+        world.api.fault(Trigger::Always(request), unknown_kind);
+    }
+    says(
         &world.zk("delete zk --yes").await,
-        "-l kubectl-zk/monitors=zk",
+        "objects stay; to remove them: kubectl delete configmap -l kubectl-zk/monitors=zk",
     );
 }
 

@@ -7,6 +7,8 @@ use crate::apply::apply;
 use crate::apply::document;
 use crate::apply::empty;
 use crate::apply::with_file;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::http::listen;
 use crate::subprocess;
 
@@ -77,10 +79,46 @@ async fn text_has_the_names_of_the_file_and_json_has_the_stored_paths() {
 
 #[tokio::test(start_paused = true)]
 async fn a_suggested_setting_is_a_field_where_a_file_manages_the_ensemble() {
-    let world = applied("").await;
-    let refusal = world.zk("tls status zk").await.stderr;
-    assert!(refusal.contains("set spec.tls to both in"), "{refusal}");
-    assert!(!refusal.contains("zk update"), "{refusal}");
+    let world = applied("metrics: false").await;
+    for (line, field) in [
+        ("tls status zk", "set spec.tls to both in"),
+        ("connection-string zk --external", "set spec.serviceType"),
+        ("connection-string zk --tls-dir /tls", "set spec.tls"),
+        (
+            "connection-string zk --for jaas --login app",
+            "set spec.sasl",
+        ),
+        ("monitoring zk", "set spec.metrics"),
+    ] {
+        let said = world.zk(line).await.stderr;
+        assert!(
+            said.contains(field) && !said.contains("zk update"),
+            "{said}"
+        );
+    }
+    world.api.deny("get configmaps");
+    world
+        .api
+        .fault(Trigger::Always("list configmaps"), ApiFault::Forbidden);
+    let said = world.zk("connection-string zk --external").await.stderr;
+    assert!(
+        said.contains("set spec.") && said.contains("zk update"),
+        "{said}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_open_service_is_told_only_of_settings_that_it_accepts() {
+    for (kind, has_ranges) in [("NodePort", false), ("LoadBalancer", true)] {
+        let line = format!("create zk --service-type {kind} --dry-run=client");
+        let said = empty(3).zk(&line).await.stderr;
+        assert_eq!(
+            said.contains("--load-balancer-source-range"),
+            has_ranges,
+            "{said}"
+        );
+        assert_eq!(said.contains("--require-auth"), !has_ranges, "{said}");
+    }
 }
 
 #[tokio::test(start_paused = true)]
