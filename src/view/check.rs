@@ -1,10 +1,13 @@
 //! The output of `check`: the result of every rule.
 
+use std::collections::BTreeSet;
+
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::formatting::servers;
 use crate::health::checks::measurement;
 use crate::health::checks::servers::SERVER_DOWN;
 use crate::health::failure_domains::summary_line;
@@ -14,6 +17,8 @@ use crate::health::rule_outcomes::Outcome;
 use crate::health::rule_outcomes::Reviewed;
 use crate::health::verdict::Summary;
 use crate::health::verdict::Verdict;
+use crate::plan::incident;
+use crate::plan::incident::next_step::NextStep;
 use crate::ui::Cell;
 use crate::ui::Table;
 use crate::ui::TextOptions;
@@ -24,6 +29,10 @@ use crate::view::API_VERSION;
 use crate::view::backup_summary::LastBackupView;
 use crate::view::log_json_and_excerpts::RecentWarnings;
 use crate::view::log_json_and_excerpts::finding_details;
+use crate::view::next_step;
+
+/// More checks than this are only counted if they are unknown for the same reason.
+const MAX_NAMED_CHECKS: usize = 4;
 
 /// The results of checking an ensemble.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
@@ -50,6 +59,8 @@ pub(crate) struct CheckView {
     pub last_backup: Option<LastBackupView>,
     /// The results. A rule with several findings has one entry for each.
     pub checks: Vec<CheckedView>,
+    #[serde(skip)]
+    next_step: Option<NextStep>,
 }
 
 /// The result of one check.
@@ -78,10 +89,17 @@ pub struct CheckedView {
     /// The measured value and limit of a threshold rule that passed. Text output only.
     #[serde(skip)]
     measurement: Option<String>,
+    /// Why the result is unknown. Text output only.
+    #[serde(skip)]
+    unknown_reason: Option<String>,
+    /// Whether the next step deals with the finding, so that the text omits its fix.
+    #[serde(skip)]
+    is_symptom: bool,
 }
 
 impl CheckView {
     pub(crate) fn new(seen: &Observed, summary: &Summary, reviewed: &[Reviewed]) -> Self {
+        let next_step = incident::next_step(seen);
         Self {
             api_version: API_VERSION,
             kind: "Check",
@@ -92,8 +110,9 @@ impl CheckView {
             last_backup: LastBackupView::of(seen),
             checks: reviewed
                 .iter()
-                .flat_map(|it| CheckedView::all(it, seen))
+                .flat_map(|it| CheckedView::all(it, seen, next_step.as_ref()))
                 .collect(),
+            next_step,
         }
     }
 
@@ -127,28 +146,72 @@ fn groups(checks: &[CheckedView]) -> impl Iterator<Item = &[CheckedView]> {
 }
 
 fn section(group: &[CheckedView], look: TextOptions) -> String {
-    let lines: String = group.iter().map(|it| it.lines(look)).collect();
+    let lines: String = group
+        .iter()
+        .map(|it| it.lines(it.shown_fix().as_slice(), look))
+        .collect();
     format!("\n{}\n{lines}", group[0].group)
 }
 
-/// Renders one line for each group that is entirely ok or skipped, then the other groups in full.
-/// Returns `None` if no group can be folded.
-fn folded(checks: &[CheckedView], look: TextOptions) -> Option<String> {
+/// Renders one line for each group that is entirely ok or skipped, then the other groups in full. If
+/// `is_brief`, every group takes one line, and only findings and unknown results follow.
+fn folded(checks: &[CheckedView], is_brief: bool, look: TextOptions) -> String {
     let passed = |it: &CheckedView| matches!(it.result, CheckResult::Ok | CheckResult::Skipped);
-    let (quiet, others): (Vec<_>, Vec<_>) = groups(checks).partition(|it| it.iter().all(passed));
-    let width = quiet.iter().map(|it| it[0].group.len()).max()?;
-    let lines = quiet.iter().map(|group| {
-        let any_ok = group.iter().any(|it| it.result == CheckResult::Ok);
-        let tone = if any_ok { Tone::Good } else { Tone::Plain };
+    let (quiet, others): (Vec<_>, Vec<_>) =
+        groups(checks).partition(|it| is_brief || it.iter().all(passed));
+    let width = quiet.iter().map(|it| it[0].group.len()).max().unwrap_or(0);
+    let summary = quiet.iter().map(|group| {
+        let has = |tone: &Tone| group.iter().any(|it| it.result.tone() == *tone);
+        let tone = [Tone::Bad, Tone::Warning, Tone::Good].into_iter().find(has);
         let counts = counts(group);
-        format!(
-            "{:<width$}   {}\n",
-            group[0].group,
-            tone.paint(&counts, look.color)
-        )
+        let counts = tone.unwrap_or(Tone::Plain).paint(&counts, look.color);
+        format!("{:<width$}   {counts}\n", group[0].group)
     });
-    let sections = others.iter().map(|it| section(it, look));
-    Some(format!("\n{}", lines.chain(sections).collect::<String>()))
+    // The first result of each cause stands for all of them.
+    let once = |check: &CheckedView| {
+        let equal: Vec<_> = checks
+            .iter()
+            .filter(|it| it.has_same_cause(check))
+            .collect();
+        std::ptr::eq(equal[0], check).then(|| merged(&equal, look))
+    };
+    let mut parts: Vec<String> = vec![summary.collect()];
+    for group in others {
+        let lines: String = group.iter().filter_map(once).collect();
+        parts.push(format!("{}\n{lines}", group[0].group));
+    }
+    if is_brief {
+        let mut problems: Vec<_> = checks.iter().filter(|it| !passed(it)).collect();
+        problems.sort_by_key(|it| it.result as u8);
+        parts.push(problems.into_iter().filter_map(once).collect());
+    }
+    parts.retain(|it| !it.is_empty());
+    format!("\n{}", parts.join("\n"))
+}
+
+/// Renders results of one cause as one message, with each different fix and the first log.
+fn merged(equal: &[&CheckedView], look: TextOptions) -> String {
+    let mut first = equal[0].clone();
+    match &first.unknown_reason {
+        _ if equal.len() == 1 => {}
+        Some(why) if equal.len() <= MAX_NAMED_CHECKS => {
+            let ids: Vec<&str> = equal.iter().map(|it| it.id).collect();
+            first.message = format!("{}: {why}", ids.join(", "));
+        }
+        Some(why) => first.message = format!("{} checks: {why}", equal.len()),
+        None => {
+            let ids = equal.iter().flat_map(|it| &it.servers);
+            let ids: BTreeSet<ServerId> = ids.filter_map(|id| (*id).try_into().ok()).collect();
+            let (all, pattern) = (servers(ids.into_iter()), first.pattern());
+            first.message = match pattern.strip_prefix("server N:") {
+                Some(rest) => format!("{all}:{rest}"),
+                None => pattern.replacen("server N", &format!("each of {all}"), 1),
+            };
+        }
+    }
+    let mut fixes: Vec<&str> = equal.iter().filter_map(|it| it.shown_fix()).collect();
+    fixes.dedup();
+    first.lines(&fixes, look)
 }
 
 /// Builds a table with one row per check.
@@ -179,27 +242,29 @@ impl CheckedView {
             documentation: "docs/commands/check.md#before-create".to_owned(),
             log: Vec::new(),
             measurement: None,
+            unknown_reason: None,
+            is_symptom: false,
         }
     }
 
-    fn all(reviewed: &Reviewed, seen: &Observed) -> Vec<Self> {
+    fn all(reviewed: &Reviewed, seen: &Observed, step: Option<&NextStep>) -> Vec<Self> {
         let fine = reviewed.rule.fine;
         match &reviewed.outcome {
             Outcome::Found(findings) => findings
                 .iter()
-                .map(|it| Self::found(reviewed, it))
+                .map(|it| Self {
+                    is_symptom: step.is_some_and(|step| step.is_cause_of(it)),
+                    ..Self::found(reviewed, it)
+                })
                 .collect(),
             Outcome::Fine => vec![Self {
                 measurement: measurement(reviewed.rule, seen),
                 ..Self::new(reviewed, CheckResult::Ok, fine.to_owned())
             }],
-            Outcome::Unknown(why) => {
-                vec![Self::new(
-                    reviewed,
-                    CheckResult::Unknown,
-                    format!("{fine}: {why}"),
-                )]
-            }
+            Outcome::Unknown(why) => vec![Self {
+                unknown_reason: Some(why.clone()),
+                ..Self::new(reviewed, CheckResult::Unknown, format!("{fine}: {why}"))
+            }],
             Outcome::Skipped(why) => {
                 vec![Self::new(
                     reviewed,
@@ -221,6 +286,8 @@ impl CheckedView {
             documentation: reviewed.rule.anchor(),
             log: Vec::new(),
             measurement: None,
+            unknown_reason: None,
+            is_symptom: false,
         }
     }
 
@@ -232,15 +299,47 @@ impl CheckedView {
         }
     }
 
-    /// Renders the result and message, with the fix below.
-    fn lines(&self, look: TextOptions) -> String {
+    fn has_same_cause(&self, other: &Self) -> bool {
+        match &self.unknown_reason {
+            Some(_) => self.unknown_reason == other.unknown_reason,
+            None => {
+                (self.id, self.result, self.pattern()) == (other.id, other.result, other.pattern())
+            }
+        }
+    }
+
+    /// Returns the message with `N` for the id of its only server, also in the names of objects.
+    fn pattern(&self) -> String {
+        match self.servers[..] {
+            [id] if self.message.contains(&format!("server {id}")) => {
+                ["server ", "-server-", "-peer-", "-election-"]
+                    .iter()
+                    .fold(self.message.clone(), |text, it| {
+                        text.replace(&format!("{it}{id}"), &format!("{it}N"))
+                    })
+            }
+            _ => self.message.clone(),
+        }
+    }
+
+    fn shown_fix(&self) -> Option<&str> {
+        self.fix.as_deref().filter(|_| !self.is_symptom)
+    }
+
+    /// Renders the result and message, with the fixes below.
+    fn lines(&self, fixes: &[&str], look: TextOptions) -> String {
         let result = format!("{:<8}", self.result.as_str());
         let result = self.result.tone().paint(&result, look.color);
         let indent = " ".repeat(12);
         let figure = self.measurement.as_ref().map(|it| format!(" ({it})"));
         let message = self.message.clone() + &figure.unwrap_or_default();
         let message = wrap::prose(&indent, &indent, &message, look.width);
-        let below = finding_details(&indent, self.fix.as_deref(), &self.log, look);
+        let fixes = fixes
+            .iter()
+            .map(|it| finding_details(&indent, Some(it), &[], look));
+        let below: String = fixes
+            .chain([finding_details(&indent, None, &self.log, look)])
+            .collect();
         format!("  {result}  {}{below}", &message[indent.len()..])
     }
 }
@@ -254,18 +353,25 @@ impl View for CheckView {
         self.checks.iter().map(|it| it.id.to_owned()).collect()
     }
 
-    /// Renders the verdict, the groups and the totals. Only `-o wide` expands the groups that
-    /// passed.
+    /// Renders the verdict, the groups and the totals. Only `-o wide` lists every check.
     fn text(&self, look: TextOptions) -> String {
         let line = |text: &str| wrap::prose("", "  ", text, look.width);
-        let (groups, more) = match folded(&self.checks, look).filter(|_| !look.wide) {
-            Some(folded) => (folded, "; -o wide lists them all"),
-            None => (sections(&self.checks, look), ""),
+        let (groups, more) = if look.wide {
+            (sections(&self.checks, look), "")
+        } else {
+            let is_down =
+                |it: &CheckedView| it.id == SERVER_DOWN.id && it.result != CheckResult::Ok;
+            let is_brief = self.checks.iter().any(is_down);
+            (
+                folded(&self.checks, is_brief, look),
+                "; -o wide lists them all",
+            )
         };
+        let step = next_step::lines(self.next_step.as_ref(), look);
         let backup = self.last_backup.as_ref().map(|it| line(&it.line()));
         let (verdict, backup) = (line(&self.summary), backup.unwrap_or_default());
         let counts = line(&(counts(&self.checks) + more));
-        format!("{verdict}{backup}{groups}\n{counts}")
+        format!("{verdict}{step}{backup}{groups}\n{counts}")
     }
 }
 

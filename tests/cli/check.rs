@@ -49,7 +49,7 @@ async fn a_healthy_ensemble() {
       ok        no quorum is missing for lack of disks
       ok        every disk says which ensemble it belongs to
       ok        nobody is changing the ensemble
-      ok        no change was left unfinished
+      ok        no restart, replacement, repair, restore or deletion was interrupted
       ok        no adoption is unfinished
       ok        no name is inherited from another ensemble
       ok        the StatefulSets have an intent
@@ -80,6 +80,7 @@ async fn a_healthy_ensemble() {
       ok        there is a disruption budget
       ok        a drain takes one server at a time
       ok        a node can be drained
+      ok        Kubernetes accepts the servers' next pods
       ok        NetworkPolicies do not block every client
       skipped   no scheduled backup is late: there is no schedule
       ok        Kubernetes accepts the pods of a backup and a restore
@@ -127,7 +128,7 @@ async fn a_healthy_ensemble() {
       ok        no policy of the ensemble contradicts those of its namespace
       ok        every server has a readiness probe
 
-    82 ok, 7 unknown, 6 skipped
+    83 ok, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -214,7 +215,7 @@ async fn reports_findings_and_unknown_results() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    45 ok, 1 warning, 1 info, 42 unknown, 6 skipped
+    46 ok, 1 warning, 1 info, 42 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

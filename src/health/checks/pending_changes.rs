@@ -105,7 +105,7 @@ fn change_in_progress(seen: &Observed) -> Vec<Case> {
 pub(super) const CHANGE_LEFT: Rule = Rule {
     id: "change-left",
     severity: Severity::Warning,
-    fine: "no change was left unfinished",
+    fine: "no restart, replacement, repair, restore or deletion was interrupted",
     sees: &[Source::Intent],
     check: abandoned_change,
 };

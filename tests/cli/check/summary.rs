@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use crate::fake::World;
 use crate::fake::ensemble::Behaviour;
+use crate::outside_edits::pair::run_commands;
 
 #[tokio::test(start_paused = true)]
 async fn groups_that_passed_take_one_line_each() {
@@ -17,23 +18,20 @@ async fn groups_that_passed_take_one_line_each() {
     Members             9 ok
     Servers             13 ok
     Disks and changes   22 ok
-    Kubernetes          15 ok, 1 skipped
+    Kubernetes          16 ok, 1 skipped
     Made by hand        3 skipped
 
     Capacity and settings
 
     Load and surroundings
 
-    82 ok, 7 unknown, 6 skipped; -o wide lists them all
+    83 ok, 7 unknown, 6 skipped; -o wide lists them all
     ");
-    // A group that did not pass entirely is listed in full.
-    let wide = world.zk("check zk -o wide").await.stdout;
-    let listed = said.stdout.lines().filter(|it| it.starts_with(' '));
-    let rest = wide.lines().skip_while(|it| *it != "Capacity and settings");
-    assert!(listed.eq(rest.filter(|it| it.starts_with(' '))), "{said}");
+    // A group that did not pass entirely has its measurements, unless a server is down.
+    assert!(said.stdout.contains("requests; limit 500)"), "{said}");
     world.servers.set_behaviour(3, Behaviour::Refuses);
     let said = world.zk("check zk").await;
-    assert!(said.stdout.contains("\nServers\n"), "{said}");
+    assert!(!said.stdout.contains("\n  ok "), "{said}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -62,4 +60,62 @@ async fn a_child_list_is_measured_in_bytes() {
     let said = world.zk("check zk -o wide --fail-on warning").await;
     let figure = "(903600 bytes in /app/log; limit 80 % of jute.maxbuffer of 2097152 bytes)";
     assert!(said.succeeded().stdout.contains(figure), "{said}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn one_reason_for_unknown_results_takes_one_line() {
+    let world = World::with_zk().await;
+    world.servers.set_behaviour(3, Behaviour::Hangs);
+    world.api.deny("list poddisruptionbudgets.policy");
+    let (text, json) = (
+        world.zk("check zk").await,
+        world.zk("check zk -o json").await,
+    );
+    for reason in [
+        ": server 3 could not be asked",
+        ": these rights are missing",
+    ] {
+        assert_eq!(text.stdout.matches(reason).count(), 1, "{text}");
+        assert!(3 < json.stdout.matches(reason).count(), "{json}");
+    }
+    assert!(text.stdout.lines().count() < 40, "{text}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn equal_findings_of_several_servers_take_one_line() {
+    let world = World::with_zk().await;
+    for id in 1..=3 {
+        world.servers.set_behaviour(id, Behaviour::Hangs);
+        let claim = format!("delete persistentvolumeclaim data-zk-server-{id}-0");
+        run_commands(&world, &[&claim]);
+    }
+    let (text, json) = (
+        world.zk("check zk").await,
+        world.zk("check zk -o json").await,
+    );
+    for folded in [
+        "servers 1, 2 and 3: no answer",
+        "the disk of each of servers 1, 2 and 3",
+    ] {
+        assert!(text.stdout.contains(folded), "{text}");
+    }
+    assert_eq!(json.stdout.matches(r#""id": "server-down""#).count(), 3);
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_unfinished_update_is_not_denied_and_has_the_advice_of_status() {
+    let world = crate::scale::ensemble(3, 0).await;
+    world.api.deny("create pods/eviction");
+    world.zk("update zk --memory 2Gi").await.failed();
+    let (check, status) = (
+        world.zk("check zk -o wide").await,
+        world.zk("status zk").await,
+    );
+    assert!(
+        check.stdout.contains("an update is not finished"),
+        "{check}"
+    );
+    assert!(!check.stdout.contains("no change was left"), "{check}");
+    let [check, status] = [&check, &status].map(|it| it.stdout.split("\n\n").next());
+    assert_eq!(check, status);
 }
