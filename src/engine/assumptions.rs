@@ -2,8 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use k8s_openapi::api::policy::v1::PodDisruptionBudget;
-
 use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
@@ -62,15 +60,6 @@ async fn check_ahead(
             Ok(users) => objects.claim_users = users,
             Err(fault) => context.ui.warning(&format!(
                 "whether other pods use the disks is unknown: {fault}"
-            )),
-        }
-    }
-    if actions.iter().any(|(_, it)| *it == Action::Evict) {
-        let selector = |it: PodDisruptionBudget| it.metadata.name.zip(it.spec?.selector);
-        match context.cluster.list_all().await {
-            Ok(all) => objects.budgets = all.into_iter().filter_map(selector).collect(),
-            Err(fault) => context.ui.warning(&format!(
-                "whether a second disruption budget selects the pods is unknown: {fault}"
             )),
         }
     }

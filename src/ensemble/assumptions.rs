@@ -15,7 +15,7 @@ use crate::ensemble::observed::live_objects::LiveObjects;
 use crate::ensemble::observed::live_objects::SetSpec;
 use crate::ensemble::observed::live_objects::patch_command;
 use crate::ensemble::observed::live_objects::reset_ordinals_command;
-use crate::ensemble::selectors::selects;
+use crate::ensemble::settings::pods::DISRUPTION_BUDGET;
 use crate::ensemble::settings::servers::REPLICAS;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
@@ -255,21 +255,32 @@ fn services_select_the_next_pod(server: &Server<'_>) -> Broken {
     Some((what, server.revert_command()))
 }
 
+/// Only the ensemble's own budget may give way, because another one may protect other workloads.
 fn has_one_budget(server: &Server<'_>) -> Broken {
-    let labels = server.objects.pod_labels.get(&server.id)?;
-    let all = server.objects.budgets.iter();
-    let selecting: Vec<&String> = all
-        .filter_map(|(name, selector)| selects(Some(selector), labels).then_some(name))
-        .collect();
-    let budget = selecting
+    let (objects, name) = (server.objects, server.seen.name.as_str());
+    let others = objects
+        .other_budgets
         .iter()
-        .find(|it| 1 < selecting.len() && it.as_str() != server.seen.name.as_str())?;
-    Some((
-        format!(
-            "PodDisruptionBudget {budget} also selects SERVERS, and Kubernetes evicts no pod that has two budgets"
-        ),
-        command!("kubectl delete poddisruptionbudget {}", budget),
-    ))
+        .filter(|it| it.servers.contains(&server.id));
+    let others: Vec<&str> = others.map(|it| it.name.as_str()).collect();
+    let effect = "Kubernetes evicts no pod that has two budgets";
+    match others[..] {
+        [] => None,
+        [other] => (objects.has_own_budget && other != name).then(|| {
+            (
+                format!("PodDisruptionBudget {other} also selects SERVERS, and {effect}"),
+                server.seen.cure(&DISRUPTION_BUDGET.set(false)),
+            )
+        }),
+        _ => Some((
+            format!(
+                "PodDisruptionBudgets {} select SERVERS, and {effect}: ask their owners to let \
+                 only one select the servers",
+                others.join(" and ")
+            ),
+            command!("kubectl describe poddisruptionbudget").args(others),
+        )),
+    }
 }
 
 /// A server joins once a majority of the voters has named the leader, and then copies from the
@@ -327,9 +338,9 @@ fn no_other_pod_uses_the_claim(server: &Server<'_>) -> Broken {
         format!(
             "pod {first} also uses claim {claim}, so the deletion of that disk would not finish"
         ),
-        command!("kubectl delete pod")
+        command!("kubectl describe pod")
             .args(pods)
-            .purpose("stop any controller that would recreate it, and run"),
+            .purpose("that pod is not the ensemble's, so ask its owner to stop it"),
     ))
 }
 

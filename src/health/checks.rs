@@ -19,6 +19,7 @@ mod passed_rule_values;
 mod peer_discovery;
 mod pending_changes;
 pub(crate) mod quotas;
+mod refused_pod;
 mod rejected_secrets;
 pub(crate) mod required_objects;
 mod retained_disks;
@@ -144,8 +145,11 @@ registry! {
         check(&rollout_and_placement::CO_LOCATED, Planned, Harmless, Any),
         check(&retained_disks::KEPT_DISKS, Planned, Harmless, Any),
         check(&disruption_budget::NO_BUDGET, Outside, Harmless, Any),
-        check(&disruption_budget::LOW_BUDGET, Outside, Harmless, Any),
-        check(&disruption_budget::HIGH_BUDGET, Planned, Checked, Any),
+        check(&disruption_budget::LOW_BUDGET, Outside, Harmless, Any)
+            .when(&disruption_budget::PRECONDITIONS),
+        check(&disruption_budget::HIGH_BUDGET, Planned, Checked, Any)
+            .when(&disruption_budget::PRECONDITIONS),
+        check(&refused_pod::REFUSED_POD, Planned, Checked, Any).when(&refused_pod::PRECONDITIONS),
         check(&zones_network_and_probes::BLOCKED_CLIENTS, Planned, Harmless, Any),
         check(&required_objects::NO_POLICY, Outside, Harmless, Any).when(&required_objects::POLICY_PRECONDITIONS),
         check(&backups::LATE_BACKUP, Outside, Harmless, Any),

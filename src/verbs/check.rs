@@ -30,6 +30,7 @@ use crate::view::check::CheckView;
 use crate::view::preflight::PreflightView;
 use crate::workflow::create::preflight::run_checks;
 use crate::workflow::helper_admission;
+use crate::workflow::pod_admission;
 
 /// Examples and required permissions of `check`.
 pub const VERB: VerbSpec = VerbSpec {
@@ -102,7 +103,12 @@ pub(crate) async fn execute(context: &Context<'_>, args: CheckArgs) -> Result<Ex
         );
     }
     let mut seen = observe(context, &name, Depth::Volumes { always: args.df }).await?;
-    Box::pin(helper_admission::add_to(context, &mut seen)).await;
+    let servers = seen.clone();
+    let (trial, ()) = futures::join!(
+        Box::pin(pod_admission::try_restart(context, &servers)),
+        Box::pin(helper_admission::add_to(context, &mut seen))
+    );
+    seen.extension_mut().next_pod_trial = trial;
     let (reviewed, mut health) = (review(&seen), assess(&seen));
     let found = reviewed.iter().filter_map(|it| match &it.outcome {
         Outcome::Found(findings) => Some(findings.clone()),

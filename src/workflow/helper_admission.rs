@@ -25,6 +25,7 @@ use crate::plan::quota_room::pod_usage;
 use crate::plan::quota_room::shortfall_of_new;
 use crate::workflow::pod_admission::passes_policies;
 use crate::workflow::pod_admission::trial_pod;
+use crate::workflow::pod_admission::unknown;
 
 /// Tries the pods of an existing ensemble, with its schedule if it has one.
 pub(crate) async fn add_to(context: &Context<'_>, seen: &mut Observed) {
@@ -159,11 +160,4 @@ fn result(fault: Option<Fault>) -> PodTrial {
     } else {
         unknown(&fault)
     }
-}
-
-fn unknown(fault: &Fault) -> PodTrial {
-    PodTrial::Unknown(match fault {
-        Fault::Forbidden(denied) => format!("no pod could be tried ({})", denied.right),
-        other => other.to_string(),
-    })
 }

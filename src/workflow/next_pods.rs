@@ -33,6 +33,18 @@ pub(super) async fn require_startable(
     desired: &Ensemble,
     pods: &[NextPod],
 ) -> Result<Vec<String>, Error> {
+    require_all_consistent(context, seen, desired, pods).await?;
+    let pods: Vec<&Pod> = pods.iter().map(|it| &it.pod).collect();
+    pod_references::check(context, seen.ensemble(), desired, &pods).await
+}
+
+/// Like `require_consistent`, for the pods with whose security context no server serves yet.
+pub(super) async fn require_all_consistent(
+    context: &Context<'_>,
+    seen: &Observed,
+    desired: &Ensemble,
+    pods: &[NextPod],
+) -> Result<(), Error> {
     for next in pods {
         let serves_with_it = root_container(&next.unchanged) == root_container(&next.pod)
             && !seen
@@ -43,8 +55,7 @@ pub(super) async fn require_startable(
             require_consistent(context, desired, &next.pod).await?;
         }
     }
-    let pods: Vec<&Pod> = pods.iter().map(|it| &it.pod).collect();
-    pod_references::check(context, seen.ensemble(), desired, &pods).await
+    Ok(())
 }
 
 /// Refuses a security context that contradicts itself, unless admission corrects it.

@@ -16,6 +16,7 @@ use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::helper_trials::PodTrial;
 use crate::ensemble::settings::servers::MEMORY;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -23,6 +24,7 @@ use crate::error::Kind;
 use crate::manifest::predicted_pod_and_claim;
 use crate::observation::object_facts;
 use crate::observation::object_facts::scheduling::demands_no_more;
+use crate::plan::guard::restarts;
 use crate::plan::quota_room::Limit;
 use crate::plan::quota_room::Usage;
 use crate::plan::quota_room::limits;
@@ -90,6 +92,43 @@ pub(crate) async fn check_unchanged(
         },
     };
     check(context, &change, foreseen).await
+}
+
+/// Makes the checks of a restart for a report. Returns `None` if no server would be stopped. The
+/// objects that a pod names have a finding of their own.
+pub(crate) async fn try_restart(context: &Context<'_>, seen: &Observed) -> Option<PodTrial> {
+    let change = PodChange {
+        seen,
+        steps: &restarts(seen.members.keys()),
+        desired: seen
+            .ensemble()
+            .filter(|_| seen.serving().next().is_some())?,
+        templates: &Templates::new(),
+        is_corrective: false,
+        follows_changes: false,
+        missing_rights: MissingRights::Named,
+        may_ask: false,
+    };
+    let objection = async {
+        let pods = predict(context, &change, change.steps).await?;
+        match next_pods::require_all_consistent(context, seen, change.desired, &pods).await {
+            Ok(()) => Ok(find_objection(context, &change, &pods)
+                .await?
+                .map(|it| it.why)),
+            Err(refusal) => Ok::<_, Fault>(Some(refusal.message)),
+        }
+    };
+    Some(match Box::pin(objection).await {
+        Ok(why) => why.map_or(PodTrial::Admitted, PodTrial::Rejected),
+        Err(fault) => unknown(&fault),
+    })
+}
+
+pub(super) fn unknown(fault: &Fault) -> PodTrial {
+    PodTrial::Unknown(match fault {
+        Fault::Forbidden(denied) => format!("no pod could be tried ({})", denied.right),
+        other => other.to_string(),
+    })
 }
 
 /// Refuses to stop a serving server for a pod that is known not to start. `foreseen` also has the

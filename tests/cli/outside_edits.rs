@@ -4,6 +4,7 @@
 //! edits with that prefix.
 
 mod cases;
+mod foresight;
 pub(crate) mod pair;
 mod table;
 

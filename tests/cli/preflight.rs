@@ -152,7 +152,7 @@ async fn servers_that_may_not_reach_each_other() {
     said.await.succeeded();
     close(json!(["Ingress", "Egress"]));
     let said = world.zk("check zk --pre --network-policy").await;
-    let edit = "kubectl edit networkpolicy closed -n default";
+    let edit = "kubectl describe networkpolicy closed -n default";
     assert!(said.stdout.contains(edit), "{said}");
 }
 

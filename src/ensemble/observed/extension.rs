@@ -17,6 +17,7 @@ use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::data_comparison::Comparison;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
 use crate::ensemble::observed::helper_trials::HelperTrials;
+use crate::ensemble::observed::helper_trials::PodTrial;
 use crate::ensemble::observed::incident::Incident;
 use crate::ensemble::observed::inheritance::Inheritance;
 use crate::ensemble::observed::known_or_hidden::Fact;
@@ -65,6 +66,8 @@ pub struct ObservedExtension {
     pub(crate) schedule_access: Option<ScheduleAccess>,
     /// Observed only by `check`.
     pub(crate) helper_trials: Option<HelperTrials>,
+    /// Observed only by `check`, and only if a server serves.
+    pub(crate) next_pod_trial: Option<PodTrial>,
     /// Observed only by `check`, and only if it could open a session.
     pub(crate) hard_quotas: Option<HardQuotas>,
     /// What a finished adoption by or of this ensemble has left. Observed only for reports.

@@ -21,6 +21,7 @@ use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::StrayPod;
 use crate::ensemble::observed::server_stage::Stage;
 use crate::ensemble::suggestion::command;
+use crate::health::checks::required_objects::is_idle;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::checks::required_objects::reconcile_command;
 use crate::health::finding::Severity;
@@ -45,7 +46,7 @@ pub(crate) const FOREIGN_FIELD: Rule = Rule {
 /// Reports externally set fields of StatefulSets and Services.
 fn foreign_field(seen: &Observed) -> Vec<Case> {
     if !is_settled(seen) {
-        return Vec::new();
+        return harmful_edits(seen);
     }
     let told = seen.foreign.iter().filter(|it| it.part != EditScope::Value);
     let mut by_object: BTreeMap<(&str, &str), Vec<&ExternalEdit>> = BTreeMap::new();
@@ -69,9 +70,18 @@ fn foreign_field(seen: &Observed) -> Vec<Case> {
         .collect()
 }
 
-/// Says what an edit will do when the servers are next restarted or stopped. A missing StatefulSet
-/// or pod has a finding of its own.
+/// Says what an edit will do when the servers are next restarted or stopped. A running change checks
+/// its own steps.
 fn harmful_edits(seen: &Observed) -> Vec<Case> {
+    if !is_idle(seen) {
+        return Vec::new();
+    }
+    foreseen_refusals(seen, &[Action::Mark, Action::Restart, Action::Stop])
+}
+
+/// Reports why a verb would refuse these actions. A missing StatefulSet or pod has a finding of its
+/// own.
+pub(super) fn foreseen_refusals(seen: &Observed, actions: &[Action]) -> Vec<Case> {
     let Some(objects) = seen.live_objects() else {
         return Vec::new();
     };
@@ -79,8 +89,7 @@ fn harmful_edits(seen: &Observed) -> Vec<Case> {
         .members
         .values()
         .filter(|it| it.workload.is_some() && it.pod.is_some());
-    let actions = members
-        .flat_map(|member| [Action::Mark, Action::Restart, Action::Stop].map(|it| (member.id, it)));
+    let actions = members.flat_map(|member| actions.iter().map(|it| (member.id, *it)));
     let cases = violations(seen, objects, &actions.collect())
         .into_iter()
         .map(|it| {
@@ -140,12 +149,19 @@ fn unrelated_pods(seen: &Observed) -> Vec<Case> {
             of.unwrap_or_default(),
             seen.name.client_service(),
         );
-        // An owner's kind and name are arbitrary text, so validate them for use in a command.
-        let edited = owner.as_ref().filter(|owner| is_editable_workload(owner));
-        let fix = match (edited, owner) {
-            (Some(owner), _) => command!("kubectl edit {}", owner),
-            (None, Some(_)) => command!("kubectl get pod {} -o yaml", pod),
-            (None, None) => command!("kubectl label pod {} {}-", pod, labels::INSTANCE),
+        // A workload's own selectors may need the label, and an edit restarts its pods.
+        let (what, fix) = match owner {
+            Some(_) => (
+                format!(
+                    "{what}; ask its owner to change the label {}",
+                    labels::INSTANCE
+                ),
+                command!("kubectl describe pod {}", pod),
+            ),
+            None => (
+                what,
+                command!("kubectl label pod {} {}-", pod, labels::INSTANCE),
+            ),
         };
         Case::new(what).with_fix(in_namespace(seen, &fix))
     };
@@ -188,17 +204,6 @@ fn relabelled(seen: &Observed) -> Vec<Case> {
         how.join(" or ")
     );
     vec![Case::new(what).with_fix(in_namespace(seen, &back))]
-}
-
-/// Returns whether `owner` is a shell-safe reference to a workload with an editable template, such
-/// as `deployment/web`.
-fn is_editable_workload(owner: &str) -> bool {
-    let Some(ObjectRef { kind, name }) = ObjectRef::parse(owner) else {
-        return false;
-    };
-    let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "-.".contains(c);
-    ["daemonset", "deployment", "replicaset", "statefulset"].contains(&kind)
-        && name.chars().all(plain)
 }
 
 #[cfg(test)]

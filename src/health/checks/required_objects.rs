@@ -40,7 +40,8 @@ pub(crate) const CLIENT_SERVICE: Rule = Rule {
 
 /// Reports a client Service that is missing or does not route to the servers.
 fn client_service(seen: &Observed) -> Vec<Case> {
-    let Some(routes) = routes(seen) else {
+    // An update may have yet to change its ports.
+    let Some(routes) = routes(seen).filter(|_| !seen.updating) else {
         return Vec::new();
     };
     let name = seen.name.client_service();
@@ -170,7 +171,7 @@ pub(super) const NO_CONFIG: Rule = Rule {
 /// ConfigMaps, which may be the user's.
 fn no_config(seen: &Observed) -> Vec<Case> {
     let current = match &seen.config_maps {
-        Fact::Known(current) if is_settled(seen) => current,
+        Fact::Known(current) if is_idle(seen) => current,
         _ => return Vec::new(),
     };
     let ours = seen.name.config_prefix();
@@ -262,10 +263,10 @@ fn bad_intent(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what).with_fix(fix)]
 }
 
-/// Returns the Services of a settled, managed ensemble, if they could be listed.
+/// Returns the Services of an idle, managed ensemble, if they could be listed.
 fn routes(seen: &Observed) -> Option<&BTreeMap<String, Route>> {
     match &seen.routes {
-        Fact::Known(routes) if is_settled(seen) && !seen.members.is_empty() => Some(routes),
+        Fact::Known(routes) if is_idle(seen) && !seen.members.is_empty() => Some(routes),
         _ => None,
     }
 }
@@ -273,13 +274,18 @@ fn routes(seen: &Observed) -> Option<&BTreeMap<String, Route>> {
 /// Returns whether `create` has completed and no change is in progress, so that a missing object is
 /// not a transient state.
 pub(crate) fn is_settled(seen: &Observed) -> bool {
+    is_idle(seen) && !seen.updating
+}
+
+/// Like `is_settled`, but allows an interrupted update, whose restarts a fault would block too.
+pub(super) fn is_idle(seen: &Observed) -> bool {
     let change = seen.change.as_ref();
     let driven =
         change.is_some_and(|it| it.is_lease_held(seen.now) || it.aim.verb == Operation::Delete);
     // The seal may have been deleted, but marked disks also prove that there was a quorum.
     let mut claims = seen.members.values().filter_map(|it| it.claim.as_ref());
     let founded = seen.sealed.is(&true) || claims.any(|claim| claim.marked);
-    seen.is_managed() && founded && !seen.updating && !driven
+    seen.is_managed() && founded && !driven
 }
 
 /// Returns the current or desired members that are not leaving and have a non-terminating pod.

@@ -254,7 +254,7 @@ async fn a_second_budget_counts_without_the_labels_of_the_ensemble() {
         .api
         .store(|it| it.put("poddisruptionbudgets", "default", budget));
     let said = refused(&world, "update zk --memory 2Gi").await;
-    assert!(said.contains("delete poddisruptionbudget mine"), "{said}");
+    assert!(said.contains("PodDisruptionBudget mine also"), "{said}");
 }
 
 #[tokio::test(start_paused = true)]

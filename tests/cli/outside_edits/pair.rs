@@ -55,7 +55,9 @@ pub(crate) fn is_running_server(pod: &Value) -> bool {
 /// Makes the edit, runs its own verb, and reverts what is left of the edit.
 pub(crate) async fn try_and_revert(cluster: &impl Cluster, edit: &Edit) {
     try_pair(cluster, edit, edit.verb).await;
-    run_commands(cluster, edit.undo);
+    for command in edit.undo {
+        run_either(cluster, command).await.unwrap();
+    }
     run_checked(cluster, RECONCILE).await.unwrap();
     for (kind, name) in objects(cluster).keys().filter(|it| is_foreign(it)) {
         cluster.kubectl(&["delete", kind, name, "--wait=false"]);
@@ -90,6 +92,14 @@ pub(crate) async fn try_pair(cluster: &impl Cluster, edit: &Edit, verb: Verb) {
 
 /// Types the commands that an error suggests. If they only inspect, types those of `status`.
 async fn follow_advice(cluster: &impl Cluster, line: &mut String, error: &str) {
+    if let Some((_, rest)) = error.split_once("ask its owner to stop it: kubectl describe ") {
+        let (pods, _) = rest.split_once(" -n ").unwrap();
+        return run_commands(cluster, &[&format!("delete {pods}")]);
+    }
+    if error.contains("set spec.disruptionBudget to false") {
+        *line = line.replace("zk.yaml", "zk-without-budget.yaml");
+        return;
+    }
     let hints = error
         .lines()
         .filter(|it| it.starts_with("hint: ") && !it.contains("--undo"));
@@ -107,14 +117,22 @@ async fn follow_advice(cluster: &impl Cluster, line: &mut String, error: &str) {
         );
     }
     for cure in cures {
-        match cure.strip_prefix("zk ") {
-            Some(line) => {
-                let result = run_checked(cluster, line).await;
-                assert_eq!(result, Ok(()), "{line}, after: {error}");
-            }
-            None => run_commands(cluster, &[&cure]),
-        }
+        assert!(
+            !cure.starts_with("delete") || !cure.contains("-copy"),
+            "the advice deletes what belongs to others: {error}"
+        );
+        let result = run_either(cluster, &cure).await;
+        assert_eq!(result, Ok(()), "{cure}, after: {error}");
     }
+}
+
+/// Runs a command of the plugin or of kubectl.
+async fn run_either(cluster: &impl Cluster, command: &str) -> Result<(), String> {
+    if let Some(line) = command.strip_prefix("zk ") {
+        return run_checked(cluster, line).await;
+    }
+    run_commands(cluster, &[command]);
+    Ok(())
 }
 
 /// Returns the arguments of the kubectl command in a hint, without the namespace.

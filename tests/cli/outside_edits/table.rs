@@ -197,7 +197,8 @@ pub(crate) const EDITS: &[Edit] = &[
         "pod/second-budget",
         RESTART_ONE,
         &["copy poddisruptionbudget zk"],
-    ),
+    )
+    .undone_by(&["zk update zk --disruption-budget=true"]),
     harmless(
         "pod/no-budget",
         ANNOTATE,

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
-use crate::health::checks::required_objects::is_settled;
+use crate::health::checks::required_objects::is_idle;
 use crate::health::checks::required_objects::reconcile_command;
 use crate::health::declaration::Change;
 use crate::health::finding::Severity;
@@ -25,7 +25,7 @@ pub(crate) const REMOVED_FIELD: Rule = Rule {
 /// Reports pod templates that lack a field required for the next start.
 fn removed_field(seen: &Observed) -> Vec<Case> {
     let mut same: BTreeMap<String, Vec<ServerId>> = BTreeMap::new();
-    for member in seen.members.values().filter(|_| is_settled(seen)) {
+    for member in seen.members.values().filter(|_| is_idle(seen)) {
         if let Some(set) = member.workload.as_ref().filter(|it| !it.lacks.is_empty()) {
             same.entry(set.lacks.join(", "))
                 .or_default()

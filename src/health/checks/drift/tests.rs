@@ -130,7 +130,7 @@ fn foreign_pods_with_the_ensembles_labels_are_reported() {
                 "stranger: pod web {says} [kubectl label pod web app.kubernetes.io/instance- -n default]"
             ),
             format!(
-                "stranger: pod web-1 (of deployment/web) {says} [kubectl edit deployment/web -n default]"
+                "stranger: pod web-1 (of deployment/web) {says}; ask its owner to change the label app.kubernetes.io/instance [kubectl describe pod web-1 -n default]"
             ),
         ]
     );

@@ -19,7 +19,7 @@ fn no_findings_during_creation_or_deletion_or_without_permission() {
     assert_eq!(of_objects(&bare), 8);
     let mut updated = bare.clone();
     updated.updating = true;
-    assert_eq!(of_objects(&updated), 0);
+    assert_eq!(of_objects(&updated), 7, "all but the client Service");
     let mut changed = bare.clone();
     changed.change = Some(Announcement {
         aim: ChangeGoal::of(Operation::Restart),
