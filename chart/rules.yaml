@@ -104,6 +104,7 @@ rules:
   - list
   - create
   - patch
+  - delete
 - apiGroups:
   - rbac.authorization.k8s.io
   resources:

@@ -129,6 +129,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l externa
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
 false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods [default: true]' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
 only\t''
 off\t''"
@@ -313,6 +315,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l node-por
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses [default: Cluster]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods [default: true]' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
 only\t''
@@ -1386,6 +1390,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l externa
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
 false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods [default: true]' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
 only\t''
 off\t''"
@@ -1509,6 +1515,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l node-port
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses [default: Cluster]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods [default: true]' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
 only\t''
@@ -1753,6 +1761,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l external
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
 false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods [default: true]' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
 only\t''
 off\t''"
@@ -1854,6 +1864,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l node-por
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses [default: Cluster]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods [default: true]' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
 only\t''

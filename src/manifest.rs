@@ -41,7 +41,7 @@ use crate::ensemble::ServerId;
 pub struct Objects {
     /// The intent.
     pub intent: ConfigMap,
-    /// The disruption budget.
+    /// The disruption budget. It has no spec if the ensemble does without one.
     pub budget: PodDisruptionBudget,
     /// The network policy, if enabled.
     pub network_policy: Option<NetworkPolicy>,
@@ -51,6 +51,13 @@ pub struct Objects {
     pub config: ConfigMap,
     /// One per server.
     pub stateful_sets: Vec<StatefulSet>,
+}
+
+impl Objects {
+    /// Returns the disruption budget, unless the ensemble does without one.
+    pub(crate) fn wanted_budget(&self) -> Option<&PodDisruptionBudget> {
+        self.budget.spec.is_some().then_some(&self.budget)
+    }
 }
 
 /// Builds the objects for the desired state.

@@ -5,6 +5,7 @@ use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
+use crate::engine::member_lookup::ObjectName;
 use crate::engine::unmanaged_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -167,8 +168,11 @@ async fn not_found_with(
     {
         return error.hint(format!("it was adopted as ensemble {}", adopter.name));
     }
-    if let Some(hint) = existing.iter().find_map(|seen| pod_name_hint(seen, name)) {
-        return error.hint(hint);
+    if let Some(object) = existing
+        .iter()
+        .find_map(|it| ObjectName::find(it, name.as_str()))
+    {
+        return error.caused_by(object);
     }
     // With fewer rights, the disks may belong to an ensemble that exists.
     if all == 0 && Box::pin(has_retained_disks(context, name)).await {
@@ -186,18 +190,6 @@ async fn not_found_with(
         ),
         None => error.hint(format!("existing ensembles: {}", names.join(", "))),
     }
-}
-
-/// Explains `name` if it is that of one of this ensemble's pods. The suggested command only reads,
-/// because a change that was meant for a pod must not be repeated on its whole ensemble.
-fn pod_name_hint(seen: &Observed, name: &EnsembleName) -> Option<String> {
-    let mut members = seen.members.values();
-    let id = members
-        .find(|it| it.pod.as_ref().is_some_and(|pod| pod.name == name.as_str()))?
-        .id;
-    let logs = command!("kubectl zk logs {} --id {}", format!("pod/{name}"), id);
-    let purpose = format!("that is the name of the pod of server {id}; to read its log");
-    Some(logs.purpose(purpose).in_namespace(&seen.namespace))
 }
 
 /// The disk of an unfinished restore or bootstrap does not count.

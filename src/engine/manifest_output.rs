@@ -112,13 +112,14 @@ fn list(documents: &[Value]) -> Value {
 fn documents(objects: &Objects, secrets: &[Secret]) -> Result<Vec<Value>, serde_json::Error> {
     let Objects {
         intent,
-        budget,
+        budget: _,
         network_policy,
         services,
         config,
         stateful_sets,
     } = objects;
-    let mut documents = vec![serde_json::to_value(intent)?, serde_json::to_value(budget)?];
+    let mut documents = vec![serde_json::to_value(intent)?];
+    documents.extend(values(objects.wanted_budget().into_iter())?);
     documents.extend(values(network_policy.iter())?);
     documents.extend(values(services.iter())?);
     documents.push(serde_json::to_value(config)?);

@@ -62,6 +62,7 @@ use crate::ensemble::observed::inspection::Volumes;
 use crate::ensemble::observed::inspection::Znodes;
 pub(crate) use crate::ensemble::observed::known_or_hidden::Fact;
 use crate::ensemble::observed::live_objects::LiveObjects;
+use crate::ensemble::observed::live_objects::OtherBudget;
 pub use crate::ensemble::observed::pod::ContainerExit;
 pub use crate::ensemble::observed::pod::FailingContainer;
 pub use crate::ensemble::observed::pod::Pod;
@@ -302,6 +303,16 @@ impl Observed {
 
     pub(crate) fn live_objects(&self) -> Option<&LiveObjects> {
         Some(&self.extension()?.objects)
+    }
+
+    pub(crate) fn other_budgets(&self) -> &[OtherBudget] {
+        self.live_objects().map_or(&[], |it| &it.other_budgets)
+    }
+
+    /// Whether the ensemble should have a disruption budget of its own.
+    pub(crate) fn wants_budget(&self) -> bool {
+        self.ensemble()
+            .is_none_or(|it| it.extension().wants_budget())
     }
 
     /// The name of a server's disk: the claim that its pod mounts, or will mount.

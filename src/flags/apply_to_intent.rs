@@ -10,6 +10,7 @@ use crate::ensemble::intent::jvm_flags;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::setting;
 use crate::ensemble::settings::access::check_routing;
+use crate::ensemble::settings::pods::DISRUPTION_BUDGET;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::error::Error;
 use crate::error::Kind;
@@ -23,6 +24,15 @@ use crate::flags::value_parsers::Edit;
 use crate::flags::value_parsers::check_image;
 
 impl UpdateFlags {
+    /// Returns the other flags if one is `--disruption-budget=false`.
+    pub(crate) fn besides_dropping_budget(&self) -> Option<Self> {
+        let mut rest = self.clone();
+        rest.policy
+            .generated
+            .take_false(DISRUPTION_BUDGET.flag)
+            .then_some(rest)
+    }
+
     /// Applies the flags to `current` and validates the result.
     ///
     /// # Errors

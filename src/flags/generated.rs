@@ -25,6 +25,11 @@ use crate::ensemble::settings::definition::Setting;
 pub(super) struct GeneratedFlags(BTreeMap<&'static str, Vec<String>>);
 
 impl GeneratedFlags {
+    /// Removes a boolean flag if it is false, and returns whether it was.
+    pub(super) fn take_false(&mut self, flag: &str) -> bool {
+        self.0.get(flag).is_some_and(|it| *it == ["false"]) && self.0.remove(flag).is_some()
+    }
+
     pub(super) fn apply(&self, desired: &mut Ensemble) -> Result<(), String> {
         for Setting { name, flag, .. } in settings::all() {
             if let (Flag::Generated { set, .. }, Some(values)) = (flag, self.0.get(name.flag)) {

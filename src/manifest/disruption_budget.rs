@@ -8,7 +8,8 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels;
 
 /// Builds a budget that keeps all but one of `servers` available. `maxUnavailable: 1` would count
-/// only the controllers whose pod exists.
+/// only the controllers whose pod exists. If the ensemble does without a budget, the result has no
+/// spec, and so selects no pod.
 pub fn budget(ensemble: &Ensemble, servers: usize) -> PodDisruptionBudget {
     let kept = i32::try_from(servers).unwrap_or(i32::MAX) - 1;
     PodDisruptionBudget {
@@ -17,11 +18,14 @@ pub fn budget(ensemble: &Ensemble, servers: usize) -> PodDisruptionBudget {
             ensemble.name.intent(),
             labels::versioned(ensemble),
         ),
-        spec: Some(PodDisruptionBudgetSpec {
-            min_available: Some(IntOrString::Int(kept)),
-            selector: Some(labels::matching(labels::selector(&ensemble.name))),
-            ..PodDisruptionBudgetSpec::default()
-        }),
+        spec: ensemble
+            .extension()
+            .wants_budget()
+            .then(|| PodDisruptionBudgetSpec {
+                min_available: Some(IntOrString::Int(kept)),
+                selector: Some(labels::matching(labels::selector(&ensemble.name))),
+                ..PodDisruptionBudgetSpec::default()
+            }),
         status: None,
     }
 }

@@ -6,7 +6,7 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
 use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::StrayPod;
-use crate::manifest::services::selects;
+use crate::ensemble::selectors::selects;
 use crate::observation::object_lists::ObjectLists;
 use crate::observation::object_summary::Budget;
 use crate::observation::object_summary::Metadata;
@@ -57,10 +57,10 @@ pub(crate) fn budget_misses_pods(
     let other = budget
         .selector
         .as_ref()
-        .filter(|it| **it != labels::selector(name));
+        .filter(|it| **it != labels::matching(labels::selector(name)));
     let mut pods = listed
         .pods
         .iter()
         .filter(|pod| of_it(&pod.meta) && pod.meta.server.is_some());
-    other.is_some_and(|selector| pods.any(|pod| !selects(selector, &pod.fact.labels)))
+    other.is_some_and(|selector| pods.any(|pod| !selects(Some(selector), &pod.fact.labels)))
 }

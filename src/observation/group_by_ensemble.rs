@@ -53,6 +53,7 @@ impl Partitions {
             claims,
             services,
             budgets,
+            all_budgets: _,
             missing_rights: _,
         } = listed;
         for pod in pods {
@@ -107,6 +108,7 @@ impl ObjectLists {
         Self {
             config_maps: self.config_maps.as_ref().map(|_| Vec::new()),
             budgets: self.budgets.as_ref().map(|_| Vec::new()),
+            all_budgets: self.all_budgets.clone(),
             missing_rights: self.missing_rights.clone(),
             ..Self::default()
         }

@@ -1,13 +1,20 @@
 //! Collects the facts that `ensemble::assumptions` tests, and the objects that only look like the
 //! ensemble's.
 
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ObjectRef;
+use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed::live_objects::LiveObjects;
+use crate::ensemble::observed::live_objects::OtherBudget;
+use crate::ensemble::selectors;
 use crate::manifest::services::selects;
 use crate::observation::object_lists::ObjectLists;
 use crate::observation::object_summary::Metadata;
+use crate::observation::object_summary::Summary;
 
 /// The labels that the StatefulSet controller gives to every pod of a server.
 const CONTROLLER_LABELS: [&str; 2] = [
@@ -43,7 +50,6 @@ pub(crate) fn collect(
         .filter_map(|it| Some((server(&it.meta)?, &it.fact)))
     {
         objects.mounts.insert(id, pod.mount.clone());
-        objects.pod_labels.insert(id, pod.labels.clone());
         let selects_pod = |selector: &Labels| selects(selector, &pod.labels);
         let Some(set) = objects.sets.get(&id) else {
             continue;
@@ -71,7 +77,43 @@ pub(crate) fn collect(
             .lookalikes
             .retain(|it| it.strip_prefix("persistentvolumeclaim/") != Some(claim));
     }
+    add_budgets(&mut objects, listed, name, &server);
     objects
+}
+
+/// A server without a pod counts with the labels of its next one.
+fn add_budgets(
+    objects: &mut LiveObjects,
+    listed: &ObjectLists,
+    name: &EnsembleName,
+    server: &dyn Fn(&Metadata) -> Option<ServerId>,
+) {
+    let sets = listed.stateful_sets.iter().map(|it| &it.meta);
+    let templates = sets.filter_map(|it| Some((it, &it.set_spec.as_ref()?.pod_labels)));
+    let pods: BTreeMap<ServerId, (&Metadata, &Labels)> = templates
+        .chain(listed.pods.iter().map(|it| (&it.meta, &it.fact.labels)))
+        .filter_map(|it| Some((server(it.0)?, it)))
+        .collect();
+    for Summary { meta, fact } in &*listed.all_budgets {
+        let selected = pods.iter().filter(|(_, (pod, labels))| {
+            pod.namespace == meta.namespace
+                && fact.selector.is_some()
+                && selectors::selects(fact.selector.as_ref(), labels)
+        });
+        let servers: BTreeSet<ServerId> = selected.map(|(id, _)| *id).collect();
+        if servers.is_empty() {
+            continue;
+        }
+        if meta.is_managed && name.owns(meta.kind, &meta.name) {
+            objects.has_own_budget = true;
+        } else {
+            objects.other_budgets.push(OtherBudget {
+                name: meta.name.clone(),
+                servers,
+                max_unavailable: fact.max_unavailable,
+            });
+        }
+    }
 }
 
 fn lookalikes(

@@ -1,5 +1,7 @@
 //! The summaries of all listed objects, from which ensembles are assembled.
 
+use std::sync::Arc;
+
 use k8s_openapi::api::core::v1::ConfigMap;
 
 use crate::ensemble::Permission;
@@ -19,6 +21,8 @@ pub(crate) struct ObjectLists {
     /// Includes unmanaged Services when searching for manually created ensembles.
     pub services: Vec<Summary<object_summary::Service>>,
     pub budgets: Option<Vec<Summary<object_summary::Budget>>>,
+    /// The budgets of any owner, which all ensembles in the scope share.
+    pub all_budgets: Arc<[Summary<object_summary::Budget>]>,
     /// The missing permissions, such as `list statefulsets.apps`.
     pub missing_rights: Vec<Permission>,
 }

@@ -11,6 +11,7 @@ use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::ServicePort;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 use serde::Deserialize;
@@ -155,8 +156,10 @@ pub(crate) struct Service {
 pub(crate) struct Budget {
     /// The value of `minAvailable`.
     pub min_available: i32,
-    /// The selector's labels; `None` if it also has expressions.
-    pub selector: Option<Labels>,
+    /// Without a selector, it selects no pod.
+    pub selector: Option<LabelSelector>,
+    /// How many of its pods may be down at once. `None` until its status is current.
+    pub max_unavailable: Option<usize>,
 }
 
 impl<'de, T: Fact> Deserialize<'de> for Summary<T> {
@@ -317,11 +320,15 @@ impl Fact for Budget {
     type Object = PodDisruptionBudget;
 
     fn of(budget: &PodDisruptionBudget) -> Self {
-        let selector = budget.spec.as_ref().and_then(|it| it.selector.as_ref());
-        let plain = selector.filter(|it| it.match_expressions.iter().flatten().next().is_none());
+        // In the status, the controller has resolved percentages to counts.
+        let status = budget.status.as_ref().filter(|it| {
+            0 < it.expected_pods && it.observed_generation == budget.metadata.generation
+        });
         Self {
             min_available: object_facts::min_available(budget),
-            selector: plain.and_then(|it| it.match_labels.clone()),
+            selector: budget.spec.as_ref().and_then(|it| it.selector.clone()),
+            max_unavailable: status
+                .map(|it| usize::try_from(it.expected_pods - it.desired_healthy).unwrap_or(0)),
         }
     }
 }

@@ -18,6 +18,7 @@ pub(crate) fn of_steps(seen: &Observed, steps: &[Step], force: bool) -> (Actions
         seen.live_objects().cloned().unwrap_or_default(),
     );
     let deletes_data = seen.change.as_ref().is_some_and(|it| it.aim.delete_data);
+    let mut wants_budget = seen.wants_budget();
     for step in steps {
         let (ids, kinds): (BTreeSet<ServerId>, &[Action]) = match step {
             Step::Mark { servers } => (servers.clone(), &[Action::Mark, Action::Restart]),
@@ -46,7 +47,12 @@ pub(crate) fn of_steps(seen: &Observed, steps: &[Step], force: bool) -> (Actions
                 disks.clone(),
                 &[Action::DiscardDisk, Action::AwaitDiskDeletion],
             ),
+            Step::WriteIntent { desired, .. } => {
+                wants_budget = desired.extension().wants_budget();
+                continue;
+            }
             Step::Apply { .. } => {
+                objects.has_own_budget = wants_budget;
                 apply(seen, &mut objects, force);
                 continue;
             }
@@ -56,7 +62,6 @@ pub(crate) fn of_steps(seen: &Observed, steps: &[Step], force: bool) -> (Actions
             | Step::Start { .. }
             | Step::Restate { .. }
             | Step::Barrier { .. }
-            | Step::WriteIntent { .. }
             | Step::Grow { .. } => continue,
         };
         for id in ids {

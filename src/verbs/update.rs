@@ -10,6 +10,7 @@ use crate::engine::file_warning::warn_if_declared;
 use crate::engine::rolling_flags::warn_of_drift;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
+use crate::ensemble::settings::pods::DISRUPTION_BUDGET;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::value_parsers::check_release;
@@ -95,7 +96,18 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         missing_rights: MissingRights::Named,
         how,
     };
-    Box::pin(update::run(context, &options, &first, &desired)).await
+    let result = Box::pin(update::run(context, &options, &first, &desired)).await;
+    result.map_err(|mut error| {
+        // On its own, that cure would become the update that `--undo` reverts.
+        let cure = first.cure(&DISRUPTION_BUDGET.set(false));
+        if undo && error.hints.contains(&context.in_namespace(&cure)) {
+            let both = cure
+                .args(["--undo"])
+                .arg_if(options.replace_disks, "--replace-disks");
+            error.hints = vec![context.in_namespace(&both)];
+        }
+        error
+    })
 }
 
 /// Warns about new settings that are valid but unwise.

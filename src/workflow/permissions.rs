@@ -162,6 +162,7 @@ pub(crate) const UPDATE_NEEDS: &[Need] = needs![
         ),
         required("services", "create", "if one is missing"),
         required(BUDGETS, "create", "if it is missing"),
+        required(BUDGETS, "delete", "removed, with --disruption-budget=false"),
         required(
             "pods",
             "get",

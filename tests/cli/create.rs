@@ -104,7 +104,7 @@ async fn makes_an_ensemble() {
     list statefulsets labelSelector=managed-by=kubectl-zk,instance=zk
     list persistentvolumeclaims labelSelector=managed-by=kubectl-zk,instance=zk
     list services labelSelector=managed-by=kubectl-zk,instance=zk
-    list poddisruptionbudgets labelSelector=managed-by=kubectl-zk,instance=zk
+    list poddisruptionbudgets
     create configmaps/zk-founded fieldManager=kubectl-zk
     get secrets/zk-identity
     list persistentvolumeclaims labelSelector=managed-by=kubectl-zk,instance=zk

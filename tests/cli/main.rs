@@ -20,6 +20,7 @@ mod control_characters;
 mod conventions;
 mod create;
 mod delete;
+mod disruption_budget;
 mod exec;
 mod fake;
 mod finding_ids;

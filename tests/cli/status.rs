@@ -42,7 +42,7 @@ async fn healthy() {
     list statefulsets labelSelector=managed-by=kubectl-zk,instance=zk
     list persistentvolumeclaims labelSelector=managed-by=kubectl-zk,instance=zk
     list services labelSelector=managed-by=kubectl-zk,instance=zk
-    list poddisruptionbudgets labelSelector=managed-by=kubectl-zk,instance=zk
+    list poddisruptionbudgets
     ");
     let asked = world.servers.queries();
     let since: Vec<&String> = asked.iter().rev().take(9).collect();

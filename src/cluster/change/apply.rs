@@ -100,7 +100,7 @@ impl Cluster {
         // Destructured without `..`, so that a new kind of object must be handled here.
         let Objects {
             intent: _,
-            budget,
+            budget: _,
             network_policy,
             services,
             config,
@@ -111,7 +111,10 @@ impl Cluster {
         } else {
             self.address_file(ensemble).await?.former()
         };
-        let mut made = vec![self.apply_and_report(budget, before, apply_options).await?];
+        let mut made = Vec::new();
+        if let Some(budget) = objects.wanted_budget() {
+            made.push(self.apply_and_report(budget, before, apply_options).await?);
+        }
         if let Some(policy) = network_policy {
             made.push(self.apply_and_report(policy, before, apply_options).await?);
         }

@@ -5,6 +5,7 @@ use k8s_openapi::api::apps::v1::ControllerRevision;
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::PodTemplateSpec;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
+use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use k8s_openapi::apimachinery::pkg::runtime::RawExtension;
 use kube::Resource as _;
 use kube::ResourceExt as _;
@@ -17,6 +18,7 @@ use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::change::custom_metadata::CreateOnceObject;
 use crate::cluster::change::custom_metadata::claim_differences;
+use crate::cluster::change::delete::Kind;
 use crate::cluster::change::external_edit_reversal::is_refusal;
 use crate::cluster::change::service_ip_config_map::AddressFile;
 use crate::cluster::change::service_ip_config_map::is_same;
@@ -102,7 +104,11 @@ impl Cluster {
             config,
             stateful_sets,
         } = manifest::build(desired);
-        let mut compared = vec![self.compare_one(&budget, by, naming).await?];
+        let mut compared = vec![if desired.extension().wants_budget() {
+            self.compare_one(&budget, by, naming).await?
+        } else {
+            Box::pin(self.unwanted_budget(&desired.name, by)).await?
+        }];
         let policy = match &network_policy {
             Some(policy) => self.compare_one(policy, by, naming).await,
             None => self.unwanted_policy(&desired.name).await,
@@ -229,6 +235,28 @@ impl Cluster {
         let patch = data.map(|RawExtension(patch)| patch["spec"]["template"].clone());
         let kept: Option<PodTemplateSpec> = patch.and_then(|it| serde_json::from_value(it).ok());
         Ok(kept.as_ref() == Some(template))
+    }
+
+    /// Tries the deletion too, because the Roles of earlier releases do not allow it.
+    async fn unwanted_budget(
+        &self,
+        name: &EnsembleName,
+        by: CompareMethod,
+    ) -> Result<Option<Compared>, Fault> {
+        let mut own = self
+            .owned_of_kind::<PodDisruptionBudget>(name, Kind::Budget)
+            .await?;
+        let Some(budget) = own.pop() else {
+            return Ok(None);
+        };
+        if matches!(by, CompareMethod::DryRun { .. }) {
+            self.remove(&budget, true).await?;
+        }
+        Ok(Some(Compared {
+            object: budget.to_string(),
+            state: State::Unwanted,
+            ..missing(&PodDisruptionBudget::default())
+        }))
     }
 
     async fn unwanted_policy(&self, name: &EnsembleName) -> Result<Option<Compared>, Fault> {

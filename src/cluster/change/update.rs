@@ -8,6 +8,7 @@ use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
+use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::ResourceExt as _;
 use kube::api::DeleteParams;
 use kube::api::Patch;
@@ -16,6 +17,7 @@ use kube::api::Preconditions;
 use serde_json::json;
 
 use crate::cluster::Cluster;
+use crate::cluster::Object;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::custom_metadata::claim_differences;
 use crate::cluster::change::custom_metadata::storage_request;
@@ -59,19 +61,23 @@ impl Cluster {
     ) -> Result<UpdateOutcome, Fault> {
         let wanted = |described: String| objects.contains(&described);
         let mut changed = manifest::build(desired);
-        if wanted(qualified_name(&changed.budget)) {
-            self.apply_to_live_version(&changed.budget, apply_options)
-                .await?;
+        match changed.wanted_budget() {
+            _ if !wanted(qualified_name(&changed.budget)) => {}
+            Some(budget) => self.apply_to_live_version(budget, apply_options).await?,
+            None => {
+                self.remove_own::<PodDisruptionBudget>(&desired.name, Kind::Budget, apply_options)
+                    .await?;
+            }
         }
         match &changed.network_policy {
             Some(policy) if wanted(qualified_name(policy)) => {
                 self.apply_to_live_version(policy, apply_options).await?;
             }
-            Some(_) => {}
-            None => {
-                self.remove_policy(&desired.name, objects, apply_options)
+            None if objects.iter().any(|it| it.starts_with("networkpolicy")) => {
+                self.remove_own::<NetworkPolicy>(&desired.name, Kind::NetworkPolicy, apply_options)
                     .await?;
             }
+            _ => {}
         }
         let former = self.address_file(desired).await?.former();
         for service in changed
@@ -228,24 +234,16 @@ impl Cluster {
         Ok(removed)
     }
 
-    async fn remove_policy(
+    async fn remove_own<K: Object>(
         &self,
         name: &EnsembleName,
-        objects: &[String],
+        kind: Kind,
         apply_options: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
-        if !objects
-            .iter()
-            .any(|object| object.starts_with("networkpolicy"))
-        {
-            return Ok(());
-        }
-        let policies = self
-            .owned_of_kind::<NetworkPolicy>(name, Kind::NetworkPolicy)
-            .await?;
+        let own = self.owned_of_kind::<K>(name, kind).await?;
         self.check_optional_fence(apply_options.held).await?;
-        for policy in policies {
-            self.remove(&policy, false).await?;
+        for object in own {
+            self.remove(&object, false).await?;
         }
         Ok(())
     }

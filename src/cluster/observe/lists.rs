@@ -89,13 +89,18 @@ impl Scope {
             (None, Some(selector)) => self.params().labels(selector),
             (None, None) => self.params(),
         };
+        let all = self.params();
         let apis = (self.api(client), self.api(client));
         let (services, budgets) = futures::join!(
             Box::pin(list_summaries(&apis.0, &services)),
-            Box::pin(list_summaries(&apis.1, &ours))
+            Box::pin(list_summaries(&apis.1, &all))
         );
         listed.services = unless_forbidden(missing, "services", services)?.unwrap_or_default();
         listed.budgets = unless_forbidden(missing, "poddisruptionbudgets.policy", budgets)?;
+        if let Some(budgets) = &mut listed.budgets {
+            listed.all_budgets = budgets.as_slice().into();
+            budgets.retain(|it| it.meta.is_managed);
+        }
         Ok(listed)
     }
 

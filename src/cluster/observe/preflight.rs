@@ -117,7 +117,7 @@ impl Cluster {
         };
         finder.record_all([&intent, &seal, &config, &anothers].into_iter().flatten());
         finder.record_all(secret.iter());
-        finder.record_all(budget.iter());
+        finder.record_all(objects.wanted_budget().and(budget.as_ref()).into_iter());
         finder.record_all(policy.iter());
         finder.record_all(with_desired_names(&all_services, &objects.services));
         finder.record_all(with_desired_names(&sets, &objects.stateful_sets));

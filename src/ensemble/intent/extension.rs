@@ -28,6 +28,8 @@ pub struct IntentExtension {
     pub(super) defaults: RecordedDefaults,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     metrics_disabled: bool,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    disruption_budget_disabled: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     log_level: Option<String>,
     #[serde(skip_serializing_if = "Routing::is_default")]
@@ -80,6 +82,15 @@ impl IntentExtension {
 
     pub(crate) fn routing_mut(&mut self) -> &mut Routing {
         &mut self.routing
+    }
+
+    /// Returns the value of `--disruption-budget`.
+    pub(crate) fn wants_budget(&self) -> bool {
+        !self.disruption_budget_disabled
+    }
+
+    pub(crate) fn set_wants_budget(&mut self, is_wanted: bool) {
+        self.disruption_budget_disabled = !is_wanted;
     }
 
     /// Returns the value of `--metrics`.
@@ -147,6 +158,7 @@ mod tests {
             security: IntentExtension {
                 security,
                 metrics_disabled: true,
+                disruption_budget_disabled: true,
                 log_level: Some("warn".to_owned()),
                 routing: Routing {
                     ip_family_policy: Some("SingleStack".to_owned()),

@@ -1,8 +1,7 @@
 //! The fields of a managed ensemble's objects that decide how Kubernetes reacts to a step.
 
 use std::collections::BTreeMap;
-
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
+use std::collections::BTreeSet;
 
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels::Labels;
@@ -15,18 +14,26 @@ pub(crate) struct LiveObjects {
     pub(crate) sets: BTreeMap<ServerId, SetSpec>,
     /// Where each server's current pod keeps its data.
     pub(crate) mounts: BTreeMap<ServerId, DataMount>,
-    /// The labels of each server's current pod.
-    pub(crate) pod_labels: BTreeMap<ServerId, Labels>,
     /// A Service that selects a server's pod, but would not select its next one.
     pub(crate) deselecting_services: BTreeMap<ServerId, String>,
-    /// The selector of each disruption budget in the namespace. Observed only before an eviction.
-    pub(crate) budgets: BTreeMap<String, LabelSelector>,
+    /// Whether the ensemble's own disruption budget selects the servers.
+    pub(crate) has_own_budget: bool,
+    pub(crate) other_budgets: Vec<OtherBudget>,
     /// The kinds and names of the owners of each claim with the ensemble's labels.
     pub(crate) claim_owners: BTreeMap<String, Vec<(String, String)>>,
     /// The other pods that use a server's claim. Observed only before a disk is deleted.
     pub(crate) claim_users: BTreeMap<ServerId, Vec<String>>,
     /// The objects other than pods that have the ensemble's labels but are not its own.
     pub(crate) lookalikes: Vec<String>,
+}
+
+/// A disruption budget that selects servers, and is not the ensemble's own.
+#[derive(Clone, Debug)]
+pub(crate) struct OtherBudget {
+    pub(crate) name: String,
+    pub(crate) servers: BTreeSet<ServerId>,
+    /// How many of its pods may be down at once. `None` until its status is current.
+    pub(crate) max_unavailable: Option<usize>,
 }
 
 /// The spec of a server's StatefulSet.

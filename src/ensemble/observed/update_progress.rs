@@ -6,6 +6,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::observed::extension::UpdateProgress;
 use crate::ensemble::settings;
+use crate::ensemble::settings::pods::DISRUPTION_BUDGET;
 use crate::ensemble::settings::servers::OBSERVERS;
 use crate::ensemble::settings::servers::REPLICAS;
 use crate::ensemble::settings::servers::STORAGE;
@@ -78,9 +79,15 @@ impl Observed {
     }
 }
 
-/// Ignores the numbers of servers and the disks.
+/// Ignores the numbers of servers, the disks and the disruption budget.
 fn have_same_settings(one: &Ensemble, other: &Ensemble) -> bool {
-    let ignored = [REPLICAS, OBSERVERS, STORAGE, STORAGE_CLASS];
+    let ignored = [
+        REPLICAS,
+        OBSERVERS,
+        STORAGE,
+        STORAGE_CLASS,
+        DISRUPTION_BUDGET,
+    ];
     settings::differing(&in_effect(one), &in_effect(other)).all(|it| ignored.contains(&it.name))
 }
 

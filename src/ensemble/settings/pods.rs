@@ -16,6 +16,7 @@ use crate::ensemble::settings::definition::Setting;
 
 pub(crate) const ANTI_AFFINITY: Name = Name::of("anti-affinity");
 pub(crate) const TOPOLOGY_KEYS: Name = Name::plural("topology-key");
+pub(crate) const DISRUPTION_BUDGET: Name = Name::with_equals("disruption-budget");
 pub(crate) const RUN_AS_USER: Name = Name::of("run-as-user");
 pub(crate) const SHUTDOWN_DELAY: Name = Name::of("shutdown-delay");
 pub(crate) const POD_TEMPLATE: Name = Name::of("pod-template");
@@ -80,6 +81,25 @@ pub(super) const SETTINGS: &[Setting] = &[
         value: |it| json!(it.placement.priority_class),
         reset: Reset::To("None", |it| it.placement.priority_class = None),
         secrecy: Secrecy::Public,
+        effect: |_, _| Disrupts,
+    },
+    Setting {
+        name: DISRUPTION_BUDGET,
+        kind: Kind::Boolean,
+        flag: Flag::Generated {
+            help: "Create a PodDisruptionBudget; turn it off if another one selects the pods \
+                   [default: true]",
+            heading: "Scheduling options",
+            value_name: "BOOL",
+            set: |it, values| {
+                it.extension_mut().set_wants_budget(values == ["true"]);
+                Ok(())
+            },
+        },
+        value: |it| json!(it.extension().wants_budget()),
+        reset: Reset::Unsupported,
+        secrecy: Secrecy::Public,
+        // A second budget blocks all evictions, and without one a drain can end the quorum.
         effect: |_, _| Disrupts,
     },
     Setting {

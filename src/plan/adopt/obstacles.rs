@@ -332,7 +332,8 @@ fn of_budgets(found: &Inspection, adoption: &Adoption) -> Vec<String> {
         is_general.then(|| {
             format!(
                 "PodDisruptionBudget {name} is not only for its pods and would select the new \
-                 ones, and a pod with two budgets cannot be evicted"
+                 ones, and a pod with two budgets cannot be evicted (to rely on that budget \
+                 alone, add --disruption-budget=false)"
             )
         })
     });

@@ -185,7 +185,8 @@ impl ScalePlanner<'_> {
         all.extend(self.present());
         let servers = all.len();
         let kept = i32::try_from(servers).unwrap_or(i32::MAX) - 1;
-        (self.seen.budget != Fact::Known(Some(kept))).then_some(Next::Do(Step::Budget { servers }))
+        (self.seen.wants_budget() && self.seen.budget != Fact::Known(Some(kept)))
+            .then_some(Next::Do(Step::Budget { servers }))
     }
 
     /// Starts all joining servers at once, which is safe because they start without a vote.

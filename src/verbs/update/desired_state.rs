@@ -27,14 +27,20 @@ pub(crate) async fn desired_ensemble(
         .cloned()
         .ok_or_else(|| unreadable(context, &args.name))?;
     if args.undo {
-        if args.change != UpdateFlags::default()
+        // Another budget may block the restarts, and a separate update would replace the way back.
+        let drops_budget = args.change.besides_dropping_budget() == Some(UpdateFlags::default());
+        if args.change != UpdateFlags::default() && !drops_budget
             || !args.unset.is_empty()
             || args.disks.storage_class.is_some()
         {
             let text = "--undo goes back to the previous settings, and cannot be combined with other changes";
             return Err(Error::new(Kind::Usage, text));
         }
-        let previous = previous_intent(context, seen, &current, args.disks.replace_disks).await?;
+        let mut previous =
+            previous_intent(context, seen, &current, args.disks.replace_disks).await?;
+        if drops_budget {
+            previous.extension_mut().set_wants_budget(false);
+        }
         return with_current_users(context, &current, previous).await;
     }
     let detection = args

@@ -76,7 +76,12 @@ pub(super) async fn prepare(
         None => Box::pin(default_name(context, options, &found, &around)).await?,
     };
     let new_pod = ensemble_pod_labels(existing.unwrap_or(&Ensemble::new(name.clone())));
-    let record = initial_record(&found, &new_pod);
+    let mut record = initial_record(&found, &new_pod);
+    if flags.change.besides_dropping_budget().is_some()
+        || existing.is_some_and(|it| !it.extension().wants_budget())
+    {
+        record.source.overlapping_budgets.clear();
+    }
     let logins = SourceLogins::of(&found.leader().config, record.quorum_sasl);
     let login_obstacle = logins.as_ref().err().cloned();
     let logins = logins.unwrap_or_default();
@@ -319,6 +324,9 @@ async fn new_ensemble(
     }
     let new_pod = ensemble_pod_labels(&ensemble);
     let mut record = initial_record(found, &new_pod);
+    if !ensemble.extension().wants_budget() {
+        record.source.overlapping_budgets.clear();
+    }
     record.enables_tls = std::mem::take(&mut ensemble.security.tls).is_on();
     ensemble.adoption = Some(Box::new(record));
     // The clients keep a port that was open to all, also under a default deny.

@@ -100,6 +100,11 @@ pub(super) async fn find(
     repairs.missing.retain(|it| {
         !is_policy(it) || repairs.admits_all_clients || policy(current) == policy(desired)
     });
+    if !seen.other_budgets().is_empty() || !desired.extension().wants_budget() {
+        repairs
+            .missing
+            .retain(|it| !it.starts_with("poddisruptionbudget"));
+    }
     if current.service != desired.service
         || current.extension().routing() != desired.extension().routing()
     {

@@ -284,9 +284,11 @@ impl PreflightChecks<'_> {
         };
         let fix = match (outwards.is_empty(), inwards.is_empty()) {
             (true, true) => return check_result(id, fine, Ok(())),
-            (true, false) if self.found.is_some_and(exists) => self
-                .context
-                .advice(&self.ensemble.name, &NETWORK_POLICY.set("auto")),
+            (true, false) if self.found.is_some_and(exists) => {
+                self.context
+                    .look_up_advice(&self.ensemble.name, &NETWORK_POLICY.set("auto"))
+                    .await
+            }
             (true, false) => {
                 format!(
                     "add {}: it lets the servers reach each other",
@@ -294,8 +296,9 @@ impl PreflightChecks<'_> {
                 )
             }
             (false, _) => {
-                let edit = command!("kubectl edit networkpolicy").args(&outwards);
-                self.context.in_namespace(&edit)
+                let show = command!("kubectl describe networkpolicy").args(&outwards);
+                self.context
+                    .in_namespace(&show.purpose("ask its owner to allow that egress"))
             }
         };
         let names: BTreeSet<String> = inwards.into_iter().chain(outwards).collect();

@@ -130,7 +130,7 @@ impl Verdict<'_> {
             format!(
                 "a server that restarts may get those settings, so correct them now: {}",
                 self.context
-                    .advice(&self.transition.wanted.name, &flags.clone().urgent())
+                    .in_namespace(&flags.cure(&self.transition.wanted.name))
             )
         } else {
             let is_about_clients =
@@ -245,7 +245,9 @@ impl Verdict<'_> {
         if !flags.is_empty() {
             error = error.hint(format!(
                 "first serve both kinds of clients: {}",
-                self.context.advice(&self.transition.wanted.name, &flags)
+                self.context
+                    .look_up_advice(&self.transition.wanted.name, &flags)
+                    .await
             ));
         }
         Err(error.hint(format!("{again}, or add {Force} to cut them off")))

@@ -61,7 +61,7 @@ pub(super) async fn check(
         seen.name,
         problems.join("; ")
     );
-    let raise = context.advice(&seen.name, &crowding::raised_limits(&crowds, roles.len()));
+    let raise = seen.advice(&crowding::raised_limits(&crowds, roles.len()));
     let force = Notation::is_declarative().then(|| format!("or add {Force}"));
     let error = Error::new(Kind::Refused, text)
         .hint(format!(

@@ -287,7 +287,7 @@ pub(crate) async fn require_mountable(
         &format!("a server that starts now could not present the certificate of {TLS_SECRET}");
     Err(refusal(effect, secret, &problem).hint(format!(
         "{remedy}, or first switch to the ensemble's own CA: {}",
-        context.advice(name, &TLS_SECRET.unset().urgent())
+        context.in_namespace(&TLS_SECRET.unset().cure(name))
     )))
 }
 

@@ -447,7 +447,9 @@ impl<'a> DiskMove<'a> {
 fn too_few_voters(context: &Context<'_>, desired: &Ensemble) -> Error {
     let Ensemble { name, replicas, .. } = desired;
     let scale_down = if Notation::is_declarative() {
-        context.advice(name, &REPLICAS.set(replicas))
+        REPLICAS
+            .set(replicas)
+            .advice(name, &context.cluster.namespace, true)
     } else {
         context.in_namespace(&scale_command(name, replicas, 0).args(["--delete-data"]))
     };
@@ -457,7 +459,7 @@ fn too_few_voters(context: &Context<'_>, desired: &Ensemble) -> Error {
     )
     .hint(format!(
         "add servers for the duration: {}",
-        context.advice(name, &REPLICAS.set(3).urgent())
+        context.in_namespace(&REPLICAS.set(3).cure(name))
     ))
     .hint("then run the same command again")
     .hint(format!("afterwards, remove them: {scale_down}"))

@@ -107,15 +107,17 @@ fn of_create() {
           --jvm-flags <FLAGS>  Additional flags for the server's JVM
 
     Scheduling options:
-          --anti-affinity <RULE>       Pod anti-affinity between the servers [default: preferred]
-                                       [possible values: preferred, required, none]
-          --topology-key <LABEL>       Topology key for the anti-affinity (can be repeated) [default:
-                                       host and zone]
-          --topology-spread <LABEL>    Topology key for spreading the servers evenly
-          --node-selector <KEY=VALUE>  Label that a node must have, KEY=VALUE (can be repeated)
-          --toleration <TAINT>         Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT,
-                                       * or *:EFFECT (can be repeated)
-          --priority-class <NAME>      PriorityClass of the pods
+          --anti-affinity <RULE>        Pod anti-affinity between the servers [default: preferred]
+                                        [possible values: preferred, required, none]
+          --topology-key <LABEL>        Topology key for the anti-affinity (can be repeated) [default:
+                                        host and zone]
+          --topology-spread <LABEL>     Topology key for spreading the servers evenly
+          --node-selector <KEY=VALUE>   Label that a node must have, KEY=VALUE (can be repeated)
+          --toleration <TAINT>          Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT,
+                                        * or *:EFFECT (can be repeated)
+          --priority-class <NAME>       PriorityClass of the pods
+          --disruption-budget[=<BOOL>]  Create a PodDisruptionBudget; turn it off if another one selects
+                                        the pods [default: true] [possible values: true, false]
 
     Label and annotation options:
           --label <KEY=VALUE>           Label of all objects except the pods, KEY=VALUE (can be

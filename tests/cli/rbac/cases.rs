@@ -99,7 +99,7 @@ const RESTART: [Case; 4] = [
     after("", silent, "restart zk"),
     after("", denied, "restart zk --timeout 40s"),
 ];
-const UPDATE: [Case; 16] = [
+const UPDATE: [Case; 17] = [
     on("", "update zk --label team=a"),
     on(ALL_OF_IT, "update zk --memory 2Gi --force-conflicts"),
     on("", "update zk"),
@@ -111,6 +111,7 @@ const UPDATE: [Case; 16] = [
     after("", without_set, "update zk --storage 30Gi"),
     after("", without_service, "update zk"),
     after("", without_budget, "update zk"),
+    on("", "update zk --disruption-budget=false"),
     after("", without_set, "update zk"),
     on("", "update zk --config maxClientCnxns=61"),
     on("", "update zk --memory 2Gi"),
@@ -185,7 +186,7 @@ const APPLY: [Case; 8] = [
     ),
     on(
         EVERYTHING,
-        "{networkPolicy: false, config: {maxClientCnxns: 61}}",
+        "{networkPolicy: false, disruptionBudget: false, config: {maxClientCnxns: 61}}",
     ),
     on("--replicas 5", "{}"),
     after("", without_set, "{memory: 2Gi}"),

@@ -164,7 +164,7 @@ async fn risky_settings_warn_only_when_they_change() {
     let flags = "--service-type NodePort --config my.own=1";
     let outcome = updated(&world, flags).await;
     insta::assert_snapshot!(said(&outcome), @r"
-    Warning: a NodePort Service opens the ensemble to everyone who can reach it, and ZooKeeper does not authenticate clients: restrict it with --load-balancer-source-range or a firewall
+    Warning: a NodePort Service opens the ensemble to everyone who can reach it, and ZooKeeper does not authenticate clients: restrict it with --require-auth or a firewall
     Warning: ZooKeeper 3.9 documents no setting my.own: it will be set as the system property zookeeper.my.own
     (1 of 6) save the settings: config[my.own]: <none> -> (left out), serviceType: ClusterIP -> NodePort
     (2 of 6) apply service/zk-client, configmap/zk-config-HASH, statefulset.apps/zk-server-2

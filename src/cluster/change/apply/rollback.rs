@@ -90,11 +90,8 @@ fn adoption_may_need(ensemble: &Ensemble, object: &str) -> bool {
 fn server_dependencies(ensemble: &Ensemble) -> Vec<String> {
     let objects = manifest::build(ensemble);
     let addresses = format!("configmap/{}", ensemble.name.addresses());
-    let mut all = vec![
-        qualified_name(&objects.budget),
-        qualified_name(&objects.config),
-        addresses,
-    ];
+    let mut all = vec![qualified_name(&objects.config), addresses];
+    all.extend(objects.wanted_budget().map(qualified_name));
     all.extend(objects.network_policy.iter().map(qualified_name));
     all.extend(objects.services.iter().map(qualified_name));
     all
