@@ -24,6 +24,7 @@ use crate::engine::Context;
 use crate::engine::detailed_inspection::add_diagnostics;
 use crate::engine::detailed_inspection::add_volume_usage;
 use crate::engine::ensemble_lookup::not_found;
+use crate::engine::pod_references;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
@@ -316,6 +317,7 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
                 Logins::All
             };
             Box::pin(cluster.add_users(seen, logins)).await;
+            Box::pin(pod_references::add_to(cluster, seen)).await;
             Box::pin(cluster.add_old_members(seen)).await;
             let (data, stalled) = join!(
                 Box::pin(cluster.compare_data(seen, is_single && seen.is_managed())),

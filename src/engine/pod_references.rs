@@ -1,4 +1,4 @@
-//! Refuses pods whose Secrets, ConfigMaps or keys are known to be missing.
+//! Looks up the Secrets, ConfigMaps and keys of pods, and refuses pods that lack one.
 
 use std::collections::BTreeSet;
 
@@ -7,17 +7,18 @@ use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::Pod;
 use serde_json::json;
 
+use crate::cluster::Cluster;
 use crate::cluster::Fault;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::intent::pod_template::SERVER;
 use crate::ensemble::intent::pod_template::references;
+use crate::ensemble::intent::pod_template::references::Lookup;
 use crate::ensemble::intent::pod_template::references::Reference;
 use crate::ensemble::intent::pod_template::references::References;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
-use crate::ensemble::suggestion::Suggestion;
-use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
@@ -36,23 +37,21 @@ pub(crate) async fn check(
     for (reference, keys) in pods.iter().copied().flat_map(added_references) {
         required.entry(reference).or_default().extend(keys);
     }
-    let lookups: Vec<_> = required
-        .iter()
-        .map(|(it, keys)| context.cluster.missing_keys(it, keys))
-        .collect();
     let (mut missing, mut cures, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
-    for ((reference, keys), found) in required.iter().zip(join_all(lookups).await) {
-        match found {
-            Ok(None) if !is_provided(reference, current, desired) => {
-                missing.push(reference.to_string());
-                cures.push(create_command(reference, keys).purpose("create it first"));
+    for lookup in look_up(context.cluster, required).await {
+        let reference = &lookup.reference;
+        let purpose = match &lookup.missing_keys {
+            Ok(None) if is_provided(reference, current, desired) => continue,
+            Ok(None) => "create it first",
+            Ok(Some(_)) => "add the key first",
+            Err(why) => {
+                warnings.push(format!("the check of {reference} is skipped: {why}"));
+                continue;
             }
-            Ok(Some(keys)) if !keys.is_empty() => {
-                missing.extend(keys.iter().map(|key| format!("key {key} of {reference}")));
-                cures.push(edit_command(reference).purpose("add the key first"));
-            }
-            Ok(_) => {}
-            Err(fault) => warnings.push(skipped(&reference.to_string(), &fault)),
+        };
+        if let Some((names, cure)) = lookup.problem() {
+            missing.extend(names);
+            cures.push(cure.purpose(purpose));
         }
     }
     // A node that has the image may start the pod without a pull Secret.
@@ -129,13 +128,47 @@ pub(crate) fn refusal(ensemble: &Ensemble, why: &str) -> Error {
 
 /// Returns the warning for a check that could not be made.
 pub(crate) fn skipped(subject: &str, fault: &Fault) -> String {
-    let why = match fault {
+    format!("the check of {subject} is skipped: {}", reason(fault))
+}
+
+fn reason(fault: &Fault) -> String {
+    match fault {
         Fault::Forbidden(denied) if denied.right.is_named() => {
             format!("access was denied ({})", denied.right)
         }
         other => other.to_string(),
+    }
+}
+
+async fn look_up(cluster: &Cluster, required: References) -> Vec<Lookup> {
+    let each = required.into_iter().map(|(reference, keys)| async move {
+        let found = cluster.missing_keys(&reference, &keys).await;
+        Lookup {
+            reference,
+            keys,
+            missing_keys: found.map_err(|it| reason(&it)),
+        }
+    });
+    join_all(each).await
+}
+
+/// Returns the objects that the user's pod template requires.
+pub(crate) fn of_template(ensemble: &Ensemble) -> References {
+    let template = ensemble.pod_template.as_ref();
+    template
+        .map(|it| references::required(&it.over(json!({}), SERVER)))
+        .unwrap_or_default()
+}
+
+/// Looks those objects up for a report. The plugin's own have other findings.
+pub(crate) async fn add_to(cluster: &Cluster, seen: &mut Observed) {
+    let Some(ensemble) = seen.ensemble() else {
+        return;
     };
-    format!("the check of {subject} is skipped: {why}")
+    let (mut required, mut cluster) = (of_template(ensemble), cluster.clone());
+    required.retain(|it, _| !is_provided(it, None, ensemble));
+    cluster.namespace.clone_from(&seen.namespace);
+    seen.extension_mut().references = look_up(&cluster, required).await;
 }
 
 /// Omits the plugin's own volumes and variables, whose objects have their own checks and cures.
@@ -170,23 +203,5 @@ fn is_provided(reference: &Reference, current: Option<&Ensemble>, desired: &Ense
                     && TrustDomain::all_secrets(name).any(|it| it == *secret)
                 || has_user(desired) && !current.is_some_and(has_user)
         }
-    }
-}
-
-fn create_command(reference: &Reference, keys: &BTreeSet<String>) -> Suggestion {
-    let create = match reference {
-        Reference::Secret(name) => command!("kubectl create secret generic {}", name),
-        Reference::ConfigMap(name) => command!("kubectl create configmap {}", name),
-    };
-    let files = keys.iter().map(|key| format!("{key}=FILE"));
-    files
-        .chain(keys.is_empty().then(|| "FILE".to_owned()))
-        .fold(create, |it, file| it.flag("--from-file", Some(&file)))
-}
-
-fn edit_command(reference: &Reference) -> Suggestion {
-    match reference {
-        Reference::Secret(name) => command!("kubectl edit secret {}", name),
-        Reference::ConfigMap(name) => command!("kubectl edit configmap {}", name),
     }
 }

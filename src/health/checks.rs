@@ -18,6 +18,7 @@ pub(super) mod membership;
 mod passed_rule_values;
 mod peer_discovery;
 mod pending_changes;
+mod pod_references;
 pub(crate) mod quotas;
 mod refused_pod;
 mod rejected_secrets;
@@ -125,6 +126,8 @@ registry! {
         check(&required_objects::NO_CONFIG, Outside,
             Harmful(required_objects::harm_without_config), Any),
         check(&drift::config::OTHER_CONFIG, Outside, Risky, Any),
+        check(&pod_references::MISSING_REFERENCE, Outside, Checked, Any)
+            .when(&pod_references::PRECONDITIONS),
         check(&identity::NO_IDENTITY, Outside, Harmful(identity::harm_if_missing), Any),
         check(&identity::OTHER_IDENTITY, Outside, Harmful(identity::harm_if_other), Any),
         check(&identity::NEW_IDENTITY, Planned, Harmless, Any),

@@ -12,6 +12,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::intent::Ensemble;
+use crate::ensemble::intent::pod_template::references::Lookup;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::data_comparison::Comparison;
@@ -46,6 +47,8 @@ pub struct ObservedExtension {
     pub(crate) objects: LiveObjects,
     /// Why pods have not loaded a TLS Secret, by its name, for each server whose log was read.
     pub(crate) rejected_secrets: BTreeMap<ServerId, BTreeMap<String, String>>,
+    /// The objects that the pod template requires. Only reports have this.
+    pub(crate) references: Vec<Lookup>,
     /// The names of the pods whose server requests no CPU.
     pub(crate) pods_without_cpu: BTreeSet<String>,
     /// The room for moving servers, or the reason why it is unknown. Observed only if the servers of

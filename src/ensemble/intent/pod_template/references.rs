@@ -6,6 +6,9 @@ use std::fmt;
 
 use serde_json::Value;
 
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
+
 /// An object without which the containers of a pod do not start.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Reference {
@@ -32,6 +35,48 @@ impl fmt::Display for Reference {
             Self::Secret(name) => write!(f, "Secret {name}"),
             Self::ConfigMap(name) => write!(f, "ConfigMap {name}"),
         }
+    }
+}
+
+/// The result of looking for a required object.
+#[derive(Clone, Debug)]
+pub(crate) struct Lookup {
+    pub(crate) reference: Reference,
+    pub(crate) keys: BTreeSet<String>,
+    /// Those of `keys` that it lacks, `None` if it does not exist, or why it could not be read.
+    pub(crate) missing_keys: Result<Option<BTreeSet<String>>, String>,
+}
+
+impl Lookup {
+    /// Returns what is known to be missing, and the command that adds it.
+    pub(crate) fn problem(&self) -> Option<(Vec<String>, Suggestion)> {
+        let reference = &self.reference;
+        let Some(keys) = self.missing_keys.as_ref().ok()? else {
+            return Some((
+                vec![reference.to_string()],
+                create_command(reference, &self.keys),
+            ));
+        };
+        let names = keys.iter().map(|key| format!("key {key} of {reference}"));
+        (!keys.is_empty()).then(|| (names.collect(), edit_command(reference)))
+    }
+}
+
+fn create_command(reference: &Reference, keys: &BTreeSet<String>) -> Suggestion {
+    let create = match reference {
+        Reference::Secret(name) => command!("kubectl create secret generic {}", name),
+        Reference::ConfigMap(name) => command!("kubectl create configmap {}", name),
+    };
+    let files = keys.iter().map(|key| format!("{key}=FILE"));
+    files
+        .chain(keys.is_empty().then(|| "FILE".to_owned()))
+        .fold(create, |it, file| it.flag("--from-file", Some(&file)))
+}
+
+fn edit_command(reference: &Reference) -> Suggestion {
+    match reference {
+        Reference::Secret(name) => command!("kubectl edit secret {}", name),
+        Reference::ConfigMap(name) => command!("kubectl edit configmap {}", name),
     }
 }
 
