@@ -2154,6 +2154,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--discard', '--discard', [CompletionResultType]::ParameterName, 'Delete the data that server 1 retains from before the last restore; requires permission to create pods/exec')
             [CompletionResult]::new('--overwrite', '--overwrite', [CompletionResultType]::ParameterName, 'Also overwrite the data of existing znodes')
             [CompletionResult]::new('--replace', '--replace', [CompletionResultType]::ParameterName, 'Also overwrite the data of existing znodes')
+            [CompletionResult]::new('--secrets-only', '--secrets-only', [CompletionResultType]::ParameterName, 'Create only the ensemble''s missing Secrets, and keep its data; requires the permissions of tls')
             [CompletionResult]::new('--default-settings', '--default-settings', [CompletionResultType]::ParameterName, 'Use the defaults of `create` instead of the backup''s settings')
             [CompletionResult]::new('--no-headers', '--no-headers', [CompletionResultType]::ParameterName, 'Do not print the table''s headers')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')

@@ -1703,6 +1703,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l no-bac
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l undo -d 'Start the servers with their old data, after a restore or repair --quorum that stopped before the new data was transferred'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l discard -d 'Delete the data that server 1 retains from before the last restore; requires permission to create pods/exec'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l overwrite -l replace -d 'Also overwrite the data of existing znodes'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l secrets-only -d 'Create only the ensemble\'s missing Secrets, and keep its data; requires the permissions of tls'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l default-settings -d 'Use the defaults of `create` instead of the backup\'s settings'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l no-headers -d 'Do not print the table\'s headers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s h -l help -d 'Print help'

@@ -57,7 +57,7 @@ impl fmt::Display for CertificateStep {
     }
 }
 
-/// A write to a Secret of `tls client`.
+/// A write to a named Secret.
 #[derive(Clone, Debug, PartialEq, Eq, JsonSchema, Serialize)]
 #[serde(tag = "action", rename_all = "camelCase")]
 #[schemars(inline)]
@@ -67,12 +67,29 @@ pub(crate) enum ClientStep {
         /// The Secret's name.
         secret: String,
     },
+    /// Create a missing Secret from its copy in a backup.
+    #[serde(rename = "restoreSecret")]
+    Restore {
+        /// The Secret's name.
+        secret: String,
+    },
+    /// Create a missing Secret that no backup contains.
+    #[serde(rename = "generateSecret")]
+    Generate {
+        /// The Secret's name.
+        secret: String,
+    },
 }
 
 impl fmt::Display for ClientStep {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self::RenewClientSecret { secret } = self;
-        write!(f, "renew the client certificate in Secret {secret}")
+        match self {
+            Self::RenewClientSecret { secret } => {
+                write!(f, "renew the client certificate in Secret {secret}")
+            }
+            Self::Restore { secret } => write!(f, "restore Secret {secret} from the backup"),
+            Self::Generate { secret } => write!(f, "generate Secret {secret}"),
+        }
     }
 }
 

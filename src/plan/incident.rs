@@ -7,6 +7,7 @@ mod changes;
 mod commands;
 mod findings;
 pub(crate) mod next_step;
+pub(crate) mod secrets;
 mod servers;
 
 use crate::ensemble::Member;
@@ -25,6 +26,7 @@ const FAULTS: &[Rule] = &[
     changes::exclusive,
     servers::stopped,
     servers::cordoned,
+    secrets::lost,
     findings::lost_disks,
     changes::missing_servers,
     findings::missing_objects,
@@ -40,6 +42,7 @@ const FAULTS: &[Rule] = &[
 ];
 
 const OTHERS: &[Rule] = &[
+    secrets::unfinished,
     changes::blocking_scale,
     findings::stuck_server,
     changes::unfinished,

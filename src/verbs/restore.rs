@@ -39,6 +39,7 @@ use crate::workflow::restore::in_place::InPlaceRestore;
 use crate::workflow::restore::new_ensemble;
 use crate::workflow::restore::permissions::RESTORE_NEEDS;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::workflow::restore::secrets_only::SecretRestore;
 use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::restore::subtree;
 use crate::workflow::restore::subtree::SubtreeOptions;
@@ -111,6 +112,10 @@ pub(crate) struct RestoreArgs {
     /// Also overwrite the data of existing znodes
     #[arg(long, visible_alias = "replace", requires = "path")]
     overwrite: bool,
+    /// Create only the ensemble's missing Secrets, and keep its data; requires the permissions of
+    /// tls
+    #[arg(long, conflicts_with_all = ["undo", "discard", "path", "to", "overwrite", "confirm", "no_backup", "save_to", "default_settings", "replicas", "image", "storage", "storage_class"])]
+    secrets_only: bool,
     /// Use the defaults of `create` instead of the backup's settings
     #[arg(long)]
     default_settings: bool,
@@ -135,7 +140,9 @@ pub(crate) struct RestoreArgs {
 
 pub(crate) async fn run(context: &Context<'_>, args: RestoreArgs) -> Result<Exit, Error> {
     let report = StepReport::new(&args.steps);
-    let result = Box::pin(restore(context, &args, &report)).await;
+    let Some(result) = Box::pin(restore(context, &args, &report)).await.transpose() else {
+        return Ok(Exit::Success);
+    };
     let outcome = if args.discard {
         "cleaned up"
     } else if args.undo {
@@ -146,12 +153,13 @@ pub(crate) async fn run(context: &Context<'_>, args: RestoreArgs) -> Result<Exit
     report.print(context, &args.name, outcome, result)
 }
 
-/// Selects the restore mode from the flags and from whether the ensemble exists.
+/// Selects the restore mode from the flags and from whether the ensemble exists. Returns `None` if
+/// it has printed its own report.
 async fn restore(
     context: &Context<'_>,
     args: &RestoreArgs,
     report: &StepReport,
-) -> Result<Exit, Error> {
+) -> Result<Option<Exit>, Error> {
     let in_place = InPlaceRestore {
         report,
         context,
@@ -161,10 +169,12 @@ async fn restore(
         backs_up: !args.no_backup,
     };
     if args.discard {
-        return Box::pin(discard_old_data::run(context, &args.name, report)).await;
+        return Box::pin(discard_old_data::run(context, &args.name, report))
+            .await
+            .map(Some);
     }
     let Some(from) = &args.from else {
-        return Box::pin(in_place.undo()).await;
+        return Box::pin(in_place.undo()).await.map(Some);
     };
     let from = BackupSource::new(context.ui, from, &args.reading.endpoint)
         .await?
@@ -177,18 +187,43 @@ async fn restore(
             allow_inexact: args.reading.allow_inexact,
             timeout: args.timeout,
         };
-        return Box::pin(subtree::run(context, &options, &from, path, report)).await;
+        return Box::pin(subtree::run(context, &options, &from, path, report))
+            .await
+            .map(Some);
     }
-    let prepared =
-        PreparedSnapshot::new(context, &args.name, &from, args.reading.allow_inexact).await?;
+    let allow_inexact = args.reading.allow_inexact || args.secrets_only;
+    let prepared = PreparedSnapshot::new(context, &args.name, &from, allow_inexact).await?;
+    let secrets = SecretRestore {
+        context,
+        name: &args.name,
+        backup: &prepared,
+        flags: &args.steps,
+    };
+    if args.secrets_only {
+        return Box::pin(secrets.run()).await.map(|()| None);
+    }
     let objects = context.cluster.owned_objects(&args.name).await?;
     if objects
         .iter()
         .any(|it| it.kind == Of::ConfigMap && it.name == args.name.intent())
     {
         reject_settings_flags(args)?;
-        return in_place.restore(prepared).await;
+        if !Box::pin(secrets.run_before_data(args.replacing.confirm.as_deref())).await? {
+            return Ok(None);
+        }
+        return in_place.restore(prepared).await.map(Some);
     }
+    Box::pin(restore_as_new(context, args, prepared, report))
+        .await
+        .map(Some)
+}
+
+async fn restore_as_new(
+    context: &Context<'_>,
+    args: &RestoreArgs,
+    prepared: PreparedSnapshot,
+    report: &StepReport,
+) -> Result<Exit, Error> {
     if let Some(other) = context
         .cluster
         .observe_third_party(&args.name, ProbeOptions::nobody())

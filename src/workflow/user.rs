@@ -19,6 +19,7 @@ use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::user_goal::UserAction;
+use crate::ensemble::announcement::user_goal::UserGoal;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -48,7 +49,25 @@ pub(crate) async fn run(context: &Context<'_>, change: &UserChange) -> Result<()
     if changes_list {
         warn_if_declared(context, &account.seen);
     }
-    Box::pin(perform(&account, report)).await
+    Box::pin(perform(&account, report)).await?;
+    if account.is_locked_out
+        && change.dry_run == DryRun::None
+        && change.goal.action != UserAction::Delete
+    {
+        // Only now can the lost password be found in the ACLs.
+        let goal = UserGoal {
+            user: change.goal.user.clone(),
+            action: UserAction::Create(None),
+        };
+        let change = UserChange {
+            name: change.name.clone(),
+            goal,
+            ..*change
+        };
+        let account = Box::pin(Account::observe(context, &change)).await?;
+        Box::pin(perform(&account, |_, _| ())).await?;
+    }
+    Ok(())
 }
 
 /// Like `run`, for `apply`. That stores a new user's password itself, and says so.
@@ -106,7 +125,8 @@ async fn perform(
         Box::pin(servers::log_in(account, None)).await?;
     }
     report(account, &steps);
-    if change.goal.action == UserAction::DropOldPassword || steps.contains(&UserStep::AdmitPassword)
+    if change.goal.action == UserAction::DropOldPassword
+        || steps.contains(&UserStep::AdmitPassword) && !account.is_locked_out
     {
         let warn = async {
             let after = Account::observe(context, change).await?;

@@ -5,6 +5,8 @@ mod client_checks;
 mod client_destinations;
 mod client_secrets;
 mod external_secret;
+mod incidents;
+mod lost_secrets;
 mod migration;
 mod objects;
 mod real_clients;

@@ -117,6 +117,16 @@ impl StoredCertificates {
             && (is_external || own.certificate() == Some(&handshake.certificate))
     }
 
+    /// Whether the certificate of the client ports is lost, and no CA that the clients know can
+    /// issue another.
+    pub(crate) fn renewal_locks_clients_out(&self) -> bool {
+        let is_lost = |it: Option<&TlsSecret>| it.is_none_or(|it| it.damage().is_some());
+        let client = &self.client;
+        is_lost(client.server.as_ref())
+            && (is_lost(client.ca.as_ref())
+                || client.lacks_cross_certificate() && !self.has_external)
+    }
+
     /// Returns the Secret that the client ports should present.
     pub(crate) fn presented(&self) -> Option<&TlsSecret> {
         if self.has_external {

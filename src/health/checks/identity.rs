@@ -8,6 +8,7 @@ use serde_json::json;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::announcement::ChangeDetail;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::identity::Identity;
@@ -141,6 +142,11 @@ fn new_identity(seen: &Observed) -> Vec<Case> {
 }
 
 pub(super) fn harm_if_missing(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
+    let has_uuid =
+        matches!(&seen.identity, Fact::Known(Some(it)) if !it.lacks.contains(&"ensemble"));
+    if has_uuid && matches!(change.goal.detail(), ChangeDetail::SuperuserRotation) {
+        return Vec::new();
+    }
     unless_restored(no_identity(seen), change)
 }
 

@@ -74,7 +74,7 @@ fn unknown_reason(rule: &Rule, seen: &Observed) -> Option<String> {
     (!is_known).then(|| "the Secrets could not be read (get secrets)".to_owned())
 }
 
-fn stored(seen: &Observed) -> Option<&StoredCertificates> {
+pub(crate) fn stored(seen: &Observed) -> Option<&StoredCertificates> {
     // These commands create and delete the Secrets.
     let is_transient = seen.change.as_ref().is_some_and(|it| {
         matches!(it.aim.verb, Operation::Create | Operation::Delete) && it.is_lease_held(seen.now)

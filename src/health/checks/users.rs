@@ -6,6 +6,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::ChangeDetail;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::announcement::user_goal::UserAction;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
@@ -68,12 +69,8 @@ pub(super) fn harm(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
     };
     let case = |user: &String| {
         let case = problem(seen, user).filter(|_| repaired.as_ref() != Some(user))?;
-        let is_lost = login(seen, user).is_some_and(|login| match &login.secret {
-            Fact::Known(secret) => secret.as_ref().is_none_or(|it| it.problem.is_some()),
-            Fact::Unknown => false,
-        });
         // An update rewrites the pod templates, and recreates the plugin's own Secret.
-        let is_cured = change.wanted.is_some() && (!is_lost || user == PLUGIN_USER);
+        let is_cured = change.wanted.is_some() && (!is_lost(seen, user) || user == PLUGIN_USER);
         let is_unlisted = seen
             .template_users()
             .any(|(id, users)| change.restarted.contains(id) && !users.contains_key(user));
@@ -95,6 +92,13 @@ pub(super) fn harm(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
         .flat_map(|it| it.security.sasl_users.keys())
         .filter_map(case)
         .collect()
+}
+
+fn is_lost(seen: &Observed, user: &str) -> bool {
+    login(seen, user).is_some_and(|login| match &login.secret {
+        Fact::Known(secret) => secret.as_ref().is_none_or(|it| it.problem.is_some()),
+        Fact::Unknown => false,
+    })
 }
 
 fn has_sasl(seen: &Observed) -> bool {
@@ -191,7 +195,10 @@ pub(crate) fn problem(seen: &Observed, user: &str) -> Option<Case> {
     };
     // Any other command would reverse an unfinished deletion, for example.
     Some(match seen.change.as_ref().map(|it| it.aim.detail()) {
-        Some(ChangeDetail::User(goal)) if goal.user == user => {
+        Some(ChangeDetail::User(goal))
+            if goal.user == user
+                && !(is_lost(seen, user) && goal.action == UserAction::DropOldPassword) =>
+        {
             case.with_fix(in_namespace(seen, &goal.command(&seen.name)))
         }
         _ => case,
@@ -243,10 +250,6 @@ fn unusable(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Case {
         _ => command!("kubectl zk user passwd {} {}", name, user),
     };
     let (consequence, severity) = match (has_sasl(seen), secret) {
-        (true, _) if user != PLUGIN_USER => (
-            "a server that restarts refuses that user; restore the Secret if you can, because a new password locks out its clients",
-            Severity::Critical,
-        ),
         (true, _) => (
             "a server that restarts refuses that user",
             Severity::Critical,

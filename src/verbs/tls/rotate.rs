@@ -21,6 +21,7 @@ use crate::flags::value_parsers;
 use crate::flags::value_parsers::duration;
 use crate::plan::certificates::CertificateAction;
 use crate::plan::certificates::Rotation;
+use crate::plan::incident::secrets::restore_command;
 use crate::verbs::tls::client_renewal::ClientRenewal;
 use crate::view::steps::StepView;
 use crate::view::steps::StepsView;
@@ -75,7 +76,8 @@ pub(super) async fn run(
     let planned =
         certificate_rotation::simulate(ensemble, &mut secrets, rotation, cluster.api_time())?;
     let after = secrets.certificates(ensemble);
-    if !args.drop_old_ca && replaces_every_client_ca(&before, &after) {
+    let locks_out = before.renewal_locks_clients_out();
+    if locks_out || !args.drop_old_ca && replaces_every_client_ca(&before, &after) {
         ui.warning(
             "the client CA has expired or is lost, and is replaced: every client needs new files \
              from `tls client`, and a restart",
@@ -94,6 +96,14 @@ pub(super) async fn run(
         "Drop the old client CA of ensemble {name}? Clients that still have its files cannot reconnect."
     );
     if drops_ca && !is_dry_run {
+        context.confirm(&question, "changed")?;
+    } else if locks_out && !is_dry_run {
+        let restore = restore_command(name).purpose("to keep that CA, use an encrypted backup");
+        ui.hint(&context.in_namespace(&restore));
+        let question = format!(
+            "Replace the client CA of ensemble {name}? Its TLS clients cannot reconnect until they \
+             have new files."
+        );
         context.confirm(&question, "changed")?;
     }
     // Clients leave a CA before it is dropped, and get a new one after the servers trust it.

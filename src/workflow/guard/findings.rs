@@ -17,6 +17,7 @@ use crate::health::impact;
 use crate::health::impact::Objections;
 use crate::health::rule::Case;
 use crate::manifest::credential_secrets;
+use crate::plan::incident::secrets;
 use crate::workflow::guard::verdict::Route;
 
 /// Returns the warnings about a change that may proceed. No flag accepts the loss of a disk.
@@ -28,6 +29,7 @@ pub(super) fn check(
 ) -> Result<Vec<String>, Error> {
     let name = seen.name.clone();
     let only_restarts = seen.ensemble().is_some_and(Ensemble::is_ephemeral);
+    let cure = secrets::lost(&seen).filter(|it| it.alternative.is_some());
     let Objections {
         losses,
         outages,
@@ -50,7 +52,10 @@ pub(super) fn check(
         return Err(refusal(&losses, "first find the data to keep"));
     }
     if !outages.is_empty() && !insists {
-        let error = refusal(&outages, "to repair it");
+        let mut error = refusal(&outages, "to repair it");
+        if let Some(cure) = cure {
+            error.hints = cure.hints();
+        }
         return Err(match route {
             Route::Update { .. } => {
                 error.hint(format!("or add {Force} to restart the servers regardless"))

@@ -253,7 +253,7 @@ impl<'a> CurrentAccess<'a> {
             .collect()
     }
 
-    /// Plans to bring back the users and CAs that the ensemble lacks although nobody revoked them.
+    /// Plans to bring back the users that the ensemble lacks although nobody revoked them.
     pub(super) async fn add_missing(
         &mut self,
         ensemble: &Ensemble,
@@ -283,23 +283,16 @@ impl<'a> CurrentAccess<'a> {
             self.secrets.users.digest_ids.insert(user.clone(), ids);
             self.returning.push(user);
         }
-        for domain in TrustDomain::ALL {
-            let Some(copy) = saved.ca(domain).filter(|_| ensemble.security.tls.is_on()) else {
-                continue;
-            };
-            let Some(server) = cluster.get(&domain.server_secret(name)).await? else {
-                continue;
-            };
+        if let Some(copy) = saved
+            .ca(TrustDomain::Client)
+            .filter(|_| ensemble.security.tls.is_on())
+            && let Some(server) = cluster
+                .get(&TrustDomain::Client.server_secret(name))
+                .await?
+        {
             let trusted = credential_secrets::certificates(&server).trusted;
             let ca = credential_secrets::ca_certificates(copy);
-            let is_trusted = ca.certificate().is_some_and(|it| trusted.contains(it));
-            self.has_other_ca |= domain == TrustDomain::Client && !is_trusted;
-            let is_current = trusted.len() == ca.trusted.len()
-                && trusted.iter().all(|it| ca.trusted.contains(it));
-            let secret = domain.ca_secret(name);
-            if is_current && cluster.get::<Secret>(&secret).await?.is_none() {
-                self.restored.push(copy_of(copy, ensemble, secret));
-            }
+            self.has_other_ca = !ca.certificate().is_some_and(|it| trusted.contains(it));
         }
         Ok(())
     }

@@ -105,7 +105,7 @@ impl Authority {
 }
 
 /// Returns the name and the new contents of the Secret that `step` writes.
-pub(super) fn secret_after(
+pub(crate) fn secret_after(
     step: CertificateStep,
     ensemble: &Ensemble,
     secrets: &TlsSecrets,

@@ -19,10 +19,12 @@ use crate::ensemble::observed::security_state::Handshakes;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::plan::certificates::CertificateAction;
 use crate::plan::certificates::CertificateDecision;
 use crate::plan::certificates::CertificatePlanner;
 use crate::plan::certificates::CertificateStep;
 use crate::plan::certificates::Rotation;
+use crate::plan::incident::secrets::restore_command;
 use crate::poll::Pace;
 use crate::ui::Progress;
 use crate::workflow::security::certificate_checks;
@@ -68,6 +70,25 @@ pub(crate) struct CertificateRun<'a> {
 }
 
 impl CertificateRun<'_> {
+    /// Only `tls rotate`, which asks, may lock out the clients of servers that have had TLS.
+    fn require_consent(&self, seen: &Observed) -> Result<(), Error> {
+        let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
+        let has_clients = seen.sealed.is(&true) && pods.any(|it| it.security.tls.is_on());
+        if !has_clients || !matches!(self.rotation, Rotation::Nothing | Rotation::Due) {
+            return Ok(());
+        }
+        let (context, name) = (self.context, &seen.name);
+        let text = format!(
+            "the client CA of ensemble {name} is lost, and a certificate from another would lock \
+             out its TLS clients"
+        );
+        let restore = restore_command(name).purpose("if you have an encrypted backup");
+        let rotate = command!("kubectl zk tls rotate {}", name).purpose("otherwise");
+        Err(Error::new(Kind::Refused, text)
+            .hint(context.in_namespace(&restore))
+            .hint(context.in_namespace(&rotate)))
+    }
+
     /// Returns the steps that were performed.
     pub(crate) async fn run(self, timeout: Duration) -> Result<Vec<CertificateStep>, Error> {
         let (ui, reason) = (self.context.ui, RefCell::new(String::new()));
@@ -124,6 +145,30 @@ impl CertificateReconciler<'_> {
                  missing: patch pods",
             );
         }
+    }
+
+    /// ZooKeeper reloads its key and its CAs in two threads. If both change at once, it can keep
+    /// the old key beside the new CA until the key changes again.
+    fn second_issue(
+        &self,
+        domain: TrustDomain,
+        handshakes: &Handshakes,
+    ) -> Option<CertificateStep> {
+        let [create, issue] = [
+            CertificateAction::CreateCa,
+            CertificateAction::IssueCertificate,
+        ]
+        .map(|action| CertificateStep { action, domain });
+        let done = self.done.iter().filter(|it| it.domain == domain);
+        let is_own =
+            domain == TrustDomain::Quorum || self.run.ensemble.security.tls_secret.is_none();
+        let is_torn = handshakes.iter().any(|((of, _), result)| {
+            *of == domain
+                && result
+                    .as_ref()
+                    .is_ok_and(|it| !it.trusted.contains(&it.certificate.issuer))
+        });
+        (is_own && is_torn && done.copied().eq([create, issue])).then_some(issue)
     }
 
     /// Ends the run once every server accepts the certificates that it presents.
@@ -216,11 +261,19 @@ impl Reconciler for CertificateReconciler<'_> {
         })
         .next()
         {
-            CertificateDecision::Do(step) => return Ok(Decision::Do(step, secrets)),
+            CertificateDecision::Do(step) => {
+                if step.domain == TrustDomain::Client && stored.renewal_locks_clients_out() {
+                    self.run.require_consent(&seen)?;
+                }
+                return Ok(Decision::Do(step, secrets));
+            }
             CertificateDecision::Done if waits => return Box::pin(self.confirm(&seen)).await,
             CertificateDecision::Done => return Ok(Decision::Done(self.done.clone())),
             CertificateDecision::Wait(domain) => domain,
         };
+        if let Some(step) = self.second_issue(domain, &handshakes) {
+            return Ok(Decision::Do(step, secrets));
+        }
         if waits || !self.done.is_empty() {
             self.refresh_volumes(&seen).await;
         }

@@ -168,7 +168,11 @@ async fn begin(context: &Context<'_>, name: &EnsembleName) -> Result<Secret, Err
         .get(&name.identity())
         .await?
         .ok_or_else(missing)?;
-    if credential_secrets::text(&identity, PREVIOUS_PASSWORD).is_some() {
+    let keys = [PREVIOUS_PASSWORD, PASSWORD, identity_secret::DIGEST];
+    if keys
+        .iter()
+        .all(|key| credential_secrets::text(&identity, key).is_some())
+    {
         return Ok(identity);
     }
     // A restore then knows that other hashes under this name may be revoked ones.

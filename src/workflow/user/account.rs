@@ -33,6 +33,7 @@ use crate::manifest::user_records;
 use crate::plan::user::SaslState;
 use crate::plan::user::UserRefusal;
 use crate::plan::user::UserState;
+use crate::workflow::security::acl_rewrite::superuser_session;
 use crate::workflow::security::required_secrets;
 
 /// Completes "cannot … ensemble zk".
@@ -62,6 +63,9 @@ pub(super) struct Account<'a> {
     /// The readable ones in other namespaces, which are not deleted.
     pub(super) exported: Vec<ClientRecord>,
     pub(super) state: UserState,
+    /// Whether the plugin's own passwords are lost together with the user's. No ACL can then be
+    /// read before the servers restart, and no other command may restart them.
+    pub(super) is_locked_out: bool,
 }
 
 pub(super) fn attempt() -> Attempt<'static> {
@@ -137,12 +141,28 @@ impl<'a> Account<'a> {
             certificates,
             exported,
             state,
+            is_locked_out: false,
         });
         if account.ensemble.security.has_sasl() {
+            account.is_locked_out = Box::pin(account.lacks_own_login()).await;
             account.state.sasl = Some(account.observe_servers().await);
         }
         account.require_related_secret()?;
         Ok(account)
+    }
+
+    async fn lacks_own_login(&self) -> bool {
+        let usable = self.state.secret.as_ref().filter(|it| it.problem.is_none());
+        let loaded = self.ensemble.security.sasl_users.get(self.user);
+        let is_loaded = loaded.is_none_or(|it| usable.is_some_and(|secret| secret.revision == *it));
+        if is_loaded || self.seen.serving().next().is_none() {
+            return false;
+        }
+        let Ok(session) = superuser_session(self.context, &self.seen).await else {
+            return true;
+        };
+        drop(session.close().await);
+        false
     }
 
     async fn observe_servers(&self) -> SaslState {
@@ -157,8 +177,11 @@ impl<'a> Account<'a> {
         let can_crash = revision.is_some() && has_property && seen.expands_passwords();
         let mut state = SaslState {
             revision,
-            is_rolled_out: differing.is_empty() && !seen.updating && !can_crash,
-            is_serving: seen.serving().next().is_some(),
+            is_rolled_out: differing.is_empty()
+                && !seen.updating
+                && !can_crash
+                && !self.is_locked_out,
+            is_serving: seen.serving().next().is_some() && !self.is_locked_out,
             ..SaslState::default()
         };
         if let Some(secret) = &self.secret

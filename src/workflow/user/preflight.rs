@@ -16,6 +16,7 @@ use crate::flags::dry_run::DryRun;
 use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
 use crate::manifest::identity_secret::PASSWORD;
 use crate::manifest::user_records;
+use crate::plan::incident::secrets::restore_command;
 use crate::plan::user::UserRefusal;
 use crate::plan::user::UserState;
 use crate::plan::user::UserStep;
@@ -160,6 +161,8 @@ pub(super) async fn check(account: &Account<'_>, steps: &[UserStep]) -> Result<S
                 account.context.ui.warning(&text);
             }
         }
+    } else if account.is_locked_out {
+        survey.is_unread = true;
     } else if account.seen.serving().next().is_some() {
         survey.lost = Vec::from_iter(Survey::of(account, "/").await?.unexplained);
     }
@@ -184,18 +187,21 @@ async fn replaced_ids(account: &Account<'_>) -> Result<Vec<String>, Error> {
 /// The servers accept a lost SASL password until they restart.
 fn check_lost_password(account: &Account<'_>) -> Result<(), Error> {
     let Account {
+        context,
         user,
-        secret_name,
         state,
         ..
     } = account;
     if state.sasl.as_ref().is_none_or(|it| it.revision.is_none()) {
         return Ok(());
     }
-    account.context.ui.warning(&format!(
-        "a new password restarts the servers and locks out the SASL clients of user {user}; to \
-         keep theirs, restore Secret {secret_name} instead"
+    context.ui.warning(&format!(
+        "a new password restarts the servers and locks out the SASL clients of user {user}"
     ));
+    let restore = restore_command(&account.seen.name);
+    context
+        .ui
+        .hint(&context.in_namespace(&restore.purpose("to keep theirs, use an encrypted backup")));
     confirm(account, &format!("Give user {user} a new password?"))
 }
 

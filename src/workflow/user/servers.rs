@@ -8,12 +8,14 @@ use crate::engine::client_session::describe_session_error;
 use crate::engine::client_session::open_any_session;
 use crate::engine::driver::Drive;
 use crate::engine::lease::ChangeLease;
+use crate::engine::pod_references;
 use crate::engine::rolling_flags::RollingFlags;
 use crate::engine::rolling_flags::warn_of_outage;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::user_goal::UserAction;
+use crate::ensemble::intent::pod_template::references::Reference;
 use crate::ensemble::settings::servers::REPLICAS;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -111,6 +113,13 @@ pub(super) async fn require_restartable(
             force: change.force_conflicts,
         };
         Box::pin(context.cluster.compare(&trial, method)).await?;
+    }
+    // The update checks the pods once this Secret exists.
+    let own = Reference::Secret(account.secret_name.clone());
+    if steps.contains(&UserStep::StorePassword)
+        && pod_references::of_template(ensemble).contains_key(&own)
+    {
+        return Ok(());
     }
     let how = RollingFlags::with_timeout(change.timeout).with_dry_run(change.dry_run);
     let foreseen = restarts(&changes.templates);

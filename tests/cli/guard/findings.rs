@@ -67,7 +67,8 @@ async fn two_missing_secrets_do_not_block_each_others_cure() {
     let world = without_secrets_of(&["app", "web"]).await;
     for _ in 0..2 {
         let said = refusal(&world, "restart zk").await;
-        type_hint(&world, &said.replace(" -n default", " --yes")).await;
+        let (_, otherwise) = said.split_once("otherwise").unwrap();
+        type_hint(&world, &otherwise.replace(" -n default", " --yes\n")).await;
     }
     world.zk("restart zk").await.succeeded();
 }

@@ -75,7 +75,7 @@ fn missing_logins() {
     assert_eq!(
         finding_lines(&NO_LOGIN, &seen),
         [
-            "no-login: Secret zk-user-kafka is missing or has no password: a server that restarts refuses that user; restore the Secret if you can, because a new password locks out its clients [kubectl zk user create zk kafka -n default]",
+            "no-login: Secret zk-user-kafka is missing or has no password: a server that restarts refuses that user [kubectl zk user create zk kafka -n default]",
             "no-login: Secret zk-user-kubectl-zk is missing or has no password: a server that restarts refuses that user [kubectl zk update zk -n default]",
         ]
     );

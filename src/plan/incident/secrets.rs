@@ -1,0 +1,306 @@
+//! The next step for missing or damaged Secrets, and for an unfinished rotation.
+//!
+//! Clients depend only on the client CA and on the users' passwords. A backup comes first for
+//! those, and every other Secret is simply created again.
+
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::ensemble::observed::Fact;
+use crate::ensemble::suggestion::Suggestion;
+use crate::ensemble::suggestion::command;
+use crate::health::checks;
+use crate::health::checks::required_objects::is_settled;
+use crate::health::checks::security::stored;
+use crate::health::checks::users;
+use crate::health::finding::Finding;
+use crate::health::finding::Severity;
+use crate::health::finding::in_namespace;
+use crate::health::finding::recreate_command;
+use crate::plan::incident::next_step::NextStep;
+
+/// A Secret that is missing or damaged.
+struct Loss {
+    secret: String,
+    is_damaged: bool,
+    /// The command that generates a new one.
+    replacement: Option<String>,
+    /// What that means for clients, if anything.
+    cost: Option<String>,
+}
+
+pub(crate) fn restore_command(name: &EnsembleName) -> Suggestion {
+    command!(
+        "kubectl zk restore {} --from FILE --decrypt-with KEY --secrets-only",
+        name
+    )
+}
+
+/// The step for an object that new pods need. It must precede every step that starts a pod.
+pub(crate) fn lost(seen: &Observed) -> Option<NextStep> {
+    let is_driven = seen
+        .change
+        .as_ref()
+        .is_some_and(|it| it.is_lease_held(seen.now));
+    if !is_settled(seen) && (is_driven || !seen.updating) {
+        return None;
+    }
+    own_secrets(seen)
+        .or_else(|| external_certificate(seen))
+        .or_else(|| {
+            let action = "restore the content that it had";
+            Some(from_finding(finding(seen, "missing-reference")?, action))
+        })
+}
+
+/// The step for Secrets that exist, but that do not agree with each other or with the servers.
+pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
+    if seen
+        .change
+        .as_ref()
+        .is_some_and(|it| it.is_lease_held(seen.now))
+    {
+        return None;
+    }
+    let rotate = Some(rotate(seen));
+    let ids = ["bad-certificate", "no-ca", "old-ca"];
+    let mut certificates = ids.into_iter().filter_map(|id| finding(seen, id));
+    if let Some(found) = certificates.find(|it| it.fix == rotate) {
+        let step = from_finding(found, "renew the certificates, which restarts no server");
+        return Some(step.explains(&ids).explains(&["served-certificate"]));
+    }
+    if let Some(found) = finding(seen, "other-identity") {
+        return Some(from_finding(found, "give the Secret the UUID of the disks"));
+    }
+    // The other steps restart the servers.
+    if seen.serving().count() < seen.members.len() {
+        return None;
+    }
+    if let Some(change) = seen.change.as_ref().filter(|it| it.aim.changes_logins()) {
+        let finish = in_namespace(seen, &change.aim.suggestion(&seen.name)?);
+        let step = NextStep::new("a change of a login was interrupted", "finish that change");
+        let symptoms = [
+            "change-left",
+            "unfinished-update",
+            "old-template",
+            "no-login",
+        ];
+        // ACLs can be changed only once the servers have the superuser's new password.
+        let restart = findings(seen, "new-identity").pop().and_then(|it| it.fix);
+        return Some(step.command(restart).command(finish).explains(&symptoms));
+    }
+    let found = finding(seen, "no-login").filter(|_| seen.foreign.is_empty())?;
+    let action = "if the Secret is as its clients need it, bring the servers up to date";
+    Some(from_finding(found, action))
+}
+
+fn findings(seen: &Observed, id: &str) -> Vec<Finding> {
+    let rule = checks::all().find(|it| it.id == id);
+    rule.map(|it| it.findings(seen)).unwrap_or_default()
+}
+
+fn finding(seen: &Observed, id: &str) -> Option<Finding> {
+    let all = findings(seen, id);
+    all.into_iter().find(|it| it.severity <= Severity::Warning)
+}
+
+fn from_finding(found: Finding, action: &str) -> NextStep {
+    NextStep::new(found.what, action)
+        .command(found.fix)
+        .explains(&[found.id])
+}
+
+fn rotate(seen: &Observed) -> String {
+    in_namespace(seen, &command!("kubectl zk tls rotate {}", seen.name))
+}
+
+fn own_secrets(seen: &Observed) -> Option<NextStep> {
+    // Each replacement needs those before it.
+    let mut losses = certificates(seen);
+    losses.extend(identity(seen));
+    losses.extend(passwords(seen));
+    let mut commands: Vec<_> = losses
+        .iter()
+        .filter_map(|it| it.replacement.clone())
+        .collect();
+    commands.dedup();
+    if commands.is_empty() {
+        return None;
+    }
+    let (cause, replace) = (describe(&losses), commands.join(" && "));
+    let costs: Vec<_> = losses.iter().filter_map(|it| it.cost.as_deref()).collect();
+    let step = if costs.is_empty() {
+        NextStep::new(
+            cause,
+            "generate what is lost; the clients keep their passwords and certificates",
+        )
+        .command(replace)
+    } else {
+        let mut step = NextStep::new(
+            cause,
+            "if you have an encrypted backup, restore the Secrets from it, which changes no data \
+             and restarts no server",
+        );
+        for Loss { secret, .. } in losses
+            .iter()
+            .filter(|it| it.is_damaged && it.cost.is_some())
+        {
+            let delete = in_namespace(seen, &command!("kubectl delete secret {}", secret));
+            step = step.command(save(seen, secret)).command(delete);
+        }
+        step.command(in_namespace(seen, &restore_command(&seen.name)))
+            .otherwise(
+                format!(
+                    "if no copy is left, generate what is lost; {}",
+                    costs.join(", and ")
+                ),
+                replace,
+            )
+    };
+    Some(step.explains(&[
+        "no-identity",
+        "bad-certificate",
+        "no-ca",
+        "no-login",
+        "rejected-secret",
+    ]))
+}
+
+fn describe(losses: &[Loss]) -> String {
+    let clause = |(is_damaged, state): (bool, &str)| {
+        let names = losses.iter().filter(|it| it.is_damaged == is_damaged);
+        let names: Vec<&str> = names.map(|it| it.secret.as_str()).collect();
+        Some(match names.split_last()? {
+            (only, []) => format!("Secret {only} is {state}"),
+            (last, others) => format!("Secrets {} and {last} are {state}", others.join(", ")),
+        })
+    };
+    let clauses = [(false, "missing"), (true, "damaged")]
+        .into_iter()
+        .filter_map(clause);
+    clauses.collect::<Vec<_>>().join(", and ")
+}
+
+/// The command appends, so that repeating it after the deletion does not empty the copy.
+fn save(seen: &Observed, secret: &str) -> String {
+    let get = in_namespace(seen, &command!("kubectl get secret {} -o yaml", secret));
+    format!("{get} >>{secret}.yaml")
+}
+
+fn certificates(seen: &Observed) -> Vec<Loss> {
+    let Some(stored) = stored(seen) else {
+        return Vec::new();
+    };
+    let cost = if stored.renewal_locks_clients_out() {
+        "TLS clients are locked out until they have new files"
+    } else {
+        "TLS clients need new files before the servers' certificate expires"
+    };
+    let mut losses = Vec::new();
+    for domain in TrustDomain::ALL {
+        let secrets = stored.of(domain);
+        let (is_client, is_unsigned) = (
+            domain == TrustDomain::Client,
+            secrets.lacks_cross_certificate(),
+        );
+        for (secret, found, is_costly) in [
+            (domain.ca_secret(&seen.name), &secrets.ca, is_client),
+            (
+                domain.server_secret(&seen.name),
+                &secrets.server,
+                is_unsigned && !stored.has_external,
+            ),
+        ] {
+            if found.as_ref().is_none_or(|it| it.damage().is_some()) {
+                losses.push(Loss {
+                    secret,
+                    is_damaged: found.is_some(),
+                    replacement: Some(rotate(seen)),
+                    cost: is_costly.then(|| cost.to_owned()),
+                });
+            }
+        }
+    }
+    losses
+}
+
+fn identity(seen: &Observed) -> Option<Loss> {
+    // An unfinished restore writes the identity itself.
+    if seen
+        .change
+        .as_ref()
+        .is_some_and(|it| it.aim.verb.reseeds_data())
+    {
+        return None;
+    }
+    let (secret, is_damaged) = (
+        seen.name.identity(),
+        !matches!(seen.identity, Fact::Known(None)),
+    );
+    let replacement = Some(if is_damaged {
+        format!(
+            "{} && {}",
+            save(seen, &secret),
+            finding(seen, "no-identity")?.fix?
+        )
+    } else {
+        recreate_command(seen)
+    });
+    Some(Loss {
+        secret,
+        is_damaged,
+        replacement,
+        cost: None,
+    })
+}
+
+/// Without SASL, the servers need no password.
+fn passwords(seen: &Observed) -> Vec<Loss> {
+    let loss = |user: &String| {
+        let login = seen
+            .extension()?
+            .users
+            .get(user)
+            .filter(|it| !it.is_deleting)?;
+        let is_damaged = match &login.secret {
+            Fact::Known(None) => false,
+            Fact::Known(Some(it)) if it.is_own && it.problem.is_some() => true,
+            _ => return None,
+        };
+        Some(Loss {
+            secret: seen.name.user_secret(user),
+            is_damaged,
+            replacement: users::problem(seen, user)?.fix,
+            cost: (user != PLUGIN_USER).then(|| {
+                format!(
+                    "the clients of user {user} are locked out until they have the new password"
+                )
+            }),
+        })
+    };
+    let listed = seen
+        .ensemble()
+        .into_iter()
+        .flat_map(|it| it.security.sasl_users.keys());
+    let mut losses: Vec<Loss> = listed.filter_map(loss).collect();
+    // The rollout of any password also replaces the plugin's own.
+    if 1 < losses.len()
+        && let Some(own) = losses.iter_mut().find(|it| it.cost.is_none())
+    {
+        own.replacement = None;
+    }
+    losses
+}
+
+fn external_certificate(seen: &Observed) -> Option<NextStep> {
+    let secret = seen.ensemble()?.security.tls_secret.as_ref()?;
+    let create = command!("kubectl create secret tls {} --cert FILE --key KEY", secret);
+    stored(seen)?.external.is_none().then(|| {
+        NextStep::new(
+            format!("Secret {secret}, with the certificate of the client ports, is missing"),
+            "unless its issuer creates it again, restore it from your own files",
+        )
+        .command(in_namespace(seen, &create))
+    })
+}
