@@ -29,7 +29,7 @@ use crate::view::API_VERSION;
 use crate::view::backup_summary::LastBackupView;
 use crate::view::log_json_and_excerpts::RecentWarnings;
 use crate::view::log_json_and_excerpts::finding_details;
-use crate::view::next_step;
+use crate::view::next_step::NextStepView;
 
 /// More checks than this are only counted if they are unknown for the same reason.
 const MAX_NAMED_CHECKS: usize = 4;
@@ -60,7 +60,7 @@ pub(crate) struct CheckView {
     /// The results. A rule with several findings has one entry for each.
     pub checks: Vec<CheckedView>,
     #[serde(skip)]
-    next_step: Option<NextStep>,
+    next_step: Option<NextStepView>,
 }
 
 /// The result of one check.
@@ -95,6 +95,9 @@ pub struct CheckedView {
     /// Whether the next step deals with the finding, so that the text omits its fix.
     #[serde(skip)]
     is_symptom: bool,
+    /// Whether the text has the message already, as the cause.
+    #[serde(skip)]
+    is_cause: bool,
 }
 
 impl CheckView {
@@ -112,13 +115,16 @@ impl CheckView {
                 .iter()
                 .flat_map(|it| CheckedView::all(it, seen, next_step.as_ref()))
                 .collect(),
-            next_step,
+            next_step: next_step.as_ref().map(NextStepView::new),
         }
     }
 
     /// Attaches the servers' latest log warnings to the `server-down` results.
     #[must_use]
     pub(crate) fn with_log(mut self, words: &RecentWarnings) -> Self {
+        if self.next_step.as_ref().is_some_and(|it| it.is_confirmed) {
+            return self;
+        }
         let down = self.checks.iter_mut().filter(|it| it.id == SERVER_DOWN.id);
         down.for_each(|it| it.log = words.of(&it.servers));
         self
@@ -173,7 +179,8 @@ fn folded(checks: &[CheckedView], is_brief: bool, look: TextOptions) -> String {
             .iter()
             .filter(|it| it.has_same_cause(check))
             .collect();
-        std::ptr::eq(equal[0], check).then(|| merged(&equal, look))
+        let is_told = equal.iter().all(|it| it.is_cause && it.log.is_empty());
+        (std::ptr::eq(equal[0], check) && !is_told).then(|| merged(&equal, look))
     };
     let mut parts: Vec<String> = vec![summary.collect()];
     for group in others {
@@ -244,6 +251,7 @@ impl CheckedView {
             measurement: None,
             unknown_reason: None,
             is_symptom: false,
+            is_cause: false,
         }
     }
 
@@ -254,6 +262,7 @@ impl CheckedView {
                 .iter()
                 .map(|it| Self {
                     is_symptom: step.is_some_and(|step| step.is_cause_of(it)),
+                    is_cause: step.is_some_and(|step| step.repeats(it)),
                     ..Self::found(reviewed, it)
                 })
                 .collect(),
@@ -288,6 +297,7 @@ impl CheckedView {
             measurement: None,
             unknown_reason: None,
             is_symptom: false,
+            is_cause: false,
         }
     }
 
@@ -367,7 +377,11 @@ impl View for CheckView {
                 "; -o wide lists them all",
             )
         };
-        let step = next_step::lines(self.next_step.as_ref(), look);
+        let step = self
+            .next_step
+            .as_ref()
+            .map(|it| it.lines(look))
+            .unwrap_or_default();
         let backup = self.last_backup.as_ref().map(|it| line(&it.line()));
         let (verdict, backup) = (line(&self.summary), backup.unwrap_or_default());
         let counts = line(&(counts(&self.checks) + more));
