@@ -2,6 +2,7 @@
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::suggestion::command;
 use crate::health;
 use crate::health::checks;
 use crate::health::finding::Finding;
@@ -45,21 +46,48 @@ pub(super) fn unusable_intent(seen: &Observed) -> Option<NextStep> {
 
 pub(super) fn missing_objects(seen: &Observed) -> Option<NextStep> {
     let ids = ["no-config", "server-service", "client-service"];
+    step(
+        seen,
+        &ids,
+        "restore the ensemble's objects, which keeps all data",
+    )
+    .or_else(|| {
+        step(
+            seen,
+            &["address-differs"],
+            "give the servers the new address",
+        )
+    })
+}
+
+/// `create` waits for all servers. The commands that cure one of them also create the seal.
+pub(super) fn unsealed(seen: &Observed) -> Option<NextStep> {
     step(seen, &["unsealed"], RECREATE)
-        .or_else(|| {
-            step(
-                seen,
-                &ids,
-                "restore the ensemble's objects, which keeps all data",
-            )
-        })
-        .or_else(|| {
-            step(
-                seen,
-                &["address-differs"],
-                "give the servers the new address",
-            )
-        })
+}
+
+pub(super) fn hung_server(seen: &Observed) -> Option<NextStep> {
+    // An unfinished change restarts a hung server by itself.
+    if seen.change.is_some() || seen.updating {
+        return None;
+    }
+    let is_restart = |it: &Finding| {
+        let restart = command!("kubectl zk restart {}", seen.name).flag("--id", &it.servers);
+        it.fix == Some(restart.in_namespace(&seen.namespace))
+    };
+    let found = checks::servers::SERVER_DOWN
+        .findings(seen)
+        .into_iter()
+        .find(is_restart)?;
+    Some(
+        NextStep::new(found.what, "restart it")
+            .command(found.fix)
+            .unconfirmed(),
+    )
+}
+
+/// No rollout can be finished while evictions are blocked.
+pub(super) fn blocking_budget(seen: &Observed) -> Option<NextStep> {
+    diagnosis(first(seen, &["high-budget"])?)
 }
 
 pub(super) fn lost_disks(seen: &Observed) -> Option<NextStep> {
