@@ -1,4 +1,4 @@
-//! The rule for a Secret, a ConfigMap or a key that the pod template names, and that does not exist.
+//! The rule for a missing Secret, ConfigMap or key that the pod template names.
 
 use crate::ensemble::Observed;
 use crate::ensemble::intent::pod_template::references::Lookup;

@@ -163,7 +163,7 @@ impl SecretRestore<'_> {
         if !missing.unconfirmed.is_empty() {
             self.context.ui.warning(&format!(
                 "the servers cannot confirm that these Secrets of the backup are current: {}; an \
-                 outdated one admits its former clients again, and locks out those with a newer one",
+                 outdated one admits its former clients, and locks out those with a newer one",
                 Vec::from_iter(missing.unconfirmed.clone()).join(", ")
             ));
         }
