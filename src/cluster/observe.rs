@@ -21,6 +21,7 @@ pub mod logs;
 pub mod minimal_pod_observation;
 mod node_candidates;
 pub mod object_dump;
+mod persistent_volumes;
 pub mod poller;
 pub mod preflight;
 pub(crate) mod probe_all;
@@ -286,6 +287,7 @@ impl Cluster {
         let mut ensembles: Vec<Observed> = known.into_iter().filter_map(join).collect();
         let closer = ensembles.iter_mut().map(|seen| async {
             self.explain(seen).await;
+            Box::pin(self.explain_volumes(seen)).await;
             self.check_event_access(seen).await;
             self.recheck_leaders(seen, probe_options).await;
         });

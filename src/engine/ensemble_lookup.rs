@@ -19,6 +19,7 @@ use crate::ensemble::permission::sorted_unique;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::plan::incident::released_volumes::Remains;
 use crate::plan::refusal::Refusal;
 use crate::plan::run_state::observation_refusal;
 use crate::rights::requirement::Need;
@@ -180,6 +181,11 @@ async fn not_found_with(
         let create = create.purpose("its disks were kept; to reuse them");
         return error.hint(context.in_namespace(&create));
     }
+    if all == 0
+        && let Some(hints) = Box::pin(retained_volume_hints(context, name)).await
+    {
+        return hints.into_iter().fold(error, Error::hint);
+    }
     let names: Vec<&str> = existing.iter().map(|seen| seen.name.as_str()).collect();
     match nearest(name.as_str(), names.iter().copied()) {
         Some(near) => error.hint(format!("did you mean {near}?")),
@@ -190,6 +196,21 @@ async fn not_found_with(
         ),
         None => error.hint(format!("existing ensembles: {}", names.join(", "))),
     }
+}
+
+/// Returns the next step towards an ensemble of which only volumes are left, if they can be listed.
+pub(crate) async fn retained_volume_hints(
+    context: &Context<'_>,
+    name: &EnsembleName,
+) -> Option<Vec<String>> {
+    let (cluster, namespace) = (context.cluster, &context.cluster.namespace);
+    let volumes = cluster.server_volumes(namespace, name).await;
+    let remains = Remains::of(&volumes)?;
+    Some(
+        remains
+            .next_step(name, namespace, cluster.is_namespace_missing().await)
+            .hints(),
+    )
 }
 
 /// The disk of an unfinished restore or bootstrap does not count.

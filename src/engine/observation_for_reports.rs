@@ -374,6 +374,7 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
         let mut causes = seen.members.values().filter_map(|it| it.root_cause(seen));
         if has_advice && causes.any(|it| it == RootCause::FullDisk)
             || disk_forecast::needs_larger_disks(seen)
+            || seen.volumes.is_some()
         {
             seen.extension_mut().can_expand_disks = Box::pin(cluster.can_expand_disks(seen)).await;
         }

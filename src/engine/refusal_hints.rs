@@ -2,15 +2,12 @@
 
 pub(crate) mod create;
 
-use std::collections::BTreeSet;
-
 use crate::engine::Context;
 use crate::engine::four_letter::require_probe_permission;
 use crate::engine::incident_hints;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::LEASE_DURATION_SECS;
-use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::service_address_drift::address_repair_command;
 use crate::ensemble::settings::servers::REPLICAS;
 use crate::ensemble::suggestion::Suggestion;
@@ -18,7 +15,6 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
-use crate::plan::durable_majority_checks;
 use crate::plan::incident;
 use crate::plan::refusal::Refusal;
 
@@ -151,15 +147,6 @@ async fn with_own_hints(
                 .chain(back)
                 .fold(error, Error::hint)
         }
-        Refusal::DisksGo {
-            going,
-            lasting,
-            voters,
-        } => {
-            let others_have_all =
-                quorum(*voters) <= *lasting || durable_majority_checks::has_durable_majority(seen);
-            with_data_rescue_hints(error, seen, going, others_have_all, in_namespace)
-        }
         Refusal::Drifted(_) | Refusal::Alone(_) => error.hint(address_repair_command(seen)),
         Refusal::Misled(_) | Refusal::OtherImage(_) => error.hint(in_namespace(&command!(
             "kubectl zk update {} --force-conflicts",
@@ -187,33 +174,6 @@ async fn with_own_hints(
         ),
         _ => error.hint(status),
     }
-}
-
-/// Adds hints on saving the data of disks that are being deleted: rejoin if the other servers have
-/// it all, otherwise add servers or take a backup first.
-fn with_data_rescue_hints(
-    error: Error,
-    seen: &Observed,
-    going: &BTreeSet<ServerId>,
-    others_have_all: bool,
-    in_namespace: impl Fn(&Suggestion) -> String,
-) -> Error {
-    if others_have_all {
-        let replace = |id| {
-            format!(
-                "let server {id} rejoin with an empty disk: {}",
-                in_namespace(&command!("kubectl zk replace {} --id {}", seen.name, id))
-            )
-        };
-        return going.iter().map(replace).fold(error, Error::hint);
-    }
-    let grow = seen.rescue_scale_command().map(|command| {
-        let command = in_namespace(&command);
-        format!("add servers that copy the data first, and then replace the others: {command}")
-    });
-    let copies = going.iter().filter_map(|id| seen.copy_data_command(*id));
-    let copies = copies.map(|command| format!("or take a copy: {command}"));
-    grow.into_iter().chain(copies).fold(error, Error::hint)
 }
 
 /// Returns the command that fixes a server's startup failure.

@@ -7,6 +7,7 @@ use k8s_openapi::api::core::v1::EnvVar;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::PodSpec;
+use k8s_openapi::api::core::v1::Volume;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 
 use crate::ensemble::Ensemble;
@@ -130,6 +131,8 @@ pub(super) fn helper_pod(
     let set = manifest::build(ensemble).stateful_sets.into_iter().next()?;
     let disk = ensemble.name.claim(id);
     let server = set.spec?.template.spec?;
+    let (init_containers, mut volumes) = disk_preparation(ensemble, &server);
+    volumes.insert(0, predicted_pod_and_claim::volume(disk));
     let node_affinity = server.affinity.and_then(|it| it.node_affinity);
     let container = server.containers.first()?.clone();
     let spec = PodSpec {
@@ -143,7 +146,7 @@ pub(super) fn helper_pod(
         restart_policy: Some("Never".to_owned()),
         termination_grace_period_seconds: Some(1),
         topology_spread_constraints: None,
-        volumes: Some(vec![predicted_pod_and_claim::volume(disk)]),
+        volumes: Some(volumes),
         ..server
     };
     let container = helper_container(container, script, env);
@@ -153,9 +156,42 @@ pub(super) fn helper_pod(
             name: Some(pod_name(&ensemble.name)),
             ..template.metadata?
         },
-        spec: template.spec,
+        spec: Some(PodSpec {
+            init_containers: Some(init_containers).filter(|it| !it.is_empty()),
+            ..template.spec?
+        }),
         status: None,
     })
+}
+
+/// Returns the init containers that mount the disk, for example to change its owner, the earlier
+/// ones that share a volume with them, and their other volumes. Sidecars are left out, and so are
+/// the plugin's own ConfigMaps and Secrets, which may not exist yet.
+fn disk_preparation(ensemble: &Ensemble, server: &PodSpec) -> (Vec<Container>, Vec<Volume>) {
+    let template = serde_json::to_value(&ensemble.pod_template).unwrap_or_default();
+    let is_users = |it: &&Volume| {
+        let mut added = template["spec"]["volumes"].as_array().into_iter().flatten();
+        it.empty_dir.is_some() || added.any(|volume| volume["name"] == *it.name)
+    };
+    let mut volumes: Vec<Volume> = server
+        .volumes
+        .iter()
+        .flatten()
+        .filter(is_users)
+        .cloned()
+        .collect();
+    let (mut containers, mut needed) = (Vec::new(), vec![DATA.to_owned()]);
+    for mut container in server.init_containers.iter().flatten().rev().cloned() {
+        let mounts = container.volume_mounts.get_or_insert_default();
+        mounts.retain(|mount| mount.name == DATA || volumes.iter().any(|it| it.name == mount.name));
+        let is_sidecar = container.restart_policy.as_deref() == Some("Always");
+        if !is_sidecar && mounts.iter().any(|it| needed.contains(&it.name)) {
+            needed.extend(mounts.iter().map(|it| it.name.clone()));
+            containers.insert(0, container);
+        }
+    }
+    volumes.retain(|it| needed.contains(&it.name));
+    (containers, volumes)
 }
 
 fn helper_container(server: Container, script: &str, env: &[(&str, &str)]) -> Container {

@@ -26,7 +26,7 @@ pub(crate) fn pod(ensemble: &Ensemble) -> Option<Pod> {
     let script = "echo trial >/data/trial && rm /data/trial";
     let mut pod = helper_pod(ensemble, ServerId::any(1), script, &[])?;
     pod.metadata.name = Some(name.clone());
-    pod.spec.as_mut()?.volumes = Some(vec![predicted_pod_and_claim::volume(name)]);
+    *pod.spec.as_mut()?.volumes.as_mut()?.first_mut()? = predicted_pod_and_claim::volume(name);
     Some(pod)
 }
 
@@ -56,6 +56,7 @@ pub(crate) fn image_pod(ensemble: &Ensemble, name: String, node: Option<&str>) -
     // It must not preempt another pod.
     spec.priority_class_name = None;
     spec.volumes = None;
+    spec.init_containers = None;
     spec.containers.first_mut()?.volume_mounts = None;
     Some(pod)
 }

@@ -8,6 +8,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::observed::live_objects::ClaimBinding;
 use crate::ensemble::observed::live_objects::LiveObjects;
 use crate::ensemble::observed::live_objects::OtherBudget;
 use crate::ensemble::selectors;
@@ -33,10 +34,16 @@ pub(crate) fn collect(
     };
     let sets = listed.stateful_sets.iter().map(|it| &it.meta);
     let claims = listed.claims.iter().filter(|it| is_labelled(&it.meta));
-    let owned = claims.filter(|it| !it.fact.owners.is_empty());
+    let owned = claims.clone().filter(|it| !it.fact.owners.is_empty());
     let mut objects = LiveObjects {
         sets: sets
             .filter_map(|it| Some((server(it)?, it.set_spec.as_deref()?.clone())))
+            .collect(),
+        claims: claims
+            .map(|it| {
+                let (volume, created) = (it.fact.volume.clone(), it.meta.created);
+                (it.meta.name.clone(), ClaimBinding { volume, created })
+            })
             .collect(),
         claim_owners: owned
             .map(|it| (it.meta.name.clone(), it.fact.owners.clone()))

@@ -132,6 +132,7 @@ pub(crate) struct Claim {
     pub has_intent: bool,
     /// The kind and name of each owner.
     pub owners: Vec<(String, String)>,
+    pub volume: Option<String>,
     pub facts: observed::Claim,
 }
 
@@ -252,6 +253,7 @@ impl Fact for Claim {
                 .map(|it| (it.kind.clone(), it.name.clone()))
                 .collect(),
             has_intent: intent.is_some_and(|it| serde_json::from_str::<Ensemble>(it).is_ok()),
+            volume: claim.spec.as_ref().and_then(|it| it.volume_name.clone()),
             facts: object_facts::claim(claim),
         }
     }

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::Size;
 use crate::ensemble::intent::voter_count;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::quorum;
@@ -28,6 +29,27 @@ fn voters(seen: &Observed) -> BTreeSet<ServerId> {
 pub(crate) fn affected_voters(seen: &Observed) -> BTreeSet<ServerId> {
     let losing = seen.losing_disks();
     losing.intersection(&voters(seen)).copied().collect()
+}
+
+/// Returns the servers whose disks do not count towards the majority that replacing `id` needs.
+///
+/// A retained volume keeps every acknowledged write if its pod goes, and can be bound again. It
+/// counts unless the replacement would give up a serving disk that lasts.
+pub(crate) fn at_risk(seen: &Observed, id: ServerId) -> BTreeSet<ServerId> {
+    let mut losing = seen.losing_disks();
+    if losing.contains(&id) || seen.response_of(id).is_none() {
+        losing.retain(|other| !seen.retains_volume(*other));
+    }
+    losing
+}
+
+/// Returns the smallest larger size at which the voters that are losing their disks are a minority.
+pub(crate) fn rescue_size(seen: &Observed) -> Option<Size> {
+    let size = 2 * affected_voters(seen).len() + 1;
+    let size = u8::try_from(size)
+        .ok()
+        .filter(|_| voters(seen).len() < size)?;
+    size.try_into().ok()
 }
 
 /// Returns the voters that are in sync with a leader and are not losing their disks.

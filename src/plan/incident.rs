@@ -5,10 +5,13 @@
 
 mod changes;
 mod commands;
+pub(crate) mod disks;
 mod findings;
 pub(crate) mod next_step;
+pub(crate) mod released_volumes;
 pub(crate) mod secrets;
 mod servers;
+mod volume_commands;
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -24,6 +27,9 @@ const FAULTS: &[Rule] = &[
     findings::diverged_data,
     findings::unusable_intent,
     changes::exclusive,
+    disks::terminating_claims,
+    released_volumes::lost_claims,
+    released_volumes::earlier_uuid,
     servers::stopped,
     servers::cordoned,
     secrets::lost,
@@ -32,6 +38,7 @@ const FAULTS: &[Rule] = &[
     findings::missing_objects,
     changes::failed_update,
     servers::quota,
+    disks::denied_writes,
     servers::replaceable,
     findings::hung_server,
     findings::unsealed,

@@ -5,6 +5,7 @@
 //! announcement records that. No server runs until all disks with the old UUID are deleted.
 
 pub(crate) mod disk_comparison_doubts;
+pub(crate) mod earlier_uuid;
 pub(crate) mod simulate;
 pub(crate) mod step;
 
@@ -332,11 +333,8 @@ pub(crate) fn refusal(goal: &ChangeGoal, seen: &Observed) -> Option<Refusal> {
         |is: &dyn Fn(&Member) -> bool| seen.members.values().find(|it| is(it)).map(|it| it.id);
     let silent = unreachable_refusal(seen);
     if goal.verb == Operation::Restore {
-        let deleted = any(&|it| it.claim.as_ref().is_some_and(|claim| claim.deleting));
         let is_unfinished = seen.leader().is_some() && (seen.is_scaling() || seen.updating);
-        return silent
-            .or(deleted.map(Refusal::LosingDisk))
-            .or(is_unfinished.then_some(Refusal::Unfinished));
+        return silent.or(is_unfinished.then_some(Refusal::Unfinished));
     }
     let may_run = lost - &seen.mismatched_disks();
     let runs =

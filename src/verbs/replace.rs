@@ -219,7 +219,7 @@ fn describe_server(seen: &Observed, id: ServerId) -> String {
     let others = seen
         .voters_in_sync()
         .into_iter()
-        .filter(|other| *other != id && !losing.contains(other));
+        .filter(|other| *other != id && (!losing.contains(other) || seen.retains_volume(*other)));
     format!(
         "server {id}{node}: {state}; in sync, with all data: {}",
         join(others)

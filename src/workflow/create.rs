@@ -39,6 +39,7 @@ pub mod discard_data;
 pub(crate) mod options;
 pub(crate) mod permissions;
 pub(crate) mod preflight;
+mod released_volumes;
 mod reserve_name;
 mod restored_disk_checks;
 mod resume_checks;

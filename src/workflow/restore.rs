@@ -4,6 +4,7 @@ mod access_notes;
 pub(crate) mod batched_writes;
 mod current_access;
 pub(crate) mod discard_old_data;
+mod earlier_uuid;
 mod executor;
 pub(crate) mod existing_znodes;
 mod first_disk;

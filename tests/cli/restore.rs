@@ -7,10 +7,14 @@ mod damaged_disks;
 mod data_limits;
 mod dry_run;
 mod in_place;
+mod pasting;
 mod preempted;
+mod released_volumes;
 mod repair_quorum;
 mod revoked_access;
 mod subtree;
+mod terminating_claims;
+mod volume_owners;
 
 use std::path::PathBuf;
 

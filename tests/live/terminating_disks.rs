@@ -41,6 +41,40 @@ fn typed(line: &str) -> Run {
     run(testbed::shell(&format!("{line} --yes")), None)
 }
 
+/// Waits until the next step of `status` contains `expected`, and runs it.
+#[track_caller]
+fn paste(zk: &Ensemble<'_>, expected: &str) {
+    let mut line = String::new();
+    await_until(expected, || {
+        let said = zk.namespace.zk(&["status", zk.name]).ok();
+        let first = said.lines().find(|it| it.starts_with("  kubectl "));
+        first.unwrap_or_default().clone_into(&mut line);
+        line.contains(expected)
+    });
+    let folder = tempfile::tempdir().unwrap();
+    let line = line.replace("kubectl zk", "kubectl-zk --yes");
+    run(
+        testbed::shell(&format!("cd {} && {line}", folder.path().display())),
+        None,
+    )
+    .ok();
+}
+
+/// Lets the retained volumes of a namespace be deleted when a test ends.
+struct Volumes<'a>(&'a Namespace);
+
+impl Drop for Volumes<'_> {
+    fn drop(&mut self) {
+        let names = format!(
+            r#"jsonpath={{.items[?(@.spec.claimRef.namespace=="{}")].metadata.name}}"#,
+            self.0.name
+        );
+        let patch = r#"{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}"#;
+        let line = format!("kubectl patch pv $(kubectl get pv -o '{names}') -p '{patch}'");
+        run(testbed::shell(&line), None);
+    }
+}
+
 /// The only disk is terminating. Its server is not restarted until other servers have all its data.
 #[live_test(tier = gate, area = disks, minutes = 1)]
 fn the_only_disk() {
@@ -54,23 +88,9 @@ fn the_only_disk() {
     );
     let refused = namespace.zk(&["delete", "one", "--yes"]).exits_with(1);
     refused.stderr_contains("the disk of server 1 is being deleted");
-    let copy = namespace.zk(&["restart", "one", "--yes"]).hinted();
-    let copy = copy
-        .iter()
-        .find(|hint| hint.starts_with("kubectl exec "))
-        .unwrap();
-    let (copy, file) = copy.split_once(" >").unwrap();
-    let size = run(
-        testbed::shell(&format!("{copy} | tar tz | grep -c version-2/log")),
-        None,
-    )
-    .ok();
-    assert_ne!(size.trim(), "0", "{file}");
-    let [(servers, fix)] = &going(&zk)[..] else {
-        panic!("{}", zk.status());
-    };
-    assert_eq!(*servers, serde_json::json!([1]));
-    typed(fix).ok();
+    let _volumes = Volumes(&namespace);
+    paste(&zk, "kubectl patch pv ");
+    paste(&zk, " scale one --replicas 3 ");
     // On a busy machine some probes may time out.
     let mut fix = String::new();
     await_until("all are known to have the data", || {
@@ -83,7 +103,7 @@ fn the_only_disk() {
     println!("{}", zk.verify(&written));
 }
 
-/// Two of three disks are terminating. None of the three servers is restarted.
+/// Two of three disks are terminating. No server is restarted until their volumes are retained.
 #[live_test(tier = gate, area = disks, minutes = 1)]
 fn two_of_three() {
     let namespace = Namespace::new("two-disks");
@@ -103,21 +123,19 @@ fn two_of_three() {
         let refused = namespace.zk(line).exits_with(1);
         assert!(refused.error().contains("being deleted"), "{refused:?}");
     }
+    let _volumes = Volumes(&namespace);
+    paste(&zk, "kubectl patch pv ");
+    paste(&zk, " replace zk ");
     let mut found = Vec::new();
-    await_until("more servers are wanted first", || {
-        found = going(&zk);
-        found.len() == 2 && found[0].1.contains(" scale ")
-    });
-    typed(&found[0].1).ok();
     // On a busy machine some probes may time out.
     await_until("the others are known to have the data", || {
         found = going(&zk);
-        found.len() == 2 && found.iter().all(|(_, fix)| fix.contains(" replace "))
+        found.len() == 1 && found.iter().all(|(_, fix)| fix.contains(" replace "))
     });
     for (_, fix) in found {
         typed(&fix).ok();
     }
-    zk.assert_members(5, 0);
+    zk.assert_members(3, 0);
     println!("{}", zk.verify(&written));
 }
 

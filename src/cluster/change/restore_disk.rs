@@ -9,6 +9,7 @@ use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::Secret;
 use kube::ResourceExt as _;
 use kube::api::DeleteParams;
+use kube::api::ListParams;
 use kube::api::Patch;
 use kube::api::PatchParams;
 use kube::api::PostParams;
@@ -173,6 +174,16 @@ impl Cluster {
             uid: pod.uid().unwrap_or_default(),
             is_terminating: pod.metadata.deletion_timestamp.is_some(),
         }))
+    }
+
+    /// Whether a helper pod exists and is not being deleted. It needs only the right to list pods.
+    pub(crate) async fn has_helper_pod(&self, name: &EnsembleName) -> bool {
+        let named = ListParams::default().fields(&format!("metadata.name={}", pod_name(name)));
+        let found = self.api::<Pod>().list(&named).await;
+        found.is_ok_and(|pods| {
+            pods.iter()
+                .any(|it| it.metadata.deletion_timestamp.is_none())
+        })
     }
 
     /// Deletes the helper pod if it blocks the deletion of an unfinished restore's claim. No run

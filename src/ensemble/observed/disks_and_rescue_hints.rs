@@ -1,18 +1,17 @@
-//! The observed state of the servers' disks, and hints for saving the data on disks that are being
-//! lost.
+//! The observed state of the servers' disks.
 
 use std::collections::BTreeSet;
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::Size;
-use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
-use crate::ensemble::suggestion::scale_command;
 
 /// A synthetic phase, which Kubernetes does not have.
 const GONE: &str = "Gone";
+
+/// The text of `EACCES`.
+pub(crate) const PERMISSION_DENIED: &str = "Permission denied";
 
 /// A server's disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -62,6 +61,19 @@ impl Claim {
     }
 }
 
+impl Member {
+    /// Returns the recorded and the expected owner of a disk that the start script refuses, each as
+    /// `UUID ID`.
+    pub(crate) fn disk_owners(&self, now: i64) -> Option<(&str, &str)> {
+        let pod = self
+            .pod
+            .as_ref()
+            .filter(|it| self.answer().is_none() && !it.is_running_stably(now))?;
+        let (before, expected) = pod.last_end.as_ref()?.message.split_once("', not to '")?;
+        Some((before.rsplit('\'').next()?, expected.split('\'').next()?))
+    }
+}
+
 impl Observed {
     /// Returns the state as it will be once the disks are annotated. Without a member list, nothing
     /// changes.
@@ -93,35 +105,16 @@ impl Observed {
     /// UUID. Some claim must be annotated with the expected UUID, which rules out a wrong Secret.
     pub(crate) fn mismatched_disks(&self) -> BTreeSet<ServerId> {
         let refuses = |member: &Member| {
-            let pod = member
-                .pod
-                .as_ref()
-                .filter(|it| !it.is_running_stably(self.now))?;
-            let (_, wanted) = pod.last_end.as_ref()?.message.split_once("', not to '")?;
+            let (_, wanted) = member.disk_owners(self.now)?;
             let mut marks = self
                 .members
                 .values()
                 .filter_map(|it| it.claim.as_ref()?.uuid.as_ref());
-            (member.answer().is_none() && marks.any(|it| !it.is_empty() && wanted.starts_with(it)))
+            marks
+                .any(|it| !it.is_empty() && wanted.starts_with(it))
                 .then_some(member.id)
         };
         self.members.values().filter_map(refuses).collect()
-    }
-
-    /// Returns the `scale` command that adds enough voters to form a majority without those that
-    /// are losing their disks, or `None` if no allowed size suffices.
-    pub(crate) fn rescue_scale_command(&self) -> Option<Suggestion> {
-        let list = self.committed()?;
-        let going = self.losing_disks();
-        let votes = |id: &ServerId| list.voters().any(|(voter, _)| voter == *id);
-        let (count, losing) = (
-            list.voters().count(),
-            going.iter().filter(|id| votes(id)).count(),
-        );
-        let enough = |size: &u8| count < usize::from(*size) && 2 * losing < usize::from(*size);
-        let size = (1..=9).step_by(2).find(enough)?;
-        let size = Size::try_from(size).ok()?;
-        Some(scale_command(&self.name, size, list.observers().count()))
     }
 
     /// Returns the command that copies a server's data directory to a local file.

@@ -24,6 +24,7 @@ use crate::ensemble::observed::inheritance::Inheritance;
 use crate::ensemble::observed::known_or_hidden::Fact;
 use crate::ensemble::observed::launch::Launches;
 use crate::ensemble::observed::live_objects::LiveObjects;
+use crate::ensemble::observed::live_objects::persistent_volumes::ServerVolume;
 use crate::ensemble::observed::node_candidates::NodeCandidates;
 use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::security_state::SecurityState;
@@ -49,6 +50,10 @@ pub struct ObservedExtension {
     pub(crate) rejected_secrets: BTreeMap<ServerId, BTreeMap<String, String>>,
     /// The objects that the pod template requires. Only reports have this.
     pub(crate) references: Vec<Lookup>,
+    /// Observed only if claims are being deleted, or if the quorum was lost with them.
+    pub(crate) persistent_volumes: Vec<ServerVolume>,
+    /// Whether enough new servers fit to outvote those that are losing their disks.
+    pub(crate) rescue_scale_fits: bool,
     /// The names of the pods whose server requests no CPU.
     pub(crate) pods_without_cpu: BTreeSet<String>,
     /// The room for moving servers, or the reason why it is unknown. Observed only if the servers of

@@ -1,5 +1,7 @@
 //! The fields of a managed ensemble's objects that decide how Kubernetes reacts to a step.
 
+pub(crate) mod persistent_volumes;
+
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
@@ -21,6 +23,8 @@ pub(crate) struct LiveObjects {
     pub(crate) other_budgets: Vec<OtherBudget>,
     /// The kinds and names of the owners of each claim with the ensemble's labels.
     pub(crate) claim_owners: BTreeMap<String, Vec<(String, String)>>,
+    /// The claims with the ensemble's labels, by name.
+    pub(crate) claims: BTreeMap<String, ClaimBinding>,
     /// The other pods that use a server's claim. Observed only before a disk is deleted.
     pub(crate) claim_users: BTreeMap<ServerId, Vec<String>>,
     /// The objects other than pods that have the ensemble's labels but are not its own.
@@ -34,6 +38,13 @@ pub(crate) struct OtherBudget {
     pub(crate) servers: BTreeSet<ServerId>,
     /// How many of its pods may be down at once. `None` until its status is current.
     pub(crate) max_unavailable: Option<usize>,
+}
+
+/// The volume of a claim, and the claim's creation time in Unix seconds.
+#[derive(Clone, Debug)]
+pub(crate) struct ClaimBinding {
+    pub(crate) volume: Option<String>,
+    pub(crate) created: Option<i64>,
 }
 
 /// The spec of a server's StatefulSet.

@@ -37,25 +37,18 @@ fn disks_being_lost(seen: &Observed) -> Vec<Case> {
         );
         let what = if claim.is_deleted() {
             format!("{disk} was deleted: its data is gone once its pod is")
+        } else if seen.retains_volume(id) {
+            format!(
+                "{disk} is being deleted: its volume is retained, but a new pod gets an empty one"
+            )
         } else if claim.deleting {
             format!("{disk} is being deleted: its data is gone once its pod is")
         } else {
             format!("{disk} has lost its volume")
         };
-        let alone = majority == Some(false);
-        let copy = seen
-            .copy_data_command(id)
-            .filter(|_| alone && seen.is_managed());
-        let what = copy.map_or(what.clone(), |copy| {
-            format!(
-                "{what}, and the disks that stay are no majority, so new servers must get the \
-                 data; take a copy first: {copy}"
-            )
-        });
         let fix = match majority {
             Some(true) => Some(command!("kubectl zk replace {} --id {}", seen.name, id)),
-            Some(false) => seen.rescue_scale_command(),
-            None => Some(command!("kubectl zk status {}", seen.name)),
+            _ => Some(command!("kubectl zk status {}", seen.name)),
         };
         let fix = fix.filter(|_| seen.is_managed());
         let fix = fix.map(|command| in_namespace(seen, &command));
@@ -192,7 +185,7 @@ mod tests {
         seen
     }
 
-    /// The fix depends on the remaining disks: replace the server, scale up, or take a copy.
+    /// The server is replaced only if the other disks are known to be a majority.
     #[test]
     fn a_disk_that_goes() {
         assert_eq!(
@@ -200,20 +193,6 @@ mod tests {
             [
                 "disk-going: the disk of server 2, PersistentVolumeClaim data-zk-server-2-0, is being deleted: its data is gone once its pod is [kubectl zk replace zk --id 2 -n default]"
             ]
-        );
-        let last = finding_lines(&DISK_GOING, &with_disks(1, &[1])).remove(0);
-        assert!(
-            last.contains("take a copy first: kubectl exec zk-server-1-0 "),
-            "{last}"
-        );
-        assert!(
-            last.ends_with("[kubectl zk scale zk --replicas 3 -n default]"),
-            "{last}"
-        );
-        let most = finding_lines(&DISK_GOING, &with_disks(3, &[1, 2])).remove(0);
-        assert!(
-            most.ends_with("[kubectl zk scale zk --replicas 5 -n default]"),
-            "{most}"
         );
         assert!(finding_lines(&DISK_GOING, &with_disks(3, &[])).is_empty());
         let mut late = with_disks(3, &[1]);

@@ -3,11 +3,15 @@
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
+use crate::ensemble::notation::Consent;
 use crate::ensemble::observed::inspection::Volume;
+use crate::ensemble::settings::servers::REPLICAS;
+use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::suggestion::command;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::danger::high_usage_percent;
@@ -181,11 +185,45 @@ fn filling_volume(seen: &Observed) -> Vec<Case> {
         let what = format!(
             "the file system of {path} of server {id} is {part} % full: {left}Mi are left, and the files in {path} take {files}Mi"
         );
-        Some(Case::new(what).about([id]))
+        let (note, fix) = more_room(seen, id, it).unwrap_or_default();
+        Some(Case::new(what + note).about([id]).with_fix(fix))
     };
     let all = seen.volumes.iter().flatten();
     all.flat_map(|(id, volumes)| volumes.iter().flatten().filter_map(|it| case(*id, it)))
         .collect()
+}
+
+/// Returns a suffix for the message, and the command that gives a server more room.
+fn more_room(
+    seen: &Observed,
+    id: ServerId,
+    volume: &Volume,
+) -> Option<(&'static str, Option<String>)> {
+    let ensemble = seen.ensemble().filter(|_| volume.path == "/data")?;
+    let size: Quantity = seen.members.get(&id)?.claim.as_ref()?.size.parse().ok()?;
+    let twice = Quantity::from_mebibytes(2 * size.mebibytes());
+    if twice.units() <= i128::from(volume.used) + i128::from(volume.available) {
+        let note =
+            "; it is larger than the claim, so ask the cluster's administrator to free space on it";
+        return Some((note, None));
+    }
+    let larger = STORAGE.set(twice);
+    let (note, change) = match seen.extension().and_then(|it| it.can_expand_disks) {
+        Some(true) => ("", larger),
+        None => (
+            "; add --replace-disks if the StorageClass cannot expand a disk",
+            larger,
+        ),
+        Some(false) if ensemble.replicas.get() < 3 => (
+            "; the StorageClass cannot expand a disk, and replacing one takes three voters",
+            REPLICAS.set(3),
+        ),
+        Some(false) => (
+            "; the StorageClass cannot expand a disk, so each is replaced in turn",
+            larger.with(Consent::ReplaceDisks),
+        ),
+    };
+    Some((note, Some(in_namespace(seen, &seen.cure(&change)))))
 }
 
 #[cfg(test)]
@@ -278,6 +316,31 @@ mod tests {
             with(80),
             "filling-volume: the file system of /data of server 2 is 80 % full: 20Mi are left, and the files in /data take 3Mi [-]"
         );
+    }
+
+    #[test]
+    fn a_full_file_system_has_a_cure_on_every_class() {
+        for (voters, expands, used, cure) in [
+            (3, true, 1, "update zk --storage 2Gi -n"),
+            (3, false, 1, "update zk --storage 2Gi --replace-disks -n"),
+            (1, false, 1, "scale zk --replicas 3 -n"),
+            (3, false, 50, "to free space on it [-]"),
+        ] {
+            let (mut seen, id) = (fixture::ensemble(voters, voters), ServerId::any(1));
+            seen.members.get_mut(&id).unwrap().claim = Some(Claim {
+                size: "1Gi".to_owned(),
+                ..Claim::default()
+            });
+            let volume = Volume {
+                path: "/data".to_owned(),
+                used: used << 30,
+                ..Volume::default()
+            };
+            seen.volumes = Some([(id, Ok(vec![volume]))].into());
+            seen.extension_mut().can_expand_disks = Some(expands);
+            let said = finding_lines(&FILLING_VOLUME, &seen).concat();
+            assert!(said.contains(cure), "{said}");
+        }
     }
 
     #[test]

@@ -52,7 +52,9 @@ lock_and_clear_disk() {
   [[ -z ${BESIDE:-} ]] || prepare_seed_directory
   [[ ! -e $data/conf/zoo.cfg ]] ||
     refuse 'a server has used this disk already: its data stays as it is'
-  find "$data" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name lock -exec rm -rf {} +
+  # A volume may have entries that cannot be removed, such as the .snapshot of an NFS server.
+  find "$data" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name lock -exec rm -rf {} + ||
+    [[ ! -e $data/version-2 ]]
 }
 
 # The plugin waits for `ready`, because a port-forward does not report that nobody listens yet. It

@@ -15,6 +15,7 @@ use crate::ensemble::intent::voter_count;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::Fact;
+use crate::plan::durable_majority_checks;
 use crate::plan::members::unfinished;
 use crate::plan::observation_queries::needs_force;
 use crate::plan::observation_queries::voters;
@@ -120,7 +121,7 @@ fn check_preconditions(id: ServerId, seen: &Observed) -> Option<Next> {
     if synced < voter_count::quorum(voters) {
         return refuse(Refusal::NoMajority { id, voters, synced });
     }
-    let losing = seen.losing_disks();
+    let losing = durable_majority_checks::at_risk(seen, id);
     let going = &losing & &others;
     let lasting = synced - going.len();
     if lasting < voter_count::quorum(voters) {

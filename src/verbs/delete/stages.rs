@@ -3,6 +3,9 @@
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
+use std::time::Duration;
+
+use tokio::time::Instant;
 
 use crate::cluster::Fault;
 use crate::cluster::change::delete::Kind as Of;
@@ -16,6 +19,9 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
 use crate::verbs::delete::DeleteArgs;
+
+/// The time in which a restore that is still running deletes its own helper pod.
+const HELPER_PATIENCE: Duration = Duration::from_secs(15);
 
 /// The stages of a deletion. Each starts when all objects of the previous one are gone.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -151,18 +157,40 @@ async fn stage_objects(
     Ok(objects)
 }
 
+/// Fails if the pod of a restore keeps a claim from being deleted.
+async fn check_helper_pod(context: &Context<'_>, args: &DeleteArgs) -> Result<(), Error> {
+    if !context.cluster.has_helper_pod(&args.name).await {
+        return Ok(());
+    }
+    let pod = args.name.restore_pod();
+    let text = format!("pod {pod}, which a restore has left, keeps a claim from being deleted");
+    let delete = context.in_namespace(&command!("kubectl delete pod {}", pod));
+    Err(Error::new(Kind::Refused, text)
+        .hint(delete)
+        .hint("then run the same command again, if anything is left"))
+}
+
 /// Waits until no objects remain. The timeout error names those that do.
 async fn wait_for_deletion(
     context: &Context<'_>,
     args: &DeleteArgs,
     look: impl AsyncFn() -> Result<Remaining, Error>,
 ) -> Result<(), Error> {
-    let last = RefCell::new(Ok(Vec::new()));
+    let last = RefCell::new(Ok(Vec::<String>::new()));
+    let began = Instant::now();
     let gone = || async {
         match look().await? {
             // The API server may be briefly unavailable, and reads are safe to retry.
             Err(fault) if fault.is_transient() => drop(last.replace(Err(fault))),
             seen => drop(last.replace(Ok(seen.map_err(Error::from)?))),
+        }
+        let has_claim = last
+            .borrow()
+            .iter()
+            .flatten()
+            .any(|it| it.starts_with("persistentvolumeclaim/"));
+        if has_claim && HELPER_PATIENCE.min(args.timeout / 2) <= began.elapsed() {
+            check_helper_pod(context, args).await?;
         }
         let is_gone = last.borrow().as_ref().is_ok_and(Vec::is_empty);
         Ok::<_, Error>(is_gone.then_some(()))

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use k8s_openapi::api::core::v1::ConfigMap;
 
 use crate::engine::Context;
+use crate::engine::ensemble_lookup::retained_volume_hints;
 use crate::engine::lease::check_conflict;
 use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::Ensemble;
@@ -241,6 +242,16 @@ pub(super) async fn check_bootstrap(
         Notation::Chart => "the chart value `bootstrap: false`",
         Notation::Flags | Notation::File => "--bootstrap=false",
     };
+    if seen.is_none()
+        && !has_data
+        && let Some(hints) = Box::pin(retained_volume_hints(context, name)).await
+    {
+        let error = refusal(
+            name,
+            "it has no claims, and this run may not create an empty ensemble",
+        );
+        return Err(hints.into_iter().fold(error, Error::hint));
+    }
     let forbidden = format!("it has no data, and {no_bootstrap} forbids an empty ensemble");
     let (why, flag) = match (flags.scheduled && seen.is_none(), has_data) {
         (true, _) => (

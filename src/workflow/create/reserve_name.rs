@@ -38,6 +38,7 @@ use crate::poll;
 use crate::workflow::create::admission::check_admission;
 use crate::workflow::create::discard_data;
 use crate::workflow::create::options::CreateOptions;
+use crate::workflow::create::released_volumes;
 use crate::workflow::create::restored_disk_checks::require_restored_disk;
 use crate::workflow::create::restored_disk_checks::require_restored_settings;
 use crate::workflow::create::resume_checks::require_not_deleted;
@@ -81,6 +82,13 @@ pub(crate) async fn reserve<'a>(
         let name = &desired.name;
         let announced = found.existing.change.as_ref();
         let exists = exists(&found);
+        if !exists
+            && found.existing.claims.is_empty()
+            && !options.discard_data
+            && !ensemble.is_ephemeral()
+        {
+            Box::pin(released_volumes::check(context, ensemble, options.dry_run)).await?;
+        }
         if !exists {
             Box::pin(context.cluster.admit_client_service(ensemble)).await?;
         }

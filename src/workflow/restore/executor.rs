@@ -211,6 +211,6 @@ async fn renew_forever<T>(helper: &DiskHelper<'_>, lease: &ChangeLease<'_>) -> T
 }
 
 /// Ignores a write conflict, because the next observation replans.
-fn ignore_stale(done: Result<(), Fault>) -> Result<(), Fault> {
+pub(super) fn ignore_stale(done: Result<(), Fault>) -> Result<(), Fault> {
     done.or_else(|fault| if fault.is_stale() { Ok(()) } else { Err(fault) })
 }

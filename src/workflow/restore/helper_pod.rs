@@ -27,6 +27,7 @@ use crate::engine::lease::preempted_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::observed::disks_and_rescue_hints::PERMISSION_DENIED;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -386,7 +387,12 @@ impl<'a> DiskHelper<'a> {
             "pod {pod} did not finish its work on the disk: {}",
             why.trim()
         );
-        Error::new(Kind::Cluster, text)
+        let cure = why.contains(PERMISSION_DENIED).then_some(
+            "the volume belongs to another user: have its owner changed, or give the ensemble a \
+             pod template with an init container that runs chown on the volume named data",
+        );
+        cure.into_iter()
+            .fold(Error::new(Kind::Cluster, text), Error::hint)
     }
 
     fn forbidden(&self, why: &Unreachable) -> Error {

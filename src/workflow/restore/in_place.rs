@@ -23,18 +23,21 @@ use crate::error::Kind;
 use crate::flags::backup::ReplaceDataFlags;
 use crate::health::danger::Severity;
 use crate::plan::conflict;
+use crate::plan::durable_majority_checks::retention_refusal;
 use crate::plan::restore;
 use crate::plan::restore::Data;
 use crate::plan::restore::Phase;
 use crate::plan::restore::Refusal;
 use crate::plan::restore::RestoreState;
 use crate::plan::restore::UndoRefusal;
+use crate::plan::restore::earlier_uuid::EarlierUuid;
 use crate::plan::restore::simulate::predict_steps;
 use crate::plan::restore::step::RestoreStep;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::guard;
 use crate::workflow::restore::current_access::CurrentAccess;
+use crate::workflow::restore::earlier_uuid;
 use crate::workflow::restore::executor::RestoreReconciler;
 use crate::workflow::restore::executor::hand_over_to_create;
 use crate::workflow::restore::helper_pod::DiskHelper;
@@ -102,6 +105,11 @@ impl InPlaceRestore<'_> {
             return self.start_with_new_data(uuid).await;
         }
         lease::check_conflict(context, &seen, &goal, &attempt).await?;
+        if goal == ChangeGoal::of(Operation::Quorum)
+            && let Some(earlier) = EarlierUuid::of(&seen)
+        {
+            return Box::pin(self.take_uuid(&seen, &earlier, &attempt)).await;
+        }
         let consequences = if phase == Phase::Fresh {
             self.preflight(&goal, &seen, backup.as_ref(), what).await?
         } else {
@@ -143,6 +151,30 @@ impl InPlaceRestore<'_> {
         };
         let uuid = lease.abandon_on_error(Box::pin(work)).await?;
         self.start_with_new_data(uuid).await
+    }
+
+    async fn take_uuid(
+        &self,
+        seen: &Observed,
+        earlier: &EarlierUuid,
+        attempt: &Attempt<'_>,
+    ) -> Result<Exit, Error> {
+        let (context, ensemble) = (self.context, intent(seen)?);
+        preflight::check_can_finish(context, ensemble, &self.flags.save_to).await?;
+        let consequences = earlier_uuid::consequences(ensemble, earlier);
+        if self.report.is_dry_run() {
+            preflight::warn(context, seen, "would replace", &consequences);
+        } else {
+            preflight::confirm_by_name(
+                context,
+                seen,
+                &consequences,
+                self.flags.confirm.as_deref(),
+            )?;
+            earlier_uuid::take(context, ensemble, earlier, attempt, self.timeout).await?;
+        }
+        self.report.record(earlier_uuid::steps(earlier));
+        self.start(None, RestoreStep::StartWithOldData).await
     }
 
     async fn compare_users<'a>(
@@ -269,6 +301,9 @@ impl InPlaceRestore<'_> {
                 "if a disk can never be mounted again, and another disk has the data, add its \
                  server to --lost: it is then deleted unread",
             );
+        }
+        if change.aim.verb == Operation::Restore && retention_refusal(seen).is_some() {
+            return error;
         }
         let undo = self
             .context

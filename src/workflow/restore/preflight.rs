@@ -23,6 +23,8 @@ use crate::error::Kind;
 use crate::flags::file_argument::write_error;
 use crate::manifest::restore_pods_and_claims;
 use crate::plan::create::start_resume_or_refuse::object_conflict;
+use crate::plan::incident::disks::before_stopping;
+use crate::plan::incident::next_step::NextStep;
 use crate::plan::restore::Refusal;
 use crate::rights::first_resource_name;
 use crate::rights::requirement::IfDenied;
@@ -68,6 +70,16 @@ pub(super) fn check_refusal(
         Kind::Refused,
         format!("cannot {what} ensemble {name}: {refusal}"),
     );
+    if let Refusal::LosingDisk(id) = refusal {
+        let steps = before_stopping(seen).filter(|_| {
+            seen.members
+                .get(&id)
+                .and_then(|it| it.claim.as_ref())
+                .is_some_and(|it| it.deleting)
+        });
+        error.hints.extend(steps.iter().flat_map(NextStep::hints));
+        error = error.hint(format!("to give up its data, add server {id} to --lost"));
+    }
     if let Refusal::Runs(id) = refusal {
         error = error.hint(format!(
             "if its disk is empty or readable, leave server {id} out of --lost"
@@ -173,7 +185,14 @@ pub(super) async fn restore_warning(
         ),
         None => "no server leads\n".to_owned(),
     };
-    let first = backup_notice(backs_up);
+    let mut first = backup_notice(backs_up).to_owned();
+    if !seen.losing_disks().is_empty() {
+        let going = servers(seen.losing_disks().into_iter());
+        first.extend([
+            "\n--undo cannot bring back the deleted or lost disk of ",
+            &going,
+        ]);
+    }
     let when = Some(&backup.taken_at)
         .filter(|it| !it.is_empty())
         .map(|it| format!(" at {it}"))

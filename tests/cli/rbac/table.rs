@@ -38,6 +38,7 @@ fn is_for_more(verb: &str, right: &str) -> bool {
         || verb == "status" && right == "list networkpolicies.networking.k8s.io"
         || verb == "apply" && right == "list storageclasses.storage.k8s.io"
         || ["apply", "update"].contains(&verb) && right == "list nodes"
+        || ["apply", "clone", "create"].contains(&verb) && right == "list persistentvolumes"
         || verb == "monitoring" && right == "list prometheuses.monitoring.coreos.com"
 }
 

@@ -21,6 +21,34 @@ pub enum HelperPodState {
 /// Uses the state of the helper container, because an injected sidecar may keep running.
 pub(crate) fn state_of(pod: &Pod) -> HelperPodState {
     let status = pod.status.clone().unwrap_or_default();
+    let is_failed = status.phase.as_deref() == Some("Failed");
+    for init in status.init_container_statuses.iter().flatten() {
+        let (name, state) = (&init.name, init.state.clone().unwrap_or_default());
+        // A sidecar is stopped after the helper container, whose own result then counts.
+        let has_run = || {
+            status
+                .container_statuses
+                .iter()
+                .flatten()
+                .any(|it| it.container_id.is_some())
+        };
+        if let Some(end) = state
+            .terminated
+            .filter(|it| is_failed && it.exit_code != 0 && !has_run())
+        {
+            let code = end.exit_code;
+            return HelperPodState::Failed(format!(
+                "init container {name} exited with code {code}"
+            ));
+        }
+        if let Some(why) = state
+            .waiting
+            .and_then(|it| it.message)
+            .filter(|_| !is_failed && !has_run())
+        {
+            return HelperPodState::Waits(format!("init container {name}: {why}"));
+        }
+    }
     let mut containers = status.container_statuses.iter().flatten();
     let own = containers.find(|it| it.name == CONTAINER);
     let state = own.and_then(|it| it.state.clone());
@@ -43,7 +71,7 @@ pub(crate) fn state_of(pod: &Pod) -> HelperPodState {
         ContainerState {
             running: Some(_), ..
         } => HelperPodState::Runs,
-        _ if status.phase.as_deref() == Some("Failed") => {
+        _ if is_failed => {
             HelperPodState::Failed(status.message.or(status.reason).unwrap_or_default())
         }
         ContainerState { waiting, .. } => {

@@ -1,0 +1,193 @@
+//! Observes what decides the way out of an incident with the servers' volumes. A healthy ensemble
+//! costs no request, and what cannot be read stays unknown.
+
+use std::time::Duration;
+
+use futures::future::join_all;
+use k8s_openapi::api::core::v1::Namespace;
+use k8s_openapi::api::core::v1::PersistentVolume;
+use kube::Api;
+use kube::ResourceExt as _;
+use kube::api::ListParams;
+use tokio::time::timeout;
+
+use crate::cluster::Cluster;
+use crate::cluster::observe::lists::list;
+use crate::cluster::observe::logs;
+use crate::cluster::observe::logs::Container;
+use crate::cluster::observe::logs::Tail;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::intent::placement::AntiAffinity;
+use crate::ensemble::observed::disks_and_rescue_hints::PERMISSION_DENIED;
+use crate::ensemble::observed::live_objects::persistent_volumes::Binding;
+use crate::ensemble::observed::live_objects::persistent_volumes::REATTACHED;
+use crate::ensemble::observed::live_objects::persistent_volumes::ServerVolume;
+use crate::manifest;
+use crate::manifest::predicted_pod_and_claim;
+use crate::observation::object_facts;
+use crate::plan::create::scheduling::node_problem;
+use crate::plan::durable_majority_checks::rescue_size;
+use crate::plan::quota_room;
+
+/// The timeout for a lookup that only improves advice.
+const DEADLINE: Duration = Duration::from_secs(10);
+
+impl Cluster {
+    pub(super) async fn explain_volumes(&self, seen: &mut Observed) {
+        if seen.ensemble().is_none_or(Ensemble::is_ephemeral) {
+            return;
+        }
+        self.add_denied_writes(seen).await;
+        let is_idle = !seen
+            .change
+            .as_ref()
+            .is_some_and(|it| it.is_lease_held(seen.now));
+        let is_unmarked = |it: &Member| it.claim.as_ref().is_none_or(|claim| !claim.marked);
+        let is_down = is_idle && seen.sealed.is(&true) && seen.serving().next().is_none();
+        let mut volumes = self.volumes_of_deleted_claims(seen).await;
+        if is_down && seen.members.values().any(is_unmarked) {
+            volumes.extend(self.server_volumes(&seen.namespace, &seen.name).await);
+        }
+        // A reattached volume has the data, although its claim is new.
+        for volume in volumes.iter().filter(|it| it.is_reattached) {
+            if seen.volume_name(volume.server) == Some(volume.name.as_str())
+                && let Some(member) = seen.members.get_mut(&volume.server)
+                && let Some(claim) = &mut member.claim
+            {
+                claim.marked = true;
+            }
+        }
+        seen.extension_mut().persistent_volumes = volumes;
+        if is_idle && let Some(fits) = self.rescue_scale_fits(seen).await {
+            seen.extension_mut().rescue_scale_fits = fits;
+        }
+    }
+
+    /// Lists the volumes that refer to the claims of an ensemble, which need not exist.
+    pub(crate) async fn server_volumes(
+        &self,
+        namespace: &str,
+        name: &EnsembleName,
+    ) -> Vec<ServerVolume> {
+        let (api, params) = (
+            Api::<PersistentVolume>::all(self.client.clone()),
+            ListParams::default(),
+        );
+        let all = timeout(DEADLINE, Box::pin(list(&api, &params))).await;
+        let all = all.ok().and_then(Result::ok).unwrap_or_default();
+        all.iter()
+            .filter_map(|it| server_volume(it, namespace, name))
+            .collect()
+    }
+
+    pub(crate) async fn is_namespace_missing(&self) -> bool {
+        let api = Api::<Namespace>::all(self.client.clone());
+        matches!(api.get_metadata_opt(&self.namespace).await, Ok(None))
+    }
+
+    async fn volumes_of_deleted_claims(&self, seen: &Observed) -> Vec<ServerVolume> {
+        let api = Api::<PersistentVolume>::all(self.client.clone());
+        let names = seen
+            .losing_disks()
+            .into_iter()
+            .filter_map(|id| seen.volume_name(id));
+        let requests: Vec<_> = names.map(|name| api.get(name)).collect();
+        let found = join_all(requests).await.into_iter().flatten();
+        found
+            .filter_map(|it| server_volume(&it, &seen.namespace, &seen.name))
+            .collect()
+    }
+
+    /// Whether the nodes and quotas admit the servers of [`rescue_size`]. Nodes that cannot be read
+    /// are assumed to, unless each server needs its own.
+    async fn rescue_scale_fits(&self, seen: &Observed) -> Option<bool> {
+        let grown = Ensemble {
+            replicas: rescue_size(seen)?,
+            ..seen.ensemble()?.clone()
+        };
+        let nodes = self.nodes().await.unwrap_or_default();
+        let has_nodes = if nodes.is_empty() {
+            grown.placement.anti_affinity != AntiAffinity::Required
+        } else {
+            node_problem(&grown, &nodes).is_none()
+        };
+        let api = Api::namespaced(self.client.clone(), &seen.namespace);
+        let quotas = list(&api, &ListParams::default()).await.unwrap_or_default();
+        let set = manifest::build(&grown).stateful_sets.pop()?;
+        let (pod, claim) =
+            predicted_pod_and_claim::pod(&set).zip(predicted_pod_and_claim::disk(&set))?;
+        let mut new = Vec::new();
+        for id in grown.roles().keys() {
+            let has_pod = seen.members.get(id).is_some_and(|it| it.pod.is_some());
+            new.extend((!has_pod).then(|| quota_room::pod_usage(&pod)));
+            new.extend((!seen.disks.contains(id)).then(|| quota_room::claim_usage(&claim)));
+        }
+        Some(has_nodes && quota_room::shortfall_of_new(&quota_room::limits(quotas), &new).is_none())
+    }
+
+    /// The start script guesses why it cannot write, but its log has the reason.
+    async fn add_denied_writes(&self, seen: &mut Observed) {
+        let api = Api::namespaced(self.client.clone(), &seen.namespace);
+        for pod in seen.members.values_mut().filter_map(|it| it.pod.as_mut()) {
+            if !pod.running
+                && let Some(end) = &mut pod.last_end
+                && let Some((what, _)) = end.message.split_once(": is the disk full")
+            {
+                let container = Container {
+                    pod: &pod.name,
+                    name: &pod.container,
+                };
+                let tail = Tail {
+                    lines: 3,
+                    bytes: 4096,
+                    since: None,
+                    previous: false,
+                };
+                let log = timeout(DEADLINE, logs::tail(&api, container, tail)).await;
+                if matches!(log, Ok(Ok(log)) if log.contains(PERMISSION_DENIED)) {
+                    end.message = format!("{what}: {PERMISSION_DENIED}");
+                }
+            }
+        }
+    }
+}
+
+fn server_volume(
+    volume: &PersistentVolume,
+    namespace: &str,
+    name: &EnsembleName,
+) -> Option<ServerVolume> {
+    // A volume that is itself being deleted cannot be bound again.
+    if volume.metadata.deletion_timestamp.is_some() {
+        return None;
+    }
+    let (spec, status) = (
+        volume.spec.as_ref()?,
+        volume.status.clone().unwrap_or_default(),
+    );
+    let claim = spec
+        .claim_ref
+        .as_ref()
+        .filter(|it| it.namespace.as_deref() == Some(namespace))?;
+    Some(ServerVolume {
+        name: volume.name_any(),
+        server: name.server_of("PersistentVolumeClaim", claim.name.as_ref()?)?,
+        binding: match (&claim.uid, status.phase.as_deref()) {
+            (None, _) => Binding::Reserved,
+            (_, Some("Released")) => Binding::Released,
+            _ => Binding::Bound,
+        },
+        is_retained: spec.persistent_volume_reclaim_policy.as_deref() == Some("Retain"),
+        is_reattached: volume.annotations().contains_key(REATTACHED),
+        created: object_facts::created(&volume.metadata),
+        changed: status.last_phase_transition_time.map(|it| it.0.as_second()),
+        size: spec
+            .capacity
+            .as_ref()
+            .and_then(|it| it.get("storage")?.0.parse().ok()),
+        class: spec.storage_class_name.clone(),
+    })
+}

@@ -1,0 +1,319 @@
+//! The next step for disks that are being deleted while the majority depends on them, and for disks
+//! that a server may not write.
+
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::disks_and_rescue_hints::PERMISSION_DENIED;
+use crate::ensemble::observed::live_objects::persistent_volumes::VolumesByServer;
+use crate::ensemble::suggestion::command;
+use crate::ensemble::suggestion::scale_command;
+use crate::plan::conflict::Resolution;
+use crate::plan::conflict::resolve_observed;
+use crate::plan::durable_majority_checks::affected_voters;
+use crate::plan::durable_majority_checks::has_durable_majority;
+use crate::plan::durable_majority_checks::rescue_size;
+use crate::plan::durable_majority_checks::retention_refusal;
+use crate::plan::incident::next_step::NextStep;
+use crate::plan::incident::volume_commands;
+use crate::plan::members::scale;
+use crate::plan::restore;
+use crate::plan::rolling::replace;
+use crate::plan::run_state::Run;
+use crate::plan::simulate;
+use crate::plan::step::Next;
+
+const ASK_FOR_RETAIN: &str = "ask the cluster's administrator to run status and follow its steps, \
+    which need the rights to get and patch PersistentVolumes";
+
+/// Saves the data of Terminating claims, and then moves it to claims that last.
+pub(super) fn terminating_claims(seen: &Observed) -> Option<NextStep> {
+    seen.ensemble()?;
+    let has_data = |id: &ServerId| {
+        let claim = seen.members.get(id).and_then(|it| it.claim.as_ref());
+        claim.is_some_and(|it| it.deleting) || seen.response_of(*id).is_some()
+    };
+    let change = seen.change.as_ref();
+    let is_intended = change.is_some_and(|it| it.aim.delete_data || it.aim.verb.reseeds_data());
+    if is_intended || !affected_voters(seen).iter().any(has_data) || has_durable_majority(seen) {
+        return None;
+    }
+    if change.is_some_and(|it| it.is_lease_held(seen.now)) {
+        return retain(seen);
+    }
+    if seen.leader().is_none() {
+        let kept = retain(seen).or_else(|| reattach(seen));
+        return kept.or_else(|| salvage(seen).filter(|_| !quorum_can_return(seen)));
+    }
+    let steps = [
+        retain,
+        replace_one,
+        grow,
+        reattach,
+        restore_in_place,
+        abandon_scale,
+    ];
+    steps.iter().find_map(|step| step(seen))
+}
+
+/// Returns the step that must precede stopping servers whose claims are Terminating.
+pub(crate) fn before_stopping(seen: &Observed) -> Option<NextStep> {
+    [retain, reattach, salvage]
+        .iter()
+        .find_map(|step| step(seen))
+}
+
+fn step(seen: &Observed, action: impl Into<String>) -> NextStep {
+    let going = seen.losing_disks();
+    let (claims, are, them) = match going.len() {
+        1 => ("claim", "is", "it"),
+        _ => ("claims", "are", "them"),
+    };
+    let cause = format!(
+        "the {claims} of {} {are} being deleted, and the majority depends on {them}, so delete no pod",
+        servers(going.into_iter())
+    );
+    NextStep::new(cause, action).explains(&["disk-going"])
+}
+
+fn after_backup(seen: &Observed, action: &str) -> NextStep {
+    let backup = command!("kubectl zk backup {}", seen.name).in_namespace(&seen.namespace);
+    step(seen, format!("take a backup, and then {action}")).command(backup)
+}
+
+fn volumes(seen: &Observed) -> VolumesByServer<'_> {
+    let going = seen.losing_disks().into_iter();
+    going
+        .filter_map(|id| Some((id, seen.bound_volume(id)?)))
+        .collect()
+}
+
+fn is_accepted(seen: &Observed, goal: &ChangeGoal, next: impl Fn(&Observed, &Run) -> Next) -> bool {
+    !matches!(resolve_observed(goal, seen), Resolution::Refused(_))
+        && simulate::plan(seen.clone(), Run::default(), next).is_ok()
+}
+
+fn retain(seen: &Observed) -> Option<NextStep> {
+    let mut volumes = volumes(seen);
+    volumes.retain(|_, it| !it.is_retained);
+    let action = "set the reclaim policy to Retain, so that the data outlives the claims; if you may \
+        not, ask the cluster's administrator to run this";
+    (!volumes.is_empty()).then(|| step(seen, action).command(volume_commands::retain(&volumes)))
+}
+
+/// A server that is down comes first, and the leader last.
+fn replace_one(seen: &Observed) -> Option<NextStep> {
+    let mut going = Vec::from_iter(affected_voters(seen));
+    let leader = seen.leader()?.0.id;
+    going.sort_by_key(|id| (seen.response_of(*id).is_some(), *id == leader));
+    going.into_iter().find_map(|id| {
+        let aim = ChangeGoal {
+            servers: [id].into(),
+            ..ChangeGoal::of(Operation::Replace)
+        };
+        let goal = replace::Goal {
+            id,
+            may_empty: true,
+            made_since: false,
+        };
+        let command = aim.suggestion(&seen.name)?.in_namespace(&seen.namespace);
+        let action = format!("give server {id} a new disk, which it fills from the others");
+        is_accepted(seen, &aim, |seen, run| replace::next(goal, seen, run))
+            .then(|| after_backup(seen, &action).command(command))
+    })
+}
+
+/// Returns the command that scales to this size, if its planner accepts it.
+fn scale_to(seen: &Observed, voters: usize) -> Option<String> {
+    let goal = scale::Goal {
+        voters: u8::try_from(voters).ok()?.try_into().ok()?,
+        observers: seen.ensemble()?.observers,
+        delete_data: false,
+    };
+    let command = scale_command(&seen.name, voters, goal.observers.into());
+    let aim = ChangeGoal::of(Operation::Scale);
+    is_accepted(seen, &aim, |seen, run| scale::next(&goal, seen, run))
+        .then(|| command.in_namespace(&seen.namespace))
+}
+
+fn grow(seen: &Observed) -> Option<NextStep> {
+    if !seen.extension()?.rescue_scale_fits || seen.members.values().any(|it| it.is_stuck(seen)) {
+        return None;
+    }
+    let scale = scale_to(seen, rescue_size(seen)?.get().into())?;
+    Some(after_backup(seen, "add servers until a majority has disks that last").command(scale))
+}
+
+/// A scale that found no room can keep `replace` from running.
+fn abandon_scale(seen: &Observed) -> Option<NextStep> {
+    let is_retained = affected_voters(seen)
+        .iter()
+        .all(|id| seen.retains_volume(*id));
+    let list = seen
+        .committed()
+        .filter(|_| is_retained && seen.is_scaling())?;
+    let back = scale_to(seen, list.voters().count())?;
+    Some(after_backup(seen, "abandon the unfinished scale").command(back))
+}
+
+/// Restarts servers on their own volumes, if there is no quorum or too few voters to replace one.
+fn reattach(seen: &Observed) -> Option<NextStep> {
+    let can_restart = |it: &Member| {
+        it.workload.is_some()
+            && !it.probe.is_inconclusive()
+            && it.pod.as_ref().is_none_or(|pod| pod.node_trouble.is_none())
+    };
+    let mut volumes = volumes(seen);
+    volumes
+        .retain(|id, _| seen.retains_volume(*id) && seen.members.get(id).is_some_and(can_restart));
+    let who = servers(volumes.keys().copied());
+    let action = format!("restart {who} with the retained data on a new claim");
+    let step = if seen.serving().next().is_none() {
+        step(seen, action)
+    } else if seen.committed()?.voters().count() < 3 {
+        after_backup(seen, &format!("{action}; clients wait meanwhile"))
+    } else {
+        return None;
+    };
+    (!volumes.is_empty()).then(|| step.command(volume_commands::reattach(seen, &volumes)))
+}
+
+fn copy_name(seen: &Observed, of: &str) -> String {
+    format!("{}-{of}-rescue.tgz", seen.namespace)
+}
+
+fn restore_from(seen: &Observed, file: &str) -> String {
+    command!("kubectl zk restore {} --from {}", seen.name, file).in_namespace(&seen.namespace)
+}
+
+/// The last resort of a serving ensemble, which needs no right outside its namespace.
+fn restore_in_place(seen: &Observed) -> Option<NextStep> {
+    let (list, going) = (seen.committed()?, affected_voters(seen));
+    let may_return = |id: ServerId| {
+        let member = seen.members.get(&id);
+        member.is_none_or(|it| it.answer().is_none() && !it.has_bad_disk(seen))
+    };
+    let has_bad_disk = seen.members.values().any(|it| it.has_bad_disk(seen));
+    if going.iter().all(|id| seen.retains_volume(*id))
+        || list.voters().any(|(id, _)| may_return(id))
+        || retention_refusal(seen).is_none() && !has_bad_disk
+    {
+        return None;
+    }
+    let back = seen
+        .is_scaling()
+        .then(|| scale_to(seen, list.voters().count()))
+        .flatten();
+    match restore::refusal(&ChangeGoal::of(Operation::Restore), seen) {
+        Some(restore::Refusal::Unfinished) if back.is_some() && !seen.updating => {}
+        Some(_) => return Some(step(seen, ASK_FOR_RETAIN)),
+        None => {}
+    }
+    let file = copy_name(seen, seen.name.as_str());
+    let backup = command!("kubectl zk backup {} -o {}", seen.name, file);
+    let action = "stop the clients, because later writes are lost, and then move the data to new \
+        disks through a backup";
+    let step = step(seen, action)
+        .command(backup.in_namespace(&seen.namespace))
+        .command(back)
+        .command(restore_from(seen, &file));
+    Some(step.otherwise(format!("to avoid the outage, {ASK_FOR_RETAIN}"), None))
+}
+
+fn has_intact_disk(member: &Member, seen: &Observed) -> bool {
+    member
+        .claim
+        .as_ref()
+        .is_some_and(|it| it.marked || it.is_deleted())
+        && !member.has_bad_disk(seen)
+}
+
+fn quorum_can_return(seen: &Observed) -> bool {
+    let intact = seen
+        .members
+        .values()
+        .filter(|it| has_intact_disk(it, seen))
+        .count();
+    seen.ensemble()
+        .is_none_or(|it| it.replicas.quorum() <= intact)
+}
+
+/// Without a quorum, only a running pod can read a Terminating claim. Its files no longer change.
+fn salvage(seen: &Observed) -> Option<NextStep> {
+    let copy = |member: &Member| {
+        let is_readable =
+            matches!(member.probe, Probe::NotServing) && has_intact_disk(member, seen);
+        let pod = member.pod.as_ref().filter(|_| is_readable)?;
+        let file = copy_name(seen, &pod.name);
+        let [exec, backup] = [
+            command!("kubectl exec {} -c {}", pod.name, pod.container),
+            command!("kubectl zk backup {} --from - -o {}", seen.name, file),
+        ]
+        .map(|it| it.in_namespace(&seen.namespace));
+        Some((
+            file,
+            format!("{exec} -- tar -C /data -cz version-2 | {backup}"),
+        ))
+    };
+    let (files, copies): (Vec<_>, Vec<_>) = seen.members.values().filter_map(copy).unzip();
+    let step = match &files[..] {
+        [] => return None,
+        [file] => step(
+            seen,
+            "if the other servers cannot return, copy the last disk and restore it",
+        )
+        .command(copies.concat())
+        .command(restore_from(seen, file)),
+        _ => step(seen, "copy the disks")
+            .command(copies.join(" && "))
+            .otherwise(
+                "if you have the copies, restore the one with the latest transaction",
+                restore_from(seen, "FILE"),
+            ),
+    };
+    Some(step)
+}
+
+/// Names volumes that belong to another user, because their driver ignores `fsGroup`.
+pub(super) fn denied_writes(seen: &Observed) -> Option<NextStep> {
+    let is_denied = |member: &&Member| {
+        let pod = member.pod.as_ref().filter(|it| !it.running);
+        pod.and_then(|it| it.last_end.as_ref()).is_some_and(|it| {
+            it.message.starts_with("cannot write ") && it.message.ends_with(PERMISSION_DENIED)
+        })
+    };
+    let ids: Vec<ServerId> = seen
+        .members
+        .values()
+        .filter(is_denied)
+        .map(|it| it.id)
+        .collect();
+    if ids.is_empty() || seen.updating {
+        return None;
+    }
+    let user = seen.ensemble()?.placement.run_as_user;
+    let user = user.map_or("the pod's user".to_owned(), |it| format!("user {it}"));
+    let name = |id: &ServerId| {
+        seen.volume_name(*id)
+            .map_or(seen.disk_name(*id), str::to_owned)
+    };
+    let names: Vec<String> = ids.iter().map(name).collect();
+    let cause = format!(
+        "{user} may not write to the volume of {}",
+        servers(ids.iter().copied())
+    );
+    let action = format!(
+        "ask the cluster's administrator to give {user} the files of volume {}",
+        names.join(", ")
+    );
+    let update = command!("kubectl zk update {} --pod-template FILE", seen.name);
+    let step = NextStep::new(cause, action).otherwise(
+        "add an init container that mounts the volume named data, and runs chown on it as root",
+        update.in_namespace(&seen.namespace),
+    );
+    Some(step.explains(&["server-down"]).about(ids))
+}

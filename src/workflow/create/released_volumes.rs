@@ -1,0 +1,48 @@
+//! Keeps `create` from founding an empty ensemble unnoticed beside the volumes of an earlier one.
+
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
+use crate::plan::incident::released_volumes::Remains;
+use crate::ui::PromptError;
+
+/// Without a terminal, Released volumes cause only a warning, because `delete --delete-data` leaves
+/// them too if their class retains volumes.
+pub(super) async fn check(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    dry_run: DryRun,
+) -> Result<(), Error> {
+    let (name, namespace) = (&ensemble.name, &context.cluster.namespace);
+    let volumes = context.cluster.server_volumes(namespace, name).await;
+    let Some(remains) = Remains::of(&volumes) else {
+        return Ok(());
+    };
+    let step = remains.next_step(name, namespace, false);
+    let error = if remains.are_reserved() {
+        if remains.suit(ensemble) {
+            return Ok(());
+        }
+        let why = "with this many servers or disks of this size, it would start empty";
+        Error::new(
+            Kind::Refused,
+            format!("cannot create ensemble {name}: {why}"),
+        )
+    } else {
+        context.ui.warning(&format!(
+            "{}; the new ensemble will not have that data",
+            step.cause
+        ));
+        if dry_run != DryRun::None {
+            return Ok(());
+        }
+        match context.ui.confirm("Create an empty ensemble?") {
+            Ok(true) | Err(PromptError::NotATerminal) => return Ok(()),
+            Ok(false) => Error::declined("created"),
+            Err(error) => error.into(),
+        }
+    };
+    Err(step.hints().into_iter().fold(error, Error::hint))
+}

@@ -1,0 +1,100 @@
+//! Repairs an ensemble whose servers refuse their disks, by giving it the UUID of those disks. It
+//! changes no data, and runs as a `create`, which starts the servers again after an interruption.
+
+use std::time::Duration;
+
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::engine::Context;
+use crate::engine::ensemble_lookup::require_managed;
+use crate::engine::lease;
+use crate::engine::lease::ChangeLease;
+use crate::engine::refusal_hints::Attempt;
+use crate::ensemble::Ensemble;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::suggestion::command;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::restore::earlier_uuid::EarlierUuid;
+use crate::plan::restore::step::RestoreStep;
+use crate::poll;
+use crate::workflow::restore::executor::hand_over_to_create;
+use crate::workflow::restore::executor::ignore_stale;
+
+pub(super) fn consequences(ensemble: &Ensemble, earlier: &EarlierUuid) -> String {
+    let access = if ensemble.security.needs_secrets() {
+        "clients need its present certificates and passwords"
+    } else {
+        "it has neither TLS nor logins, even if the earlier ensemble had them"
+    };
+    format!(
+        "it has no data of its own, takes UUID {}, and restarts with the data of {}\n{access}\n\
+         IF A RESTORE HAS REPLACED THAT DATA, CLIENTS WILL SEE THE STATE FROM BEFORE IT.",
+        earlier.uuid,
+        servers(earlier.servers.iter().copied())
+    )
+}
+
+/// Returns the steps before the servers start again.
+pub(super) fn steps(earlier: &EarlierUuid) -> impl Iterator<Item = RestoreStep> {
+    let servers = earlier.empty.clone();
+    let delete = (!servers.is_empty()).then_some(RestoreStep::DeleteDisks { servers });
+    [RestoreStep::StopAll].into_iter().chain(delete)
+}
+
+/// Stops the servers and sets the UUID, if the disks are still those that the user confirmed.
+pub(super) async fn take(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    confirmed: &EarlierUuid,
+    attempt: &Attempt<'_>,
+    timeout: Duration,
+) -> Result<(), Error> {
+    let (name, goal) = (&ensemble.name, ChangeGoal::of(Operation::Create));
+    let lease = lease::acquire(context, name, &goal, FenceScope::All, attempt).await?;
+    let work = async {
+        let now = require_managed(context, name, attempt.action).await?;
+        let Some(earlier) = EarlierUuid::of(&now).filter(|it| it.uuid == confirmed.uuid) else {
+            let text = format!("nothing was changed: the disks of ensemble {name} have changed");
+            return Err(Error::new(Kind::Refused, text));
+        };
+        lease.mark_begun();
+        poll::until(timeout, || advance(context, ensemble, &earlier, &lease)).await?;
+        hand_over_to_create(&lease).await
+    };
+    let status = context.in_namespace(&command!("kubectl zk status {}", name));
+    lease
+        .abandon_on_error(Box::pin(work))
+        .await
+        .map_err(|it| it.hint(status))
+}
+
+/// Takes one step, and returns `Some` after the last.
+async fn advance(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    earlier: &EarlierUuid,
+    lease: &ChangeLease<'_>,
+) -> Result<Option<()>, Error> {
+    let cluster = context.cluster;
+    let found = cluster.restore_objects(&ensemble.name).await?;
+    if !lease.is_held().await {
+        return Err(lease::preempted_error(context, &ensemble.name, "repair").await);
+    }
+    let (state, empty) = (found.restore_state(), found.disks(&earlier.empty));
+    let result = if state.identity.as_ref() == Some(&earlier.uuid) {
+        return Ok(Some(()));
+    } else if state.has_sets || !state.pods.is_empty() {
+        cluster.remove_all(&found.sets).await
+    } else if !empty.is_empty() {
+        cluster.remove_all(&empty).await
+    } else {
+        // The seal keeps a server with an empty disk from voting.
+        cluster.seal(ensemble, ApplyOptions::default()).await?;
+        cluster.set_identity_uuid(&found, &earlier.uuid).await
+    };
+    ignore_stale(result)?;
+    Ok(None)
+}
