@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
+use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Membership;
 use crate::ensemble::Mode;
@@ -305,8 +306,16 @@ fn settle_by(seen: &mut Observed, list: &Membership) {
         member.workload.is_some() || list.servers.contains_key(id)
     });
     let leader = leader(seen, list);
+    let wanted = seen.ensemble().map(Ensemble::roles).unwrap_or_default();
+    // No plan waits for a surplus server, unless it has recreated the pod, which then has no phase.
+    let starts = |it: &Member| {
+        let runs = |pod: &Pod| pod.running || pod.phase.is_empty();
+        wanted.contains_key(&it.id)
+            || list.servers.contains_key(&it.id)
+            || it.pod.as_ref().is_some_and(runs)
+    };
     let members = seen.members.values_mut();
-    for member in members.filter(|member| member.workload.is_some()) {
+    for member in members.filter(|it| it.workload.is_some() && starts(it)) {
         let mode = mode(list, member.id, leader);
         member.pod = Some(running_pod(member));
         member.probe = Probe::Answered(Box::new(answer(list, mode)));

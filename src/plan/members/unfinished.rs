@@ -11,7 +11,8 @@ use crate::plan::observation_queries::needs_force;
 use crate::plan::observation_queries::voters;
 
 /// Returns the voters of each list that a scale may have proposed, which no server reports: its
-/// goal, that goal before the leader leaves, and a larger goal that it has superseded.
+/// goal, that goal before the leader leaves, and a larger goal that it has superseded. The
+/// proposals of an earlier leader were committed or discarded before this one began to serve.
 pub(crate) fn proposable_lists(seen: &Observed) -> Vec<BTreeSet<ServerId>> {
     let Some((intent, (leader, _))) = seen.ensemble().zip(seen.leader()) else {
         return Vec::new();
