@@ -7,6 +7,7 @@ mod backup;
 mod bad_links;
 mod busy_nodes;
 mod control_plane;
+mod incidents;
 mod large_data;
 mod late_node;
 mod network_policy;

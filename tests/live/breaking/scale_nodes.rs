@@ -7,11 +7,11 @@ use crate::harness::subprocess::await_until;
 use crate::harness::testbed;
 
 /// Cordons nodes until dropped.
-struct Cordoned<'a>(&'a Namespace, Vec<&'static str>);
+pub(super) struct Cordoned<'a>(&'a Namespace, Vec<&'static str>);
 
 impl<'a> Cordoned<'a> {
     #[track_caller]
-    fn new(namespace: &'a Namespace, nodes: &[&'static str]) -> Self {
+    pub(super) fn new(namespace: &'a Namespace, nodes: &[&'static str]) -> Self {
         namespace.kubectl(&[&["cordon"], nodes].concat()).ok();
         Self(namespace, nodes.to_vec())
     }
