@@ -45,6 +45,8 @@ pub(super) struct MissingSecrets {
     pub(super) warnings: Vec<String>,
     /// What the identity must record.
     pub(super) records: IdentityRecords,
+    /// Whether the backup is of this very ensemble, and not just of one with its name.
+    pub(super) is_own_backup: bool,
 }
 
 struct Search<'a> {
@@ -82,7 +84,11 @@ pub(super) async fn find(
     {
         absent.insert(goal.user);
     }
-    let found = MissingSecrets::default();
+    let (_, uid) = context.cluster.intent(&seen.name).await?;
+    let found = MissingSecrets {
+        is_own_backup: uid.is_some() && backup.manifest.uid == uid,
+        ..MissingSecrets::default()
+    };
     let mut search = Search {
         context,
         seen,
@@ -278,9 +284,9 @@ impl Search<'_> {
             ..
         } = *self;
         if self.has_lost_records() && backup.is_from(self.context, &seen.name) {
+            let can_infer = self.found.is_own_backup && ensemble.security.has_sasl();
             let deleted = backup.manifest.deleted_users.iter();
-            let deleted =
-                deleted.chain(self.absent.iter().filter(|_| ensemble.security.has_sasl()));
+            let deleted = deleted.chain(self.absent.iter().filter(|_| can_infer));
             self.found.records.deleted_users = deleted
                 .filter(|it| labels::is_label_value(it))
                 .cloned()

@@ -22,6 +22,22 @@ fn restore(site: &Site, flags: &str) -> String {
     format!("restore zk {} --secrets-only {flags}", site.backup_flags())
 }
 
+/// Replaces the backup with one of an earlier ensemble with the same name.
+async fn with_earlier_backup(site: Site) -> Site {
+    let mut uid = json!("earlier");
+    let mut swap = |world: &World| {
+        world.api.store(|store| {
+            store.change("configmaps", "zk", |it| {
+                std::mem::swap(&mut it["metadata"]["uid"], &mut uid)
+            });
+        });
+    };
+    swap(&site.world);
+    let site = Site::on(site.world).await;
+    swap(&site.world);
+    site
+}
+
 async fn run(world: &World, lines: &[&str]) {
     for line in lines {
         world.zk(&format!("{line} --yes")).await.succeeded();
@@ -166,6 +182,23 @@ async fn a_restore_is_not_refused_for_a_secret_that_it_brings_back() {
         refusal(world, &format!("{line} --confirm other --yes")).await;
         world.zk(&format!("{line} --confirm zk")).await.succeeded();
         assert_eq!(secrets(world)["zk-user-app"], before["zk-user-app"]);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_the_ensembles_own_backup_shows_that_a_user_was_deleted() {
+    for is_own in [true, false] {
+        let mut site = Site::new("--sasl").await;
+        if !is_own {
+            site = with_earlier_backup(site).await;
+        }
+        let world = &site.world;
+        run(world, &["user delete zk app"]).await;
+        site.delete("identity");
+        world.zk(&restore(&site, "")).await.succeeded();
+        let identity = world.api.object("secrets", "zk-identity").unwrap();
+        let deleted = &identity["metadata"]["annotations"]["kubectl-zk/deleted-users"];
+        assert_eq!(deleted.as_str(), is_own.then_some("app"));
     }
 }
 
