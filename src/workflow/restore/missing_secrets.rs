@@ -49,6 +49,13 @@ pub(super) struct MissingSecrets {
     pub(super) is_own_backup: bool,
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Scope {
+    All,
+    /// The identity and what the servers need. A restore of the data decides on the other users.
+    Required,
+}
+
 struct Search<'a> {
     context: &'a Context<'a>,
     seen: &'a Observed,
@@ -67,6 +74,7 @@ pub(super) async fn find(
     context: &Context<'_>,
     seen: &Observed,
     backup: &PreparedSnapshot,
+    scope: Scope,
     accepted: Option<&BTreeSet<String>>,
 ) -> Result<MissingSecrets, Error> {
     let Some(ensemble) = seen.ensemble() else {
@@ -106,6 +114,18 @@ pub(super) async fn find(
     }
     if ensemble.security.tls.is_on() {
         Box::pin(search.add_certificates()).await?;
+    }
+    if scope == Scope::Required {
+        let (required, found) = (
+            identity_secret::required_secrets(ensemble),
+            &mut search.found,
+        );
+        found
+            .writes
+            .retain(|it| required.contains(&it.1.name_any()));
+        found.unconfirmed.retain(|it| required.contains(it));
+        found.records.secrets.retain(|it| required.contains(it));
+        found.records.client_entries.clear();
     }
     search.add_identity()?;
     Ok(search.found)
@@ -255,10 +275,13 @@ impl Search<'_> {
             if !is_wanted || is_deleting || !labels::is_object_name(&record.name) {
                 continue;
             }
-            let evidence = if credential_secrets::certificates(copy).is_issued_by_any(trusted) {
+            let evidence = if !credential_secrets::certificates(copy).is_issued_by_any(trusted) {
+                Evidence::Outdated
+            } else if self.is_registered(&record.name) {
                 Evidence::Confirmed
             } else {
-                Evidence::Outdated
+                // The certificate of a deleted user still has a valid signature.
+                Evidence::Unconfirmed
             };
             let is_own = match cluster.get::<Secret>(&record.name).await? {
                 Some(it) => client_secret::matches(&it, &cluster.namespace, name, &record),

@@ -28,6 +28,7 @@ use crate::workflow::backup_schedule;
 use crate::workflow::restore::helper_pod::with_rerun_hint;
 use crate::workflow::restore::missing_secrets;
 use crate::workflow::restore::missing_secrets::MissingSecrets;
+use crate::workflow::restore::missing_secrets::Scope;
 use crate::workflow::restore::preflight::check_typed_name;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 
@@ -42,7 +43,7 @@ impl SecretRestore<'_> {
     /// Fails at the end if clients depend on a Secret that is still lost.
     pub(crate) async fn run(&self) -> Result<(), Error> {
         let (context, ui) = (self.context, self.context.ui);
-        let (mut seen, mut missing) = self.find(None).await?;
+        let (mut seen, mut missing) = self.find(Scope::All, None).await?;
         if self.backup.secrets.is_empty() {
             ui.warning("the backup has no Secrets; only `backup --encrypt-to` saves them");
         }
@@ -53,7 +54,7 @@ impl SecretRestore<'_> {
                 missing.unconfirmed.clear();
             }
             // A user may have been deleted during the prompt.
-            (seen, missing) = self.find(Some(&missing.unconfirmed)).await?;
+            (seen, missing) = self.find(Scope::All, Some(&missing.unconfirmed)).await?;
         }
         for warning in &missing.warnings {
             ui.warning(warning);
@@ -93,7 +94,7 @@ impl SecretRestore<'_> {
     pub(crate) async fn run_before_data(&self, confirmed: Option<&str>) -> Result<bool, Error> {
         let (ui, name) = (self.context.ui, self.name);
         // The restore of the data has its own checks, and needs fewer permissions.
-        let Ok((seen, missing)) = self.find(None).await else {
+        let Ok((seen, missing)) = self.find(Scope::Required, None).await else {
             return Ok(true);
         };
         let mut needed = seen
@@ -130,12 +131,15 @@ impl SecretRestore<'_> {
                     )));
             }
         }
-        let (seen, missing) = self.find(Some(&missing.unconfirmed)).await?;
+        let (seen, missing) = self
+            .find(Scope::Required, Some(&missing.unconfirmed))
+            .await?;
         self.write(&seen, &missing).await.map(|()| true)
     }
 
     async fn find(
         &self,
+        scope: Scope,
         accepted: Option<&BTreeSet<String>>,
     ) -> Result<(Observed, MissingSecrets), Error> {
         let Self {
@@ -155,7 +159,10 @@ impl SecretRestore<'_> {
             let status = context.in_namespace(&command!("kubectl zk status {}", name));
             return Err(Error::new(Kind::Refused, text).hint(status));
         }
-        let found = Box::pin(missing_secrets::find(context, &seen, backup, accepted)).await;
+        let found = Box::pin(missing_secrets::find(
+            context, &seen, backup, scope, accepted,
+        ))
+        .await;
         Ok((seen, found.map_err(|it| it.with_other_role("tls"))?))
     }
 

@@ -38,6 +38,11 @@ async fn with_earlier_backup(site: Site) -> Site {
     site
 }
 
+fn restore_data(site: &Site) -> String {
+    let (from, folder) = (site.backup_flags(), site.folder.path().display());
+    format!("restore zk {from} --save-to {folder} --confirm zk")
+}
+
 async fn run(world: &World, lines: &[&str]) {
     for line in lines {
         world.zk(&format!("{line} --yes")).await.succeeded();
@@ -58,7 +63,7 @@ async fn all_secrets_return_and_nothing_else_changes() {
         Trigger::Once("create secrets/zk-identity"),
         ApiFault::Forbidden,
     );
-    world.zk(&restore(&site, "")).await.failed();
+    world.zk(&restore(&site, "--yes")).await.failed();
     world.zk(&restore(&site, "")).await.succeeded();
     let (changes, after) = (world.api.applied_changes(), secrets(world));
     assert!(
@@ -200,6 +205,37 @@ async fn only_the_ensembles_own_backup_shows_that_a_user_was_deleted() {
         let deleted = &identity["metadata"]["annotations"]["kubectl-zk/deleted-users"];
         assert_eq!(deleted.as_str(), is_own.then_some("app"));
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_deleted_user_does_not_return_with_a_secret_of_the_servers() {
+    let world = created("--tls").await;
+    run(
+        &world,
+        &[
+            "user create zk app",
+            "user create zk other",
+            "tls client zk app --secret",
+        ],
+    )
+    .await;
+    let site = Site::on(world).await;
+    let world = &site.world;
+    run(world, &["user delete zk app"]).await;
+    // A recreated identity does not predate the backup, and has no record of the deletion.
+    world.api.store(|store| {
+        store.change("secrets", "zk-identity", |it| {
+            it["metadata"]["creationTimestamp"] = json!(null);
+            let annotations = it["metadata"]["annotations"].as_object_mut().unwrap();
+            annotations.remove("kubectl-zk/deleted-users").unwrap();
+        });
+    });
+    site.delete("quorum-tls");
+    says(world, &restore(&site, ""), "are current: zk-tls-app")
+        .await
+        .failed();
+    world.zk(&restore_data(&site)).await.succeeded();
+    assert!(secrets(world).keys().all(|it| !it.ends_with("-app")));
 }
 
 #[tokio::test(start_paused = true)]
