@@ -8,11 +8,15 @@ use kube::ResourceExt as _;
 
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
+use crate::engine::ensemble_lookup::require_managed;
+use crate::engine::lease;
 use crate::engine::observation_for_reports::Depth;
 use crate::engine::observation_for_reports::add_details;
 use crate::engine::plan_output::print_view;
+use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::suggestion::command;
@@ -22,6 +26,8 @@ use crate::flags::dry_run::DryRun;
 use crate::flags::dry_run::StepFlags;
 use crate::manifest::identity_secret;
 use crate::plan::incident::secrets;
+use crate::plan::restore;
+use crate::plan::restore::Phase;
 use crate::view::steps::StepView;
 use crate::view::steps::StepsView;
 use crate::workflow::backup_schedule;
@@ -29,6 +35,7 @@ use crate::workflow::restore::helper_pod::with_rerun_hint;
 use crate::workflow::restore::missing_secrets;
 use crate::workflow::restore::missing_secrets::MissingSecrets;
 use crate::workflow::restore::missing_secrets::Scope;
+use crate::workflow::restore::preflight::check_refusal;
 use crate::workflow::restore::preflight::check_typed_name;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 
@@ -106,6 +113,7 @@ impl SecretRestore<'_> {
             return Ok(true);
         }
         confirmed.map_or(Ok(()), |it| check_typed_name(name, it))?;
+        Box::pin(self.check_restorable()).await?;
         let list = Vec::from_iter(needed.clone()).join(", ");
         ui.status(&format!(
             "these missing Secrets are restored before the data: {list}"
@@ -121,20 +129,52 @@ impl SecretRestore<'_> {
             );
             return self.print(&missing).map(|()| false);
         }
-        if confirmed.is_none() {
+        let is_foreign = !missing.is_own_backup && !missing.unconfirmed.is_empty();
+        if confirmed.is_none() || is_foreign {
             let answer = ui.prompt("Restore those Secrets now? (y/N):")?;
             if !answer.is_some_and(|it| matches!(it.to_lowercase().as_str(), "y" | "yes")) {
-                return Err(Error::new(Kind::Refused, "nothing was changed")
+                let error = Error::new(Kind::Refused, "nothing was changed");
+                if is_foreign {
+                    let first = secrets::restore_command(name).purpose(
+                        "--confirm does not accept another ensemble's Secrets; restore them first",
+                    );
+                    return Err(error.hint(self.context.in_namespace(&first)));
+                }
+                return Err(error
                     .hint("to restore the Secrets and keep the data, add --secrets-only")
                     .hint(format!(
                         "to replace the data too without a question, add --confirm {name}"
                     )));
             }
+            // Another change may have begun during the prompt.
+            Box::pin(self.check_restorable()).await?;
         }
         let (seen, missing) = self
             .find(Scope::Required, Some(&missing.unconfirmed))
             .await?;
         self.write(&seen, &missing).await.map(|()| true)
+    }
+
+    /// Fails if another change or the state of the servers rules out a restore of the data.
+    async fn check_restorable(&self) -> Result<(), Error> {
+        let (context, action) = (self.context, "restore");
+        let goal = ChangeGoal {
+            desired: Some(self.backup.file.sha256.clone()),
+            ..ChangeGoal::of(Operation::Restore)
+        };
+        let seen = require_managed(context, self.name, action).await?;
+        let objects = context.cluster.restore_objects(self.name).await?;
+        let refusal = match Phase::of(&goal, &seen, &objects.restore_state()) {
+            Phase::Fresh => restore::refusal(&goal, &seen),
+            Phase::Committed(_) => restore::unreachable_refusal(&seen),
+            Phase::Replaced(_) => return Ok(()),
+        };
+        let attempt = Attempt {
+            action,
+            ..Attempt::deletion()
+        };
+        lease::check_conflict(context, &seen, &goal, &attempt).await?;
+        check_refusal(context, refusal, &seen, action)
     }
 
     async fn find(
@@ -173,6 +213,13 @@ impl SecretRestore<'_> {
                  outdated one admits its former clients, and locks out those with a newer one",
                 Vec::from_iter(missing.unconfirmed.clone()).join(", ")
             ));
+            if !missing.is_own_backup {
+                self.context.ui.warning(&format!(
+                    "those Secrets are of another or an earlier ensemble, {} in namespace {}, \
+                     whose clients would gain access to this one",
+                    self.backup.manifest.name, self.backup.manifest.namespace
+                ));
+            }
         }
     }
 

@@ -239,6 +239,36 @@ async fn a_deleted_user_does_not_return_with_a_secret_of_the_servers() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_restore_that_another_change_blocks_writes_no_secret() {
+    let site = Site::new("--tls").await;
+    let (world, eviction) = (&site.world, "create pods/zk-server-1-0/eviction");
+    world
+        .api
+        .fault(Trigger::Always(eviction), ApiFault::Forbidden);
+    world.zk("update zk --memory 3Gi --yes").await;
+    assert!(world.api.log().contains(eviction));
+    site.delete("quorum-tls");
+    let said = refusal(world, &restore_data(&site)).await;
+    assert!(said.contains("cannot restore"), "{said}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn confirm_does_not_accept_the_secrets_of_another_ensemble() {
+    let site = with_earlier_backup(Site::new("--tls").await).await;
+    let world = &site.world;
+    site.delete("zk");
+    (1..=3).for_each(|id| site.delete_pod(id));
+    for flag in ["", "--yes"] {
+        let said = refusal(world, &format!("{} {flag}", restore_data(&site))).await;
+        assert!(said.contains("--secrets-only"), "{said}");
+    }
+    let origin = "earlier ensemble, zk in namespace default";
+    says(world, &restore(&site, "--yes"), origin)
+        .await
+        .succeeded();
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_new_superuser_password_is_not_refused_for_the_lost_one() {
     let world = created("").await;
     world.api.store(|store| {
