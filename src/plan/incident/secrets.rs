@@ -18,6 +18,7 @@ use crate::health::finding::Finding;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
+use crate::plan::incident::next_step::Action;
 use crate::plan::incident::next_step::NextStep;
 
 /// A Secret that is missing or damaged.
@@ -129,8 +130,8 @@ fn own_secrets(seen: &Observed) -> Option<NextStep> {
         return None;
     }
     let (cause, replace) = (describe(&losses), commands.join(" && "));
-    let costs: Vec<_> = losses.iter().filter_map(|it| it.cost.as_deref()).collect();
-    let step = if costs.is_empty() {
+    let costs: Vec<_> = losses.iter().filter_map(|it| it.cost.clone()).collect();
+    let mut step = if costs.is_empty() {
         NextStep::new(
             cause,
             "generate what is lost; the clients keep their passwords and certificates",
@@ -142,11 +143,14 @@ fn own_secrets(seen: &Observed) -> Option<NextStep> {
             "if you have an encrypted backup, restore the Secrets from it, which changes no data \
              and restarts no server",
         );
-        for Loss { secret, .. } in losses
-            .iter()
-            .filter(|it| it.is_damaged && it.cost.is_some())
-        {
-            let delete = in_namespace(seen, &command!("kubectl delete secret {}", secret));
+        losses.retain(|it| it.is_damaged && it.cost.is_some());
+        let verify = command!("kubectl zk backup verify FILE --decrypt-with KEY");
+        step = step.command((!losses.is_empty()).then(|| in_namespace(seen, &verify)));
+        for Loss { secret, .. } in &losses {
+            let delete = in_namespace(
+                seen,
+                &command!("kubectl delete secret {} --interactive", secret),
+            );
             step = step.command(save(seen, secret)).command(delete);
         }
         step.command(in_namespace(seen, &restore_command(&seen.name)))
@@ -158,6 +162,8 @@ fn own_secrets(seen: &Observed) -> Option<NextStep> {
                 replace,
             )
     };
+    mention_copy(&mut step.action);
+    step.alternative.iter_mut().for_each(mention_copy);
     Some(step.explains(&[
         "no-identity",
         "bad-certificate",
@@ -182,10 +188,24 @@ fn describe(losses: &[Loss]) -> String {
     clauses.collect::<Vec<_>>().join(", and ")
 }
 
-/// The command appends, so that repeating it after the deletion does not empty the copy.
+/// `mktemp` creates a new file with mode 0600, so repeating the command keeps the earlier copy.
 fn save(seen: &Observed, secret: &str) -> String {
     let get = in_namespace(seen, &command!("kubectl get secret {} -o yaml", secret));
-    format!("{get} >>{secret}.yaml")
+    format!("{get} >\"$(mktemp {secret}.yaml.XXXXXX)\"")
+}
+
+/// Tells the user if the command leaves keys in a file.
+pub(crate) fn mention_copy(action: &mut Action) {
+    if action
+        .command
+        .as_ref()
+        .is_some_and(|it| it.contains("$(mktemp "))
+    {
+        action.description.push_str(
+            "; the damaged Secret's keys are saved in the current directory, in a file with mode \
+             0600 that you should delete afterwards",
+        );
+    }
 }
 
 fn certificates(seen: &Observed) -> Vec<Loss> {

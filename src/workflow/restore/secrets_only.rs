@@ -78,6 +78,7 @@ impl SecretRestore<'_> {
                 step.action.description = "use a backup that has the current Secrets; a damaged \
                                            Secret must be deleted first"
                     .into();
+                secrets::mention_copy(&mut step.action);
                 let text = format!("not all Secrets of ensemble {} were restored", self.name);
                 return Err(step
                     .hints()

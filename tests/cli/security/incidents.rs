@@ -109,7 +109,11 @@ impl Site {
 
     /// Types one printed command, and agrees to its questions.
     async fn paste(&self, command: &str) -> Option<Outcome> {
-        let command = command.replace("--from FILE --decrypt-with KEY", &self.backup_flags());
+        let backup = self.backup_flags();
+        let command = command.replace(
+            "FILE --decrypt-with KEY",
+            backup.trim_start_matches("--from "),
+        );
         let words: Vec<&str> = command.split_whitespace().collect();
         match words[1..] {
             ["zk", ..] => {}

@@ -164,12 +164,15 @@ async fn a_damaged_secret_is_saved_and_deleted_before_it_is_restored() {
         world
             .api
             .store(|store| store.change("secrets", name, |it| it["data"][key] = json!("")));
-        refusal(world, &restore(&site, "--yes")).await;
+        let said = refusal(world, &restore(&site, "--yes")).await;
+        assert!(said.contains("0600"), "{said}");
         let log = site.recover(true).await.unwrap();
-        assert!(
-            log.contains(&format!("{name}.yaml && kubectl delete")),
-            "{log}"
+        let line = format!(
+            "kubectl zk backup verify FILE --decrypt-with KEY -n default && kubectl get secret \
+             {name} -o yaml -n default >\"$(mktemp {name}.yaml.XXXXXX)\" && kubectl delete \
+             secret {name} --interactive"
         );
+        assert!(log.contains(&line) && log.contains("0600"), "{log}");
         assert_eq!(secrets(world), before);
     }
 }
