@@ -357,6 +357,15 @@ pub(crate) fn refusal(goal: &ChangeGoal, seen: &Observed) -> Option<Refusal> {
         })
 }
 
+/// Refuses if stopping a server destroys its volume. This applies to a restore that cannot take its
+/// safety backup.
+pub(crate) fn unsaved_disk_refusal(seen: &Observed) -> Option<Refusal> {
+    let doomed = seen.members.values().find(|it| {
+        it.claim.as_ref().is_some_and(|claim| claim.deleting) && !seen.retains_volume(it.id)
+    });
+    doomed.map(|it| Refusal::LosingDisk(it.id))
+}
+
 /// Refuses if a server cannot be probed: it may be serving and would not be backed up. This is the
 /// only refusal that applies after the point of no return.
 pub(crate) fn unreachable_refusal(seen: &Observed) -> Option<Refusal> {

@@ -187,7 +187,10 @@ fn copy_name(seen: &Observed, of: &str) -> String {
 }
 
 fn restore_from(seen: &Observed, file: &str) -> String {
-    command!("kubectl zk restore {} --from {}", seen.name, file).in_namespace(&seen.namespace)
+    // Without a leader, the copy takes the place of the safety backup.
+    command!("kubectl zk restore {} --from {}", seen.name, file)
+        .arg_if(seen.leader().is_none(), "--no-backup")
+        .in_namespace(&seen.namespace)
 }
 
 /// The last resort of a serving ensemble, which needs no right outside its namespace.

@@ -133,7 +133,7 @@ impl InPlaceRestore<'_> {
         let work = async {
             let now = require_managed(context, self.name, what).await?;
             if phase == Phase::Fresh {
-                preflight::check_refusal(context, restore::refusal(&goal, &now), &now, what)?;
+                preflight::check_refusal(context, self.refusal(&goal, &seen, &now), &now, what)?;
             }
             if !phase.still_holds(&lease.change(), &seen, &now) {
                 let text = format!(
@@ -320,7 +320,7 @@ impl InPlaceRestore<'_> {
         what: &str,
     ) -> Result<String, Error> {
         let (context, folder) = (self.context, &self.flags.save_to);
-        preflight::check_refusal(context, restore::refusal(goal, seen), seen, what)?;
+        preflight::check_refusal(context, self.refusal(goal, seen, seen), seen, what)?;
         if let Some(backup) = backup {
             let data = &backup.profile;
             let fits = settings_for_data::require_settings(
@@ -354,6 +354,14 @@ impl InPlaceRestore<'_> {
             }
             None => preflight::repair_warning(context, seen, goal).await,
         })
+    }
+
+    /// Whether there is a safety backup depends on the state that the user `confirmed`.
+    fn refusal(&self, goal: &ChangeGoal, confirmed: &Observed, now: &Observed) -> Option<Refusal> {
+        let lacks_backup =
+            goal.verb == Operation::Restore && self.backs_up && !self.backs_up(confirmed);
+        restore::refusal(goal, now)
+            .or_else(|| restore::unsaved_disk_refusal(now).filter(|_| lacks_backup))
     }
 
     fn backs_up(&self, seen: &Observed) -> bool {

@@ -78,7 +78,12 @@ pub(super) fn check_refusal(
                 .is_some_and(|it| it.deleting)
         });
         error.hints.extend(steps.iter().flat_map(NextStep::hints));
-        error = error.hint(format!("to give up its data, add server {id} to --lost"));
+        error = error.hint(if what == "restore" {
+            "no server leads, so no backup can be taken; to give up the data, add --no-backup"
+                .to_owned()
+        } else {
+            format!("to give up its data, add server {id} to --lost")
+        });
     }
     if let Refusal::Runs(id) = refusal {
         error = error.hint(format!(
@@ -193,12 +198,18 @@ pub(super) async fn restore_warning(
             &going,
         ]);
     }
+    let id = ServerId::any(1);
+    let disks = if seen.disks.contains(&id) && !seen.losing_disks().contains(&id) {
+        "server 1 keeps its old data aside, and the other disks are deleted"
+    } else {
+        "all disks are deleted, and no server keeps its old data"
+    };
     let when = Some(&backup.taken_at)
         .filter(|it| !it.is_empty())
         .map(|it| format!(" at {it}"))
         .unwrap_or_default();
     format!(
-        "the backup of {}{when} has {} znodes, as after transaction {}\n{}{now}{first}\nall servers stop, and all sessions end; server 1 keeps its old data aside, and the other disks are deleted\nALL THAT IS NOT IN THE BACKUP IS LOST.",
+        "the backup of {}{when} has {} znodes, as after transaction {}\n{}{now}{first}\nall servers stop, and all sessions end; {disks}\nALL THAT IS NOT IN THE BACKUP IS LOST.",
         backup.name,
         backup.nodes,
         backup.zxid,

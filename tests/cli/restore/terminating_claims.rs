@@ -147,8 +147,31 @@ async fn a_quorum_repair_says_how_to_keep_the_data() {
         refused.failed().stderr.contains("backup zk --from -"),
         "{refused}"
     );
+    assert!(refused.stderr.contains("FILE --no-backup"), "{refused}");
     world.api.reset();
     paste(&world).await;
     assert!(paste(&world).await.contains("claimRef"));
     world.zk(repair).await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_restore_without_a_safety_backup_spares_the_only_copies() {
+    let world = deleted(3, "").await;
+    for id in 1..=3 {
+        world
+            .servers
+            .set_behaviour(id, Behaviour::Electing(usize::MAX));
+    }
+    let restore = "restore zk --from tests/cli/restore/zk.tgz --dry-run";
+    let said = world.zk(restore).await;
+    assert!(said.failed().stderr.contains("add --no-backup"), "{said}");
+    let said = world.zk(&format!("{restore} --no-backup")).await;
+    assert!(
+        said.succeeded()
+            .stderr
+            .contains("no server keeps its old data"),
+        "{said}"
+    );
+    assert!(paste(&world).await.contains("Retain"));
+    world.zk(restore).await.succeeded();
 }
