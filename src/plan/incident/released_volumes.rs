@@ -19,9 +19,7 @@ use crate::ensemble::suggestion::command;
 use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::volume_commands;
 use crate::plan::restore::earlier_uuid::EarlierUuid;
-
-/// The seconds within which a StatefulSet creates a claim and its first pod.
-const FIRST_POD_SECS: i64 = 5;
+use crate::plan::restore::earlier_uuid::has_never_served;
 
 fn describe(volumes: &VolumesByServer<'_>) -> String {
     let names: Vec<&str> = volumes.values().map(|it| it.name.as_str()).collect();
@@ -134,8 +132,7 @@ fn empty_since(seen: &Observed, id: ServerId) -> Option<i64> {
     let says_so = pod.last_end.as_ref().is_some_and(|it| {
         !pod.is_running_stably(seen.now) && it.message.contains("has no membership on its disk")
     });
-    let never_served =
-        pod.created? <= created + FIRST_POD_SECS && pod.restarts == 0 && !pod.was_ready();
+    let never_served = has_never_served(member, seen)?;
     (!claim.marked && (says_so || never_served && created <= volume.created?)).then_some(created)
 }
 

@@ -3,9 +3,20 @@
 
 use std::collections::BTreeSet;
 
+use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Probe;
+
+/// The seconds within which a StatefulSet creates a claim and its first pod.
+const FIRST_POD_SECS: i64 = 5;
+
+/// Whether only one container has run on the server's claim, and has never been ready.
+pub(crate) fn has_never_served(member: &Member, seen: &Observed) -> Option<bool> {
+    let (pod, claim) = (member.pod.as_ref()?, member.claim.as_ref()?);
+    let created = seen.live_objects()?.claims.get(&claim.name)?.created?;
+    Some(pod.created? <= created + FIRST_POD_SECS && pod.restarts == 0 && !pod.was_ready())
+}
 
 /// The UUID on which a majority of the voters' disks agree.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,6 +25,8 @@ pub(crate) struct EarlierUuid {
     pub(crate) servers: BTreeSet<ServerId>,
     /// The servers that have started on an empty disk, and written the present UUID to it.
     pub(crate) empty: BTreeSet<ServerId>,
+    /// The UIDs of the claims, so that a plan for other disks is not equal to this one.
+    claims: Vec<String>,
 }
 
 impl EarlierUuid {
@@ -29,6 +42,10 @@ impl EarlierUuid {
                 // The present ensemble has had a quorum, whose data this disk may hold.
                 return None;
             } else if matches!(member.probe, Probe::NotServing) {
+                // An ensemble can serve clients before it is sealed.
+                if !has_never_served(member, seen)? {
+                    return None;
+                }
                 empty.insert(member.id);
             }
         }
@@ -48,6 +65,11 @@ impl EarlierUuid {
             uuid,
             servers,
             empty,
+            claims: seen
+                .members
+                .values()
+                .filter_map(|it| Some(it.claim.as_ref()?.uid.clone()))
+                .collect(),
         })
     }
 }

@@ -29,9 +29,15 @@ pub(super) fn consequences(ensemble: &Ensemble, earlier: &EarlierUuid) -> String
     } else {
         "it has neither TLS nor logins, even if the earlier ensemble had them"
     };
+    let deleted = if earlier.empty.is_empty() {
+        String::new()
+    } else {
+        let who = servers(earlier.empty.iter().copied());
+        format!("the disk of {who} has never served clients, and is deleted unread\n")
+    };
     format!(
         "it has no data of its own, takes UUID {}, and restarts with the data of {}\n{access}\n\
-         IF A RESTORE HAS REPLACED THAT DATA, CLIENTS WILL SEE THE STATE FROM BEFORE IT.",
+         {deleted}IF A RESTORE HAS REPLACED THAT DATA, CLIENTS WILL SEE THE STATE FROM BEFORE IT.",
         earlier.uuid,
         servers(earlier.servers.iter().copied())
     )
@@ -56,7 +62,7 @@ pub(super) async fn take(
     let lease = lease::acquire(context, name, &goal, FenceScope::All, attempt).await?;
     let work = async {
         let now = require_managed(context, name, attempt.action).await?;
-        let Some(earlier) = EarlierUuid::of(&now).filter(|it| it.uuid == confirmed.uuid) else {
+        let Some(earlier) = EarlierUuid::of(&now).filter(|it| it == confirmed) else {
             let text = format!("nothing was changed: the disks of ensemble {name} have changed");
             return Err(Error::new(Kind::Refused, text));
         };

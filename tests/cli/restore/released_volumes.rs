@@ -101,12 +101,14 @@ async fn refusing(flags: &str, owners: [&str; 3]) -> World {
             uuid(&world)
         );
         let ended = status(&"zookeeper".into(), &PodOutcome::Ended(78, why.leak()));
-        if !owner.is_empty() {
-            let pod = format!("zk-server-{id}-0");
-            world
-                .api
-                .store(|store| store.change("pods", &pod, |it| it["status"] = ended));
-        }
+        let mut electing = status(&"zookeeper".into(), &PodOutcome::Runs);
+        electing["conditions"][0]["status"] = "False".into();
+        electing["containerStatuses"][0]["ready"] = false.into();
+        let state = if owner.is_empty() { electing } else { ended };
+        let pod = format!("zk-server-{id}-0");
+        world
+            .api
+            .store(|store| store.change("pods", &pod, |it| it["status"] = state));
     }
     world
 }
@@ -116,7 +118,12 @@ async fn a_repair_asks_and_takes_the_uuid_of_the_disks() {
     for third in ["a 3", ""] {
         let world = refusing("--no-wait", ["a 1", "a 2", third]).await;
         world.api.reset();
-        world.zk("repair zk --quorum --dry-run").await.succeeded();
+        let said = world.zk("repair zk --quorum --dry-run").await;
+        let is_named = said
+            .succeeded()
+            .stderr
+            .contains("server 3 has never served");
+        assert_eq!(is_named, third.is_empty(), "{said}");
         world.zk("repair zk --quorum --yes").await.failed();
         assert_eq!(world.api.applied_changes(), "");
         let serve = ApiFault::Meanwhile(|store| store.controllers.zoo.size(3));
@@ -178,4 +185,16 @@ async fn servers_on_empty_claims_get_their_volumes_back() {
         let line = first_command(&world).await;
         assert_eq!(line.contains("patch pv v1 v2 v3"), is_offered, "{line}");
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_disk_that_may_have_served_is_not_empty() {
+    let world = refusing("--no-wait", ["a 1", "a 2", ""]).await;
+    world.api.store(|store| {
+        store.change("pods", "zk-server-3-0", |it| {
+            it["status"]["containerStatuses"][0]["restartCount"] = 1.into();
+        });
+    });
+    let said = world.zk("repair zk --quorum --dry-run").await;
+    assert!(!said.stderr.contains("takes UUID a"), "{said}");
 }
