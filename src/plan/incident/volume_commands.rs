@@ -3,12 +3,12 @@
 use serde_json::json;
 
 use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
 use crate::ensemble::observed::live_objects::persistent_volumes::REATTACHED;
 use crate::ensemble::observed::live_objects::persistent_volumes::VolumesByServer;
 use crate::ensemble::suggestion::command;
 
-fn patch(volumes: &VolumesByServer<'_>, patch: &serde_json::Value) -> String {
-    let names = volumes.values().map(|it| &it.name);
+fn patch<'a>(names: impl Iterator<Item = &'a str>, patch: &serde_json::Value) -> String {
     command!("kubectl patch pv")
         .args(names)
         .flag("-p", [patch])
@@ -16,8 +16,12 @@ fn patch(volumes: &VolumesByServer<'_>, patch: &serde_json::Value) -> String {
 }
 
 pub(super) fn retain(volumes: &VolumesByServer<'_>) -> String {
+    retain_named(volumes.values().map(|it| it.name.as_str()))
+}
+
+fn retain_named<'a>(names: impl Iterator<Item = &'a str>) -> String {
     patch(
-        volumes,
+        names,
         &json!({"spec": {"persistentVolumeReclaimPolicy": "Retain"}}),
     )
 }
@@ -28,11 +32,26 @@ pub(super) fn reserve(volumes: &VolumesByServer<'_>) -> String {
         "metadata": {"annotations": {REATTACHED: "true"}},
         "spec": {"claimRef": {"uid": null}},
     });
-    patch(volumes, &reservation)
+    patch(volumes.values().map(|it| it.name.as_str()), &reservation)
 }
 
-/// Restarts servers on new claims for these volumes. The first patch changes nothing, but stops a
-/// user who may not patch volumes while the servers still run.
+/// Changes nothing, and fails unless the claim is as observed, or still absent. The UID is not
+/// enough, because a restore keeps the claim of server 1.
+fn require_same_claim(seen: &Observed, id: ServerId) -> String {
+    let claim = seen.members.get(&id).and_then(|it| it.claim.as_ref());
+    let name = seen.name.claim(id);
+    let guard = match claim.filter(|it| !it.is_deleted()) {
+        Some(it) => {
+            let same = json!({"metadata": {"uid": it.uid, "resourceVersion": it.version}});
+            command!("kubectl patch pvc {}", name).flag("-p", [same])
+        }
+        None => command!("kubectl wait pvc {} --for=delete --timeout=5s", name),
+    };
+    guard.in_namespace(&seen.namespace)
+}
+
+/// Restarts servers on new claims for these volumes, and retains the volumes that they leave. An
+/// outdated line, or a user who may not patch volumes, fails while the servers still run.
 pub(super) fn reattach(seen: &Observed, volumes: &VolumesByServer<'_>) -> String {
     let scale = |replicas: u8| {
         command!("kubectl scale statefulset")
@@ -44,8 +63,16 @@ pub(super) fn reattach(seen: &Observed, volumes: &VolumesByServer<'_>) -> String
         .args(volumes.keys().map(|id| seen.name.claim(*id)))
         .args(["--ignore-not-found"])
         .in_namespace(&seen.namespace);
+    let guards: Vec<String> = volumes
+        .keys()
+        .map(|id| require_same_claim(seen, *id))
+        .collect();
+    let bound = volumes
+        .iter()
+        .filter_map(|(id, it)| seen.volume_name(*id).filter(|name| *name != it.name));
     [
-        retain(volumes),
+        guards.join(" && "),
+        retain_named(volumes.values().map(|it| it.name.as_str()).chain(bound)),
         scale(0),
         delete,
         reserve(volumes),

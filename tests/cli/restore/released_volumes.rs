@@ -183,7 +183,23 @@ async fn servers_on_empty_claims_get_their_volumes_back() {
             add_volume(&world, &new, id, &json!({"status": {"phase": "Bound"}}));
         }
         let line = first_command(&world).await;
-        assert_eq!(line.contains("patch pv v1 v2 v3"), is_offered, "{line}");
+        assert_eq!(
+            line.contains("patch pv v1 v2 v3 new1 new2 new3"),
+            is_offered,
+            "{line}"
+        );
+        for (id, guard) in (1..=3).zip(line.split(" && ")).filter(|_| is_offered) {
+            let name = format!("data-zk-server-{id}-0");
+            assert!(
+                guard.starts_with(&format!("kubectl patch pvc {name} ")),
+                "{line}"
+            );
+            let claim = world.api.object(CLAIMS, &name).unwrap();
+            for field in ["uid", "resourceVersion"] {
+                let same = format!(r#""{field}":{}"#, claim["metadata"][field]);
+                assert!(guard.contains(&same), "{line}");
+            }
+        }
     }
 }
 

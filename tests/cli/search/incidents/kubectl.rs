@@ -41,6 +41,14 @@ pub(super) fn run(store: &mut Store, words: &[&str]) -> Result<(), String> {
             .map_err(|it| format!("{flag}: {it}"))
     };
     let (verb, body) = match words[0] {
+        "wait" if flags.get("--for") == Some(&"delete") && operands[0] == "pvc" => {
+            let exists = store.objects.contains_key(&key(CLAIMS, operands[1]));
+            return if exists {
+                Err("timed out waiting for the condition".to_owned())
+            } else {
+                Ok(())
+            };
+        }
         "get" | "describe" | "logs" | "exec" | "wait" => return Ok(()),
         "cordon" | "uncordon" => {
             operands.insert(0, "node");
@@ -90,7 +98,7 @@ pub(super) fn run(store: &mut Store, words: &[&str]) -> Result<(), String> {
         (request.resource, request.namespace, request.name) =
             (resource, Some(namespace), Some(name));
         let (code, response) = store.answer(&request);
-        if code != 200 {
+        if code != 200 && !(code == 404 && flags.contains_key("--ignore-not-found")) {
             return Err(response["message"].to_string());
         }
     }
