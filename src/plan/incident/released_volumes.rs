@@ -38,23 +38,35 @@ fn describe(volumes: &VolumesByServer<'_>) -> String {
     )
 }
 
+/// No object records the size any more, so it is the smallest odd one with these servers.
+fn voter_count(volumes: &VolumesByServer<'_>) -> u8 {
+    volumes.keys().last().map_or(1, |id| id.get() | 1).min(9)
+}
+
 /// The volumes that an ensemble had when its claims were deleted.
-pub(crate) struct Remains<'a>(VolumesByServer<'a>);
+pub(crate) struct Remains<'a> {
+    all: VolumesByServer<'a>,
+    /// Those that are reserved, or else those that were released last.
+    latest: VolumesByServer<'a>,
+}
 
 impl<'a> Remains<'a> {
     pub(crate) fn of(volumes: &'a [ServerVolume]) -> Option<Self> {
-        let mut volumes = unclaimed(volumes);
-        if volumes.values().any(|it| it.binding == Binding::Reserved) {
-            volumes.retain(|_, it| it.binding == Binding::Reserved);
+        let all = unclaimed(volumes);
+        let mut latest = all.clone();
+        if all.values().any(|it| it.binding == Binding::Reserved) {
+            latest.retain(|_, it| it.binding == Binding::Reserved);
         } else {
-            let last = volumes.values().map(|it| it.changed).max()?;
-            volumes.retain(|_, it| last <= it.changed.map(|time| time + RELEASE_WINDOW_SECS));
+            let last = all.values().map(|it| it.changed).max()?;
+            latest.retain(|_, it| last <= it.changed.map(|time| time + RELEASE_WINDOW_SECS));
         }
-        Some(Self(volumes))
+        Some(Self { all, latest })
     }
 
     pub(crate) fn are_reserved(&self) -> bool {
-        self.0.values().all(|it| it.binding == Binding::Reserved)
+        self.latest
+            .values()
+            .all(|it| it.binding == Binding::Reserved)
     }
 
     /// Whether the claims of a majority of the voters would fit these volumes. Otherwise the servers
@@ -64,7 +76,7 @@ impl<'a> Remains<'a> {
             return false;
         };
         let fits = |id: &ServerId| {
-            self.0
+            self.latest
                 .get(id)
                 .is_some_and(|it| Some(size) <= it.size.as_ref())
         };
@@ -77,32 +89,58 @@ impl<'a> Remains<'a> {
         namespace: &str,
         lacks_namespace: bool,
     ) -> NextStep {
-        let cause = format!("ensemble {name} was deleted, but {}", describe(&self.0));
-        // No object records the size any more, so it is the smallest odd one with these servers.
-        let voters = self.0.keys().last().map_or(1, |id| id.get() | 1).min(9);
+        // Only a majority of all servers is certain to have every write.
+        let is_enough =
+            self.are_reserved() || quorum(voter_count(&self.all).into()) <= self.latest.len();
+        let (volumes, other) = if is_enough {
+            (&self.latest, &self.all)
+        } else {
+            (&self.all, &self.latest)
+        };
+        let mut cause = format!(
+            "ensemble {name} was deleted, but {}",
+            describe(&self.latest)
+        );
+        let mut earlier = self.all.clone();
+        earlier.retain(|id, _| !self.latest.contains_key(id));
+        if !earlier.is_empty() {
+            cause = format!("{cause}; in addition, {}", describe(&earlier));
+        }
+        let or_other = |step: NextStep| {
+            if earlier.is_empty() {
+                return step;
+            }
+            let who = servers(other.keys().copied());
+            let text = format!("if it consisted of {who} when it was deleted, reserve that data");
+            step.otherwise(text, volume_commands::reserve(other))
+        };
+        let voters = voter_count(volumes);
         let create_namespace = lacks_namespace
             .then(|| command!("kubectl create namespace {}", namespace).in_cluster());
-        if self.0.len() < quorum(voters.into()) {
+        if volumes.len() < quorum(voters.into()) {
             let action = "that is no majority, so create it from a backup, or from an archive of the \
                 directory version-2 that the cluster's administrator copies from a volume";
             let create = command!("kubectl zk create {} --from FILE", name);
-            return NextStep::new(cause, action)
+            let step = NextStep::new(cause, action)
                 .command(create_namespace)
                 .command(create.in_namespace(namespace));
+            return or_other(step);
         }
         if !self.are_reserved() {
             let action =
                 "to bring it back, reserve each volume for its server, and run status again";
-            return NextStep::new(cause, action).command(volume_commands::reserve(&self.0));
+            return or_other(
+                NextStep::new(cause, action).command(volume_commands::reserve(volumes)),
+            );
         }
         let create = command!("kubectl zk create {} --replicas {}", name, voters)
             .flag(
                 "--storage",
-                self.0.values().filter_map(|it| it.size.as_ref()).min(),
+                self.latest.values().filter_map(|it| it.size.as_ref()).min(),
             )
             .flag(
                 "--storage-class",
-                self.0.values().find_map(|it| it.class.as_ref()),
+                self.latest.values().find_map(|it| it.class.as_ref()),
             )
             .args(["--no-wait"]);
         let action = "create its objects, and run status again; its settings are lost, so add the \

@@ -214,3 +214,16 @@ async fn a_disk_that_may_have_served_is_not_empty() {
     let said = world.zk("repair zk --quorum --dry-run").await;
     assert!(!said.stderr.contains("takes UUID a"), "{said}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_volume_that_was_released_late_does_not_hide_the_others() {
+    let world = released(&[2, 3]);
+    add_volume(&world, "v1", 1, &released_at("2026-05-05T10:11:00Z"));
+    let said = world.zk("status zk").await;
+    assert!(
+        said.stderr.contains("if it consisted of server 1 "),
+        "{said}"
+    );
+    assert!(paste(&world).await.contains("patch pv v1 v2 v3 -p"));
+    assert!(paste(&world).await.contains("--replicas 3"));
+}
