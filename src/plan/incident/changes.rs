@@ -83,7 +83,9 @@ fn broken_by_update(seen: &Observed) -> Option<&Member> {
             now.memory < before.memory
                 || now.effective_heap_mebibytes() < before.effective_heap_mebibytes()
         }
-        Some(RootCause::NoRoom(_) | RootCause::Quota(_)) => is_unproven && !was_down(member),
+        Some(RootCause::NoRoom(_) | RootCause::Quota(_) | RootCause::NodeUnknown(_)) => {
+            is_unproven && !was_down(member)
+        }
         Some(_) => false,
         None => {
             member.is_stuck(seen) && !member.has_bad_disk(seen)

@@ -74,6 +74,7 @@ pub(super) fn repair_quorum(seen: &Observed, lost: BTreeSet<ServerId>) -> Option
 
 pub(super) fn restore(seen: &Observed) -> Option<String> {
     reseed(seen, Operation::Restore, BTreeSet::new())
+        .filter(|_| restore::unsaved_disk_refusal(seen).is_none())
 }
 
 /// The lease of a killed command expires within the timeout.

@@ -41,6 +41,10 @@ pub(super) fn step(seen: &Observed, member: &Member, action: impl Into<String>) 
             "{} with the data of {who} no longer exists",
             node(it.as_ref())
         ),
+        Some(RootCause::NodeUnknown(it)) => format!(
+            "{} with the data of {who} is tainted, down or deleted",
+            node(it.as_ref())
+        ),
         Some(RootCause::FullDisk) => format!("there is no space left on the disk of {who}"),
         Some(RootCause::LostDisk) => format!("the disk of {who} is lost"),
         _ => {
@@ -168,7 +172,9 @@ pub(super) fn replaceable(seen: &Observed) -> Option<NextStep> {
     causes(seen).find_map(|(member, cause)| {
         let step = match &cause {
             RootCause::DamagedData | RootCause::LostDisk => step(seen, member, new_disk(member)),
-            RootCause::NodeDown(name) | RootCause::NodeGone(name) => {
+            RootCause::NodeDown(name)
+            | RootCause::NodeGone(name)
+            | RootCause::NodeUnknown(name) => {
                 let action = format!(
                     "if the node is switched off and gone for good, {}",
                     new_disk(member)
@@ -270,6 +276,11 @@ pub(super) fn out_of_memory(seen: &Observed) -> Option<NextStep> {
 /// Without a majority of other servers, the node may hold the only copy of some writes.
 pub(super) fn node_down(seen: &Observed) -> Option<NextStep> {
     causes(seen).find_map(|(member, cause)| {
+        if let RootCause::NodeUnknown(name) = &cause {
+            let mut step = step(seen, member, bring_back(name.as_ref()));
+            step.alternative = lost_majority(seen).map(|it| it.action);
+            return Some(step);
+        }
         let RootCause::NodeDown(name) = cause else {
             return None;
         };
@@ -284,7 +295,12 @@ pub(super) fn node_down(seen: &Observed) -> Option<NextStep> {
 
 /// The last resort, when the servers with usable data are no majority.
 pub(super) fn lost_majority(seen: &Observed) -> Option<NextStep> {
-    let is_gone = |it: &RootCause| matches!(it, RootCause::NodeGone(_) | RootCause::LostDisk);
+    let is_gone = |it: &RootCause| {
+        matches!(
+            it,
+            RootCause::NodeGone(_) | RootCause::NodeUnknown(_) | RootCause::LostDisk
+        )
+    };
     let is_lost = |it: &RootCause| is_gone(it) || *it == RootCause::DamagedData;
     let (member, cause) = causes(seen).find(|(_, it)| is_lost(it))?;
     let can_vote = |it: &Member| {
@@ -307,7 +323,13 @@ pub(super) fn lost_majority(seen: &Observed) -> Option<NextStep> {
         let step = step(seen, member, action).command(repair);
         return Some(step.otherwise(restore, commands::restore(seen)));
     }
-    if let (RootCause::NodeGone(name), Some(claim)) = (&cause, &member.claim) {
+    // A disk that survives is newer than any backup, whatever keeps the repair from reading it.
+    if seen.members.values().any(can_vote) {
+        return None;
+    }
+    if let (RootCause::NodeGone(name) | RootCause::NodeUnknown(name), Some(claim)) =
+        (&cause, &member.claim)
+    {
         // A restore writes to the first disk, which must not be tied to that node.
         let delete = command!("kubectl delete pvc {} --interactive", claim.name);
         let action =

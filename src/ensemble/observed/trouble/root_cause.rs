@@ -29,6 +29,8 @@ pub(crate) enum RootCause {
     NodeDown(Option<String>),
     /// No node exists that can mount its disk.
     NodeGone(Option<String>),
+    /// The node of its disk does not take its pod. It may be tainted, down or deleted.
+    NodeUnknown(Option<String>),
     FullDisk,
     DamagedData,
     /// Its claim has lost its volume or is being deleted.
@@ -114,7 +116,7 @@ impl Member {
                 () if has_cordon => RootCause::Cordoned(selected),
                 () if !is_pinned => RootCause::NoRoom(None),
                 () if says(&["Insufficient", "Too many pods"]) => RootCause::NoRoom(selected),
-                () => RootCause::NodeDown(selected),
+                () => RootCause::NodeUnknown(selected),
             };
         };
         let name = |it: &NodeState| Some(it.name.clone());
