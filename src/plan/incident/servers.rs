@@ -230,11 +230,16 @@ pub(super) fn full_disk(seen: &Observed) -> Option<NextStep> {
     let can_expand = seen.extension().and_then(|it| it.can_expand_disks);
     let (action, command) = match (can_expand, enlarge, commands::replace(seen, member.id)) {
         (Some(true), Some(it), _) => ("enlarge the disks".to_owned(), it),
+        (None, Some(it), replace) => {
+            let step = step(
+                seen,
+                member,
+                "if their StorageClass allows it, enlarge the disks",
+            );
+            let other = replace.as_ref().map_or(request, |_| new_disk(member));
+            return Some(step.command(it).otherwise(other, replace));
+        }
         (_, _, Some(it)) => (new_disk(member), it),
-        (None, Some(it), _) => (
-            "if their StorageClass allows it, enlarge the disks".to_owned(),
-            it,
-        ),
         _ => return Some(step(seen, member, request)),
     };
     Some(
