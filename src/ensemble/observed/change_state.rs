@@ -79,10 +79,16 @@ pub(crate) fn revert_suggestion(goal: &ChangeGoal, seen: &Observed) -> Option<Su
             } else {
                 highest
             };
-            (!is_goal).then(|| scale_command(name, before.min(9), observers))
+            (!is_goal).then(|| scale_back_command(seen, before.min(9), observers))
         }
         _ => None,
     }
+}
+
+/// Without the flag, `scale` would keep the observers that the unfinished scale has stored.
+pub(crate) fn scale_back_command(seen: &Observed, voters: usize, observers: usize) -> Suggestion {
+    let drops_all = observers == 0 && seen.ensemble().is_some_and(|it| 0 < it.observers);
+    scale_command(&seen.name, voters, observers).flag("--observers", drops_all.then_some(0))
 }
 
 /// Whether the observed state matches the goal. A deletion is complete only when the ensemble no

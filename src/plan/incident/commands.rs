@@ -7,11 +7,13 @@ use crate::ensemble::ServerId;
 use crate::ensemble::Size;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::observed::change_state::scale_back_command;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::in_namespace;
 use crate::plan::conflict;
 use crate::plan::conflict::Resolution;
+use crate::plan::durable_majority_checks;
 use crate::plan::members::scale;
 use crate::plan::restore;
 use crate::plan::rolling::replace;
@@ -40,13 +42,14 @@ pub(super) fn abandon_scale(seen: &Observed) -> Option<String> {
     if goal.roles() != list.roles() || desired.roles().len() <= list.servers.len() {
         return None;
     }
+    // The new servers may have been added to save the data of Terminating claims.
+    if !durable_majority_checks::has_durable_majority(seen) {
+        return None;
+    }
     begins(&scale::next(&goal, seen, &Run::default()))?;
-    let change = ChangeGoal {
-        voters: Some(goal.voters.get()),
-        observers: Some(goal.observers),
-        ..ChangeGoal::of(Operation::Scale)
-    };
-    unless_blocked(seen, &change)
+    unless_blocked(seen, &ChangeGoal::of(Operation::Scale))?;
+    let back = scale_back_command(seen, goal.voters.get().into(), goal.observers.into());
+    Some(in_namespace(seen, &back))
 }
 
 /// A cure cannot wait for a commit, so this is a command even if a file manages the ensemble.

@@ -85,9 +85,9 @@ pub(super) fn hung_server(seen: &Observed) -> Option<NextStep> {
     )
 }
 
-/// No rollout can be finished while evictions are blocked.
+/// No rollout can be finished while evictions are blocked. A scale evicts nothing.
 pub(super) fn blocking_budget(seen: &Observed) -> Option<NextStep> {
-    diagnosis(first(seen, &["high-budget"])?)
+    diagnosis(first(seen, &["high-budget"]).filter(|_| !seen.is_scaling())?)
 }
 
 pub(super) fn lost_disks(seen: &Observed) -> Option<NextStep> {

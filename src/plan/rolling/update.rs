@@ -150,7 +150,7 @@ fn decide(changes: &Changes, canaries: &CanaryPlan, seen: &Observed, run: &Run) 
 /// would wait for its servers, or if the security settings change, which can alter the member list.
 fn may_interrupt_scale(changes: &Changes, seen: &Observed) -> bool {
     let [have, desired] =
-        [&changes.have, &changes.desired].map(|it| it.as_ref().map(|it| &it.security));
+        [&changes.have, &changes.desired].map(|it| it.as_ref().map(|it| &*it.security));
     seen.leader().is_none()
         || have == desired && seen.leaving.is_empty() && !unfinished::has_pending_joiner(seen)
 }

@@ -166,6 +166,20 @@ async fn an_update_stops_waiting_for_a_pod_on_a_dead_node() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn observers_that_do_not_fit_are_abandoned() {
+    let world = applied("").await;
+    let full = PodOutcome::Unschedulable("0/3 nodes are available: 3 Insufficient cpu.");
+    world
+        .api
+        .store(|store| store.controllers.set_outcome("zk-server-4", full));
+    world.zk("scale zk --observers 1 --timeout 30s").await;
+    let back = "scale zk --replicas 3 --observers 0";
+    assert!(advice(&world).await.contains(back));
+    world.zk(&format!("{back} --yes")).await.succeeded();
+    assert!(shown(&world).await.starts_with("healthy"));
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_timeout_names_the_cause() {
     let world = applied("").await;
     let full = PodOutcome::Unschedulable("0/3 nodes are available: 3 Insufficient cpu.");
