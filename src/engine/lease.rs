@@ -85,7 +85,15 @@ pub(crate) async fn acquire_within<'a>(
         && !goes_on
         && conflict::leaves_unfinished(goal, &before.aim)
     {
-        lease.overtaken = Some(Box::new(abandoned(before.clone())?));
+        let mut overtaken = abandoned(before.clone())?;
+        // This command may finish the change that the overtaken repair has suspended.
+        if before
+            .suspended()
+            .is_some_and(|it| goal.is_same(&it.aim) || !conflict::leaves_unfinished(goal, &it.aim))
+        {
+            overtaken.mark = None;
+        }
+        lease.overtaken = Some(Box::new(overtaken));
     }
     // A finished change has no requests in flight, so it is enough to fence the disks, which is
     // cheapest.
