@@ -315,29 +315,34 @@ fn of_services(found: &Inspection, adoption: &Adoption) -> Vec<String> {
 
 /// A budget that also selects the new servers is deleted, so it must protect nothing else.
 fn of_budgets(found: &Inspection, adoption: &Adoption) -> Vec<String> {
-    let shared = found.objects.budgets.iter().filter_map(|budget| {
-        let name = budget
-            .metadata
-            .name
-            .as_ref()
-            .filter(|it| adoption.source.overlapping_budgets.contains(*it))?;
-        let selector = budget.spec.as_ref()?.selector.as_ref();
-        let selected = found.objects.pods.iter().filter(|it| {
-            selectors::selects(selector, &it.metadata.labels.clone().unwrap_or_default())
-        });
-        let is_general = selectors::selects(selector, &Labels::new())
-            || selected
-                .filter_map(|it| it.metadata.name.as_ref())
-                .any(|it| is_unrelated(found, it));
-        is_general.then(|| {
-            format!(
-                "PodDisruptionBudget {name} is not only for its pods and would select the new \
-                 ones, and a pod with two budgets cannot be evicted (to rely on that budget \
-                 alone, add --disruption-budget=false)"
-            )
-        })
+    let overlapping = adoption.source.overlapping_budgets.iter();
+    let shared = overlapping.filter(|it| is_general_budget(found, it)).map(|name| {
+        format!(
+            "PodDisruptionBudget {name} is not only for its pods and would select the new ones, \
+             and a pod with two budgets cannot be evicted (to rely on that budget alone, add \
+             --disruption-budget=false)"
+        )
     });
     shared.collect()
+}
+
+/// Keeps the budget on which an ensemble without its own relies: a general one, else the source's.
+pub(crate) fn spare_budget(found: &Inspection, adoption: &mut Adoption) {
+    let deleted = &mut adoption.source.overlapping_budgets;
+    let has_general = deleted.iter().any(|it| is_general_budget(found, it));
+    deleted.retain(|it| has_general && !is_general_budget(found, it));
+}
+
+fn is_general_budget(found: &Inspection, name: &String) -> bool {
+    let mut budgets = found.objects.budgets.iter();
+    let budget = budgets.find(|it| it.metadata.name.as_ref() == Some(name));
+    let selector = budget.and_then(|it| it.spec.as_ref()?.selector.as_ref());
+    let selected =
+        found.objects.pods.iter().filter(|it| {
+            selectors::selects(selector, &it.metadata.labels.clone().unwrap_or_default())
+        });
+    let mut names = selected.filter_map(|it| it.metadata.name.as_ref());
+    selectors::selects(selector, &Labels::new()) || names.any(|it| is_unrelated(found, it))
 }
 
 /// Whether a pod is neither an old server nor a new one that has joined.

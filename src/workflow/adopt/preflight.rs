@@ -38,6 +38,7 @@ use crate::plan::adopt::briefing;
 use crate::plan::adopt::inspection::Inspection;
 use crate::plan::adopt::naming;
 use crate::plan::adopt::obstacles::obstacles;
+use crate::plan::adopt::obstacles::spare_budget;
 use crate::plan::adopt::resumption;
 use crate::plan::adopt::source_defaults::SourceDefaults;
 use crate::plan::adopt::source_logins::SourceLogins;
@@ -80,7 +81,7 @@ pub(super) async fn prepare(
     if flags.change.besides_dropping_budget().is_some()
         || existing.is_some_and(|it| !it.extension().wants_budget())
     {
-        record.source.overlapping_budgets.clear();
+        spare_budget(&found, &mut record);
     }
     let logins = SourceLogins::of(&found.leader().config, record.quorum_sasl);
     let login_obstacle = logins.as_ref().err().cloned();
@@ -325,7 +326,7 @@ async fn new_ensemble(
     let new_pod = ensemble_pod_labels(&ensemble);
     let mut record = initial_record(found, &new_pod);
     if !ensemble.extension().wants_budget() {
-        record.source.overlapping_budgets.clear();
+        spare_budget(found, &mut record);
     }
     record.enables_tls = std::mem::take(&mut ensemble.security.tls).is_on();
     ensemble.adoption = Some(Box::new(record));
