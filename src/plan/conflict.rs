@@ -28,13 +28,8 @@ pub enum Resolution {
 
 /// Resolves `goal` against the announcement in an observation.
 pub fn resolve_observed(goal: &ChangeGoal, seen: &Observed) -> Resolution {
-    let is_down = |id| seen.response_of(id).is_none();
-    let stops_nobody = goal.verb == Operation::Replace && goal.servers.iter().copied().all(is_down);
     resolve(goal, seen.change.as_ref(), |change| {
-        match classify_change(change, seen) {
-            ChangeState::Settling if stops_nobody => ChangeState::Left,
-            state => state,
-        }
+        classify_change(change, seen)
     })
 }
 

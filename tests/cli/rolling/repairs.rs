@@ -126,16 +126,12 @@ async fn a_rotation_outlasts_interrupted_repairs() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_syncing_server_protects_only_serving_ones() {
+async fn a_replacement_blocks_other_changes_only_while_it_can_sync() {
     let world = ensemble(5, 0).await;
     interrupt(&world, "replace zk --id 2").await;
     world.servers.set_behaviour(2, Behaviour::LacksQuorum);
     let said = refusal(&world, "replace zk --id 3 --yes").await;
     assert!(said.contains("must get in sync first"), "{said}");
-    crash(&world, 3);
-    replace(&world, 3).await;
-    let said = world.zk("status zk").await;
-    assert!(said.stdout.contains("2 is being replaced"), "{said}");
     world.servers.members(|it| it.needs_quorum = true);
     crash(&world, 3);
     crash(&world, 4);
