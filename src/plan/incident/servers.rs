@@ -203,7 +203,7 @@ pub(super) fn terminating_disk(seen: &Observed) -> Option<NextStep> {
 
 pub(super) fn full_disk(seen: &Observed) -> Option<NextStep> {
     let (member, _) = causes(seen).find(|(_, it)| *it == RootCause::FullDisk)?;
-    let (claim, pod) = member.claim.as_ref().zip(member.pod.as_ref())?;
+    let claim = member.claim.as_ref()?;
     let storage = &seen.ensemble()?.storage;
     let Storage::Claim { size, .. } = storage else {
         return None;
@@ -212,11 +212,6 @@ pub(super) fn full_disk(seen: &Observed) -> Option<NextStep> {
         .intent_before_update()
         .filter(|_| !seen.is_moving_disks());
     let has_grown = before.is_some_and(|it| it.storage != *storage);
-    if has_grown && claim.lasts() && pod.created <= seen.change.as_ref().map(|it| it.since) {
-        let action = "the disk has been enlarged, so start a new pod on it";
-        let delete = command!("kubectl delete pod {}", pod.name);
-        return Some(step(seen, member, action).command(in_namespace(seen, &delete)));
-    }
     let present = claim
         .size
         .parse::<Quantity>()

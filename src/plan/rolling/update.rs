@@ -10,6 +10,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::client_addresses;
 use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::observed::extension::UpdateProgress;
+use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::plan::members::unfinished;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::Rollout;
@@ -136,6 +137,7 @@ fn decide(changes: &Changes, canaries: &CanaryPlan, seen: &Observed, run: &Run) 
         .or_else(|| write_intent(changes, seen))
         .or_else(|| grow(changes, run))
         .or_else(|| apply(changes, canaries, seen).filter(|_| !run.applied))
+        .or_else(|| retry_on_larger_disk(seen, run))
         .or_else(|| canaries.next(&roll))
         .or_else(|| roll.next())
         .or_else(|| {
@@ -205,6 +207,20 @@ fn write_intent(changes: &Changes, seen: &Observed) -> Option<Next> {
 fn grow(changes: &Changes, run: &Run) -> Option<Next> {
     let (servers, size) = changes.disks.clone()?;
     (!run.grown).then_some(Next::Do(Step::Grow { servers, size }))
+}
+
+/// Gives a server that has crashed on a full disk one new pod, instead of failing for its old one.
+fn retry_on_larger_disk(seen: &Observed, run: &Run) -> Option<Next> {
+    let member = seen.members.values().filter(|_| run.grown).find(|it| {
+        let pod = it.pod.as_ref().filter(|pod| !pod.running && !pod.deleting);
+        pod.is_some_and(|pod| pod.created < Some(seen.now - run.elapsed))
+            && it.root_cause(seen) == Some(RootCause::FullDisk)
+    })?;
+    Some(Next::Do(Step::Restart {
+        server: member.id,
+        serves: false,
+        leads: false,
+    }))
 }
 
 /// Applies all objects but the StatefulSets that wait for a canary.
