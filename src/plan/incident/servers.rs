@@ -194,11 +194,25 @@ fn bring_back(name: Option<&String>) -> String {
 
 /// Such a server keeps serving until its pod ends.
 pub(super) fn terminating_disk(seen: &Observed) -> Option<NextStep> {
-    seen.losing_disks().into_iter().find_map(|id| {
-        let cause = format!("the disk of server {id} is being deleted");
-        let step = NextStep::new(cause, new_disk(seen.members.get(&id)?));
-        Some(step.command(commands::replace(seen, id)?))
-    })
+    let losing = seen.losing_disks().into_iter();
+    let (ids, commands): (Vec<_>, Vec<_>) = losing
+        .filter_map(|id| Some((id, commands::replace(seen, id)?)))
+        .unzip();
+    let step = match ids[..] {
+        [] => return None,
+        [id] => NextStep::new(
+            format!("the disk of server {id} is being deleted"),
+            new_disk(seen.members.get(&id)?),
+        ),
+        _ => NextStep::new(
+            format!(
+                "the disks of {} are being deleted",
+                servers(ids.into_iter())
+            ),
+            "give each an empty disk, which it fills from the other servers",
+        ),
+    };
+    Some(commands.into_iter().fold(step, NextStep::command))
 }
 
 pub(super) fn full_disk(seen: &Observed) -> Option<NextStep> {
