@@ -71,7 +71,7 @@ fn lost_disks(seen: &Observed) -> Vec<Case> {
     let is_changed = seen.change.as_ref().is_some_and(|it| {
         it.seeded.is_some()
             || it.aim.verb.reseeds_data()
-            || it.aim.verb == Operation::Scale
+            || it.involves_scale()
             || it.is_lease_held(seen.now)
     });
     let is_down = !is_changed && !seen.members.values().any(may_serve);

@@ -1,7 +1,10 @@
 //! The steps for incidents whose finding knows its own cure.
 
+use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::suggestion::command;
 use crate::health;
 use crate::health::checks;
@@ -90,9 +93,15 @@ pub(super) fn blocking_budget(seen: &Observed) -> Option<NextStep> {
     diagnosis(first(seen, &["high-budget"]).filter(|_| !seen.is_scaling())?)
 }
 
+/// Waits until no server is down for a cause of its own, whose cure may bring the quorum back.
 pub(super) fn lost_disks(seen: &Observed) -> Option<NextStep> {
-    let found = first(seen, &["lost-disks"])?;
-    let (action, command) = match found.fix {
+    let mut causes = seen.members.values().filter_map(|it| it.root_cause(seen));
+    if causes.any(|it| it != RootCause::NoStatefulSet) {
+        return None;
+    }
+    let found = first(seen, &["lost-disks"]).map(|it| (it.what, it.fix));
+    let (cause, repair) = found.or_else(|| emptied_during_a_change(seen))?;
+    let (action, command) = match repair {
         Some(repair) => (
             "save the remaining disks and continue with the newest of them",
             repair,
@@ -103,7 +112,35 @@ pub(super) fn lost_disks(seen: &Observed) -> Option<NextStep> {
         ),
     };
     let action = format!("unless the old disks can come back, {action}");
-    Some(NextStep::new(found.what, action).command(command))
+    Some(NextStep::new(cause, action).command(command))
+}
+
+/// A change also creates new disks, and a scale hides who votes. So only an election that does not
+/// end shows that the quorum needs a disk which was replaced.
+fn emptied_during_a_change(seen: &Observed) -> Option<(String, Option<String>)> {
+    let is_scale = seen.change.as_ref()?.involves_scale();
+    let is_new = |it: &&Member| it.claim.as_ref().is_some_and(|claim| !claim.marked);
+    let new: Vec<_> = seen
+        .members
+        .values()
+        .filter(is_new)
+        .map(|it| it.id)
+        .collect();
+    let is_stuck =
+        seen.sealed.is(&true) && seen.members.values().all(|it| it.is_election_stuck(seen));
+    if !is_stuck || new.is_empty() || !is_scale && new.len() < seen.members.len() {
+        return None;
+    }
+    let cause = format!(
+        "no quorum forms with the new disks of {}",
+        servers(new.into_iter())
+    );
+    let repair = if is_scale {
+        Some(commands::repair_quorum(seen, [].into())?)
+    } else {
+        None
+    };
+    Some((cause, repair))
 }
 
 /// Returns the diagnosis of a server that will not come back by itself.
