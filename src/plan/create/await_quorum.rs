@@ -98,7 +98,10 @@ impl Waiting {
     fn should_retry(&self, member: &Member, trouble: &Trouble) -> bool {
         let too_early = member.pod.as_ref().is_some_and(Pod::lacks_identity);
         let backs_off = member.pod.as_ref().is_some_and(Pod::fails_to_pull);
-        let is_old = (trouble.lasting || backs_off) && !self.is_fresh(member);
+        // The configuration of an outdated pod is not created again.
+        let is_outdated =
+            member.has_outdated_pod() && member.pod.as_ref().is_some_and(Pod::never_ran);
+        let is_old = (trouble.lasting || backs_off || is_outdated) && !self.is_fresh(member);
         (too_early || is_old) && !self.retried.contains_key(&member.id)
     }
 
