@@ -8,6 +8,7 @@ use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::membership::Role;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::change_state::ChangeState;
 use crate::ensemble::observed::change_state::classify_change;
 use crate::ensemble::suggestion::command;
@@ -146,7 +147,10 @@ fn without_intent(seen: &Observed) -> Vec<Case> {
     // Disks without a server were retained earlier. Never suggest deleting their data.
     let kept = seen.disks.iter().any(|id| !seen.members.contains_key(id));
     let may_serve = |it: &Member| it.answer().is_some() || it.is_state_unknown();
-    let lives = kept || seen.may_be_bootstrapped() || seen.members.values().any(may_serve);
+    // With an identity, servers can have taken writes before the seal.
+    let may_have_run = matches!(seen.identity, Fact::Known(Some(_))) && !seen.disks.is_empty();
+    let lives =
+        kept || may_have_run || seen.may_be_bootstrapped() || seen.members.values().any(may_serve);
     let missing = format!("ConfigMap {name} (the intent) is missing, but its StatefulSets exist");
     let (what, fix) = if lives {
         (missing, command!("kubectl zk create {}", name))
