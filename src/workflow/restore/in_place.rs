@@ -416,12 +416,15 @@ impl InPlaceRestore<'_> {
             return Ok(Exit::Success);
         }
         // Pin the UUID, because another restore may finish before the servers are started.
-        let old = context
-            .cluster
-            .restore_objects(name)
-            .await?
-            .restore_state()
-            .uuid();
+        let state = context.cluster.restore_objects(name).await?.restore_state();
+        let old = state.uuid();
+        if let Some((id, _)) = state.disks.iter().find(|(_, it)| it.going) {
+            let question = format!(
+                "The claim of server {id} is being deleted. Unless its volume is retained, ITS \
+                 DATA WILL BE LOST with the helper pod. Undo the restore of ensemble {name}?"
+            );
+            context.confirm(&question, "changed")?;
+        }
         let lease = ChangeLease::new(context, name, change.clone(), true);
         if context.cluster.helper_pod(name).await?.is_some() {
             // The restore may still be running. Preempt its lease before deleting its pod.
