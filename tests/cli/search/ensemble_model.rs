@@ -25,6 +25,7 @@ const RECONFIG_DISABLED: i32 = -123;
 pub(crate) struct Disk {
     /// The claim is terminating, and is deleted with its pod.
     pub(crate) going: bool,
+    pub(crate) volume: Option<String>,
     /// The last write on it.
     pub(crate) last: u64,
     /// Whether nothing was ever written to it.
@@ -64,6 +65,8 @@ pub(crate) struct Process {
 #[derive(Clone, Default)]
 pub(crate) struct EnsembleModel {
     pub(crate) claims: BTreeMap<String, Disk>,
+    /// The content of deleted claims, by the names of their volumes.
+    pub(crate) released: BTreeMap<String, Disk>,
     pub(crate) servers: BTreeMap<String, Process>,
     /// The pods in the phase `Running` in which no server runs.
     pub(crate) down: BTreeSet<String>,

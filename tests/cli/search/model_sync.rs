@@ -48,22 +48,23 @@ impl EnsembleModel {
     }
 
     fn look_at_claims(&mut self, store: &Store) {
-        let claims: BTreeMap<String, bool> = all(store, "persistentvolumeclaims")
-            .map(|(_, claim)| {
-                (
-                    uid(claim),
-                    !claim["metadata"]["deletionTimestamp"].is_null(),
-                )
-            })
-            .collect();
-        self.claims.retain(|uid, _| claims.contains_key(uid));
-        for (uid, going) in claims {
-            let new = || Disk {
+        let mut before = std::mem::take(&mut self.claims);
+        for (_, claim) in all(store, "persistentvolumeclaims") {
+            let volume = claim["spec"]["volumeName"].as_str();
+            let released = volume.and_then(|it| self.released.remove(it));
+            let mut disk = released.or(before.remove(&uid(claim))).unwrap_or(Disk {
                 empty: true,
                 ..Disk::default()
-            };
-            self.claims.entry(uid).or_insert_with(new).going = going;
+            });
+            disk.going = !claim["metadata"]["deletionTimestamp"].is_null();
+            disk.volume = volume.map(str::to_owned);
+            self.claims.insert(uid(claim), disk);
         }
+        self.released.extend(
+            before
+                .into_values()
+                .filter_map(|it| Some((it.volume.clone()?, it))),
+        );
     }
 
     fn look_at_pods(&mut self, store: &Store) {

@@ -95,6 +95,7 @@ impl Platform {
                 Controllers::run(store, &key("statefulsets", &set));
             }
         }
+        volumes::reconcile(store);
         self.admit(store);
         for name in pods_with_disks(store) {
             let state = match nodes::place(store, &name) {

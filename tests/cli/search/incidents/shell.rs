@@ -36,6 +36,9 @@ pub(super) fn run(scene: &mut Scene, folder: &Path, command: &str) -> Ended {
         said: result
             .err()
             .map(|it| format!("error: {it}\n"))
+            .or(words
+                .contains(&"--interactive")
+                .then(|| "Do you want to continue? (y/N): \n".to_owned()))
             .unwrap_or_default(),
     }
 }

@@ -71,7 +71,8 @@ pub(crate) fn provision(store: &mut Store, name: &str, node: &str) {
     });
 }
 
-/// Expands claims, removes the terminating ones that no scheduled pod uses, and reclaims volumes.
+/// Expands claims, removes the terminating ones that no scheduled pod uses, and reclaims or
+/// rebinds volumes.
 pub(crate) fn reconcile(store: &mut Store) {
     for name in names(store, CLAIMS)
         .iter()
@@ -97,7 +98,18 @@ pub(crate) fn reconcile(store: &mut Store) {
         if store.of(CLAIMS).any(|it| it["spec"]["volumeName"] == name) {
             continue;
         }
-        if volume["spec"]["persistentVolumeReclaimPolicy"] == "Delete" {
+        let reference = volume["spec"]["claimRef"].clone();
+        let claim = reference["name"].as_str().unwrap();
+        let unbound = one(store, CLAIMS, claim).filter(|it| it["spec"]["volumeName"].is_null());
+        if let Some(uid) = unbound.filter(|_| reference["uid"].is_null()).map(uid) {
+            edit(store, CLAIMS, claim, |it| {
+                it["spec"]["volumeName"] = name.clone().into()
+            });
+            edit(store, VOLUMES, &name, |it| {
+                it["spec"]["claimRef"]["uid"] = uid.into();
+                it["status"]["phase"] = "Bound".into();
+            });
+        } else if volume["spec"]["persistentVolumeReclaimPolicy"] == "Delete" {
             store.objects.remove(&key(VOLUMES, &name));
         } else if volume["status"]["phase"] == "Bound" {
             edit(store, VOLUMES, &name, |it| {
