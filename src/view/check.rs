@@ -8,6 +8,7 @@ use serde::Serialize;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
+use crate::health::assess;
 use crate::health::checks::measurement;
 use crate::health::checks::servers::SERVER_DOWN;
 use crate::health::failure_domains::summary_line;
@@ -115,7 +116,9 @@ impl CheckView {
                 .iter()
                 .flat_map(|it| CheckedView::all(it, seen, next_step.as_ref()))
                 .collect(),
-            next_step: next_step.as_ref().map(NextStepView::new),
+            next_step: next_step
+                .as_ref()
+                .map(|it| NextStepView::new(it, &assess(seen).findings)),
         }
     }
 
@@ -126,7 +129,12 @@ impl CheckView {
             return self;
         }
         let down = self.checks.iter_mut().filter(|it| it.id == SERVER_DOWN.id);
-        down.for_each(|it| it.log = words.of(&it.servers));
+        for it in down {
+            match &mut self.next_step {
+                Some(step) if it.is_cause => step.log = words.of(&it.servers),
+                _ => it.log = words.of(&it.servers),
+            }
+        }
         self
     }
 }
@@ -179,7 +187,7 @@ fn folded(checks: &[CheckedView], is_brief: bool, look: TextOptions) -> String {
             .iter()
             .filter(|it| it.has_same_cause(check))
             .collect();
-        let is_told = equal.iter().all(|it| it.is_cause && it.log.is_empty());
+        let is_told = equal.iter().all(|it| it.is_cause);
         (std::ptr::eq(equal[0], check) && !is_told).then(|| merged(&equal, look))
     };
     let mut parts: Vec<String> = vec![summary.collect()];

@@ -3,6 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::health::finding::Finding;
 use crate::plan::incident::next_step::Action;
 use crate::plan::incident::next_step::NextStep;
 use crate::ui::TextOptions;
@@ -21,6 +22,12 @@ pub(super) struct NextStepView {
     otherwise: Option<ActionView>,
     #[serde(skip)]
     pub(super) is_confirmed: bool,
+    /// The severity of the finding that the text shows only as the cause.
+    #[serde(skip)]
+    severity: Option<&'static str>,
+    /// The log excerpt of that finding.
+    #[serde(skip)]
+    pub(super) log: Vec<String>,
 }
 
 /// Something to do.
@@ -34,7 +41,8 @@ struct ActionView {
 }
 
 impl NextStepView {
-    pub(super) fn new(step: &NextStep) -> Self {
+    pub(super) fn new(step: &NextStep, findings: &[Finding]) -> Self {
+        let repeated = findings.iter().find(|it| it.what == step.cause);
         let view = |it: &Action| ActionView {
             description: it.description.clone(),
             command: it.command.clone(),
@@ -44,6 +52,8 @@ impl NextStepView {
             next: view(&step.action),
             otherwise: step.alternative.as_ref().map(view),
             is_confirmed: step.is_confirmed,
+            severity: repeated.map(|it| it.severity.as_str()),
+            log: Vec::new(),
         }
     }
 
@@ -55,6 +65,13 @@ impl NextStepView {
             prose(label, &it.description) + &finding_details("  ", it.command.as_deref(), &[], look)
         };
         let other = self.otherwise.as_ref().map(|it| action("otherwise: ", it));
-        prose("cause: ", &self.cause) + &action("next: ", &self.next) + &other.unwrap_or_default()
+        let severity = self
+            .severity
+            .map(|it| format!("{it}: "))
+            .unwrap_or_default();
+        prose("cause: ", &(severity + &self.cause))
+            + &finding_details("  ", None, &self.log, look)
+            + &action("next: ", &self.next)
+            + &other.unwrap_or_default()
     }
 }

@@ -172,7 +172,9 @@ impl EnsembleStatus {
                 .map(|member| ServerStatus::new(seen, member))
                 .collect(),
             findings: health.findings.iter().map(symptom).collect(),
-            next_step: step.as_ref().map(NextStepView::new),
+            next_step: step
+                .as_ref()
+                .map(|it| NextStepView::new(it, &health.findings)),
         }
     }
 
@@ -188,7 +190,12 @@ impl EnsembleStatus {
             .findings
             .iter_mut()
             .filter(|it| it.id == SERVER_DOWN.id);
-        down.for_each(|it| it.log = words.of(&it.servers));
+        for it in down {
+            match &mut self.next_step {
+                Some(step) if it.is_cause => step.log = words.of(&it.servers),
+                _ => it.log = words.of(&it.servers),
+            }
+        }
         self
     }
 
@@ -258,7 +265,7 @@ impl FindingView {
 
     /// Renders the message, the fix and the log excerpt.
     pub(super) fn lines(&self, look: TextOptions) -> String {
-        if self.is_cause && self.log.is_empty() {
+        if self.is_cause {
             return String::new();
         }
         let fix = self.fix.as_deref().filter(|_| !self.is_symptom);

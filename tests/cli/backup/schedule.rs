@@ -154,7 +154,7 @@ async fn made_shown_and_ended() {
     let said = made.succeeded().stderr.lines().next().unwrap();
     insta::assert_snapshot!(said, @r#"ensemble/zk: backups are scheduled at "@daily" to s3://b/zk/, with --keep=7 --timeout=600s"#);
     let shown = world.zk("status zk").await.stdout;
-    assert_eq!(shown.lines().nth(1), Some("last backup: none yet"));
+    assert!(shown.contains("\nlast backup: none yet\n\n"), "{shown}");
     let file = tempfile::NamedTempFile::new().unwrap();
     let file = file.path().display();
     world

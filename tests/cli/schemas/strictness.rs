@@ -60,8 +60,11 @@ fn changes(view: &Value) -> Vec<(String, Value)> {
             all.push((format!("{place}: {what}"), changed));
         };
         let fields = view.pointer(&place).unwrap().as_object().unwrap();
-        // The keys of `join` are server IDs and so optional, as are the commit and the deletions.
-        let free = |key: &str| place.ends_with("/join") || ["gitCommit", "deletes"].contains(&key);
+        // The keys of `join` are server IDs and so optional, as are the commit, the deletions and the
+        // next step.
+        let free = |key: &str| {
+            place.ends_with("/join") || ["gitCommit", "deletes", "nextStep"].contains(&key)
+        };
         for key in fields.keys() {
             if !free(key) {
                 change(format!("without {key}"), &|fields| drop(fields.remove(key)));

@@ -15,17 +15,13 @@ async fn an_unready_node_is_reported() {
     let node = json!({"metadata": {"name": "node-3"}, "status": {"conditions": [ready]}});
     world.api.store(|store| store.put("nodes", "", node));
     let told = world.zk("status zk").await.succeeded().stdout.clone();
-    insta::assert_snapshot!(told.split_once("\n\nwarning").unwrap().1, @"
-    : server 3: no answer within 3s; node node-3 is not ready: Kubelet stopped posting node status
-      kubectl describe node node-3 -n default
-    ");
+    insta::assert_snapshot!(told.split_once("\n\nwarning").unwrap().1, @": server 3: no answer within 3s; node node-3 is not ready: Kubelet stopped posting node status");
     // Most users may not read nodes, so that is not reported.
     world
         .api
         .fault(Trigger::Always("get nodes"), ApiFault::Forbidden);
     let told = world.zk("status zk").await.succeeded().stdout.clone();
-    insta::assert_snapshot!(told.split_once("\n\nwarning").unwrap().1, @"
-    : server 3: no answer within 3s
-      kubectl describe pod zk-server-3-0 -n default
-    ");
+    let advice = "cause: warning: server 3: no answer within 3s\nnext: run this command\n  \
+                  kubectl describe pod zk-server-3-0 -n default\n";
+    assert!(told.contains(advice), "{told}");
 }
