@@ -12,6 +12,7 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::change_state::ChangeState;
 use crate::ensemble::observed::change_state::classify_change;
 use crate::ensemble::suggestion::command;
+use crate::ensemble::suggestion::scale_command;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -49,13 +50,19 @@ fn disks_being_lost(seen: &Observed) -> Vec<Case> {
         };
         let fix = match majority {
             Some(true) => Some(command!("kubectl zk replace {} --id {}", seen.name, id)),
+            Some(false) if seen.extension().is_some_and(|it| it.rescue_scale_fits) => {
+                seen.committed().map(|list| {
+                    let losing = list.voters().filter(|(id, _)| going.contains(id)).count();
+                    scale_command(&seen.name, 2 * losing + 1, list.observers().count())
+                })
+            }
             _ => Some(command!("kubectl zk status {}", seen.name)),
         };
         let fix = fix.filter(|_| seen.is_managed());
         let fix = fix.map(|command| in_namespace(seen, &command));
         Some(Case::new(what).about([id]).with_fix(fix))
     };
-    going.into_iter().filter_map(case).collect()
+    going.iter().copied().filter_map(case).collect()
 }
 
 /// Returns whether a majority of voters is in sync on disks that are not being deleted, or `None`

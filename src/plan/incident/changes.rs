@@ -5,6 +5,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::change_state::revert_suggestion;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
+use crate::ensemble::suggestion::Suggestion;
 use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
 use crate::plan::incident::commands;
@@ -45,10 +46,14 @@ pub(super) fn failed_update(seen: &Observed) -> Option<NextStep> {
     let undo = in_namespace(seen, &update.clone().args(["--undo"]));
     let mut step = servers::step(seen, member, "go back to the settings before the update");
     step.cause = format!("an update has failed: {}", step.cause);
-    let other = "remove the cause, and continue the update";
+    let fix = member.trouble(seen).and_then(|it| it.fix);
+    let (other, command) = match fix.filter(|it| it.starts_with(&update.unscoped())) {
+        Some(fix) => ("correct the settings", Suggestion::quoted(fix)),
+        None => ("remove the cause, and continue the update", update),
+    };
     Some(
         step.command(undo)
-            .otherwise(other, in_namespace(seen, &update)),
+            .otherwise(other, in_namespace(seen, &command)),
     )
 }
 
@@ -122,13 +127,15 @@ pub(super) fn blocking_scale(seen: &Observed) -> Option<NextStep> {
 
 /// A scale creates the servers that it adds, and does not need those that it removes.
 pub(super) fn missing_servers(seen: &Observed) -> Option<NextStep> {
-    let roles = seen
-        .ensemble()
-        .filter(|_| seen.missing_rights.is_empty())?
-        .roles();
-    let is_member = |id| {
-        seen.committed()
-            .is_none_or(|it| it.servers.contains_key(id))
+    let ensemble = seen.ensemble().filter(|_| seen.missing_rights.is_empty())?;
+    let roles = ensemble.roles();
+    let is_member = |id| match seen.committed() {
+        Some(list) => list.servers.contains_key(id),
+        None => {
+            seen.disks.contains(id)
+                || ensemble.is_ephemeral()
+                || ensemble.bootstrap_ids().any(|it| it == *id)
+        }
     };
     let is_missing = |id| seen.members.get(id).is_none_or(|it| it.workload.is_none());
     let missing = roles.keys().filter(|id| is_member(*id) && is_missing(*id));

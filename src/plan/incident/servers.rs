@@ -201,12 +201,12 @@ pub(super) fn terminating_disk(seen: &Observed) -> Option<NextStep> {
     let step = match ids[..] {
         [] => return None,
         [id] => NextStep::new(
-            format!("the disk of server {id} is being deleted"),
+            format!("the disk of server {id} is lost or being deleted"),
             new_disk(seen.members.get(&id)?),
         ),
         _ => NextStep::new(
             format!(
-                "the disks of {} are being deleted",
+                "the disks of {} are lost or being deleted",
                 servers(ids.into_iter())
             ),
             "give each an empty disk, which it fills from the other servers",

@@ -155,8 +155,12 @@ async fn a_disk_that_has_lost_its_volume() {
         });
     });
     let shown = world.zk("status zk").await.stdout;
-    let told = "has lost its volume\n  kubectl zk replace zk --id 2 -n default\n";
-    assert!(shown.contains(told), "{shown}");
+    for told in [
+        "has lost its volume\n",
+        "\n  kubectl zk replace zk --id 2 -n default\n",
+    ] {
+        assert!(shown.contains(told), "{shown}");
+    }
     world.zk("replace zk --id 2 --yes").await.succeeded();
     world.zk("status zk --exit-code").await.succeeded();
 }
