@@ -100,8 +100,9 @@ async fn refusing(flags: &str, owners: [&str; 3]) -> World {
             "this disk belongs to '{owner}', not to '{} {id}'",
             uuid(&world)
         );
-        let ended = status(&"zookeeper".into(), &PodOutcome::Ended(78, why.leak()));
-        let mut electing = status(&"zookeeper".into(), &PodOutcome::Runs);
+        let container = format!("zookeeper-server-{id}").into();
+        let ended = status(&container, &PodOutcome::Ended(78, why.leak()));
+        let mut electing = status(&container, &PodOutcome::Runs);
         electing["conditions"][0]["status"] = "False".into();
         electing["containerStatuses"][0]["ready"] = false.into();
         let state = if owner.is_empty() { electing } else { ended };

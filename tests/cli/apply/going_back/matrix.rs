@@ -43,7 +43,8 @@ const MISTAKES: &[Mistake] = &[
 /// The fields that are fixed or change no pod template. With SASL, `users` changes the one that `sasl` does.
 const OTHER_FIELDS: &str = "replicas observers storage storageClass ephemeral tlsNames serviceType \
     serviceAnnotations loadBalancerSourceRanges nodePorts externalTrafficPolicy ipFamilyPolicy \
-    networkPolicy allowFrom runAsUser labels annotations users clientCertificates backup monitoring";
+    networkPolicy allowFrom runAsUser labels annotations users clientCertificates backup monitoring \
+    disruptionBudget";
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Way {
