@@ -33,7 +33,12 @@ fn step(seen: &Observed, ids: &[&str], action: &str) -> Option<NextStep> {
 
 pub(super) fn diverged_data(seen: &Observed) -> Option<NextStep> {
     let action = "restart no server; save and compare the trees, and choose the one to keep";
-    step(seen, &["diverged-data"], action)
+    step(
+        seen,
+        &["two-leaders"],
+        "restart no server, and compare their member lists",
+    )
+    .or_else(|| step(seen, &["diverged-data"], action))
 }
 
 /// Every other command needs the intent, and finds the objects by their labels.
@@ -147,13 +152,15 @@ fn emptied_during_a_change(seen: &Observed) -> Option<(String, Option<String>)> 
 pub(super) fn stuck_server(seen: &Observed) -> Option<NextStep> {
     let down = checks::servers::SERVER_DOWN.findings(seen).into_iter();
     let stuck = down.filter(|it| it.severity == Severity::Critical);
-    // A server that looks for a quorum only waits for the others.
-    let is_looking = |it: &Finding| {
-        it.servers
-            .iter()
-            .all(|id| matches!(seen.members[id].probe, Probe::NotServing))
-    };
-    stuck.min_by_key(is_looking).and_then(diagnosis)
+    stuck
+        .min_by_key(|it| is_looking(it, seen))
+        .and_then(diagnosis)
+}
+
+/// A server that looks for a quorum may only be waiting for the others.
+fn is_looking(found: &Finding, seen: &Observed) -> bool {
+    let mut members = found.servers.iter().filter_map(|id| seen.members.get(id));
+    found.id == "server-down" && members.all(|it| matches!(it.probe, Probe::NotServing))
 }
 
 pub(super) fn starting_server(seen: &Observed) -> Option<NextStep> {
@@ -178,8 +185,10 @@ pub(super) fn starting_server(seen: &Observed) -> Option<NextStep> {
 }
 
 pub(super) fn gravest(seen: &Observed) -> Option<NextStep> {
-    let findings = health::assess(seen).findings.into_iter();
+    let mut findings = health::assess(seen).findings;
+    findings.sort_by_key(|it| (it.severity, is_looking(it, seen)));
     findings
+        .into_iter()
         .filter(|it| it.severity <= Severity::Warning)
         .find_map(diagnosis)
 }
