@@ -148,6 +148,9 @@ async fn reports_findings_and_unknown_results() {
         .filter(|line| !line.starts_with("  ok "));
     insta::assert_snapshot!(not_ok.collect::<Vec<_>>().join("\n"), @r"
     degraded · a leader that could not be asked · 2 of 3 voters in sync · not all could be asked
+    cause: warning: server 2: no answer within 3s
+    next: run this command
+      kubectl describe pod zk-server-2-0 -n default
 
     Members
       unknown   no more than one server leads: server 2 could not be asked
@@ -162,7 +165,6 @@ async fn reports_findings_and_unknown_results() {
 
     Servers
       warning   server 2: no answer within 3s
-                kubectl describe pod zk-server-2-0 -n default
       unknown   no server is read-only: server 2 could not be asked
       unknown   no server is far behind the leader: server 2 could not be asked
       unknown   all followers are in sync: server 2 could not be asked

@@ -54,6 +54,7 @@ async fn makes_an_ensemble() {
     get networkpolicies/zk
     list services
     list statefulsets
+    list persistentvolumes in all
     create selfsubjectreviews in all
     create configmaps/zk fieldManager=kubectl-zk
     get configmaps/zk

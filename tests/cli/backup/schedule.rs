@@ -163,7 +163,11 @@ async fn made_shown_and_ended() {
         .succeeded();
     for verb in ["status", "check"] {
         let shown = world.zk(&format!("{verb} zk")).await.stdout;
-        let line = shown.lines().nth(1).unwrap();
+        let line = shown
+            .lines()
+            .take_while(|it| !it.is_empty())
+            .last()
+            .unwrap();
         let sizes = [" bytes", "Ki"].map(|unit| format!("{unit}, {file}"));
         assert!(
             line.starts_with("last backup: ") && sizes.iter().any(|it| line.ends_with(it)),

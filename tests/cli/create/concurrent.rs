@@ -129,7 +129,7 @@ async fn the_first_of_two_different_commands_wins() {
     --- stdout
     --- stderr
     error: cannot create ensemble zk: the ensemble already exists with different settings
-    hint: memory: 2Gi -> 1Gi (use `kubectl zk update`)
+    hint: memory: 1Gi -> 2Gi (use `kubectl zk update`)
     ");
     assert_eq!(world.api.changes().matches("patch statefulsets").count(), 3);
 }

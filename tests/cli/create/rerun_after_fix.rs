@@ -106,6 +106,8 @@ async fn a_node_that_is_on_its_way_is_waited_for() {
     ensemble/zk: 16 objects created
     server 2: pending: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (a node is being prepared for it)
     error: ensemble zk has no verified quorum yet: no server leads; server 2: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (a node is being prepared for it); timed out after 20s
+    hint: cause: no node takes server 2
+    hint: next: ask the cluster's administrator to add a node, or make room on one; the server then starts by itself
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting
     ");

@@ -235,7 +235,8 @@ fn of_repair() {
 
     With --quorum: stops all servers, copies their data to this machine, and restarts the ensemble from
     the newest copy. Writes that reached only the lost servers are lost, so you must type the ensemble's
-    name to confirm. Requires the permissions of create, restore, update and delete.
+    name to confirm. Requires the permissions of create, restore, update and delete. If the servers of a
+    new ensemble refuse the disks of an earlier one, it takes their UUID.
 
     With --data: saves each server's own tree as a backup, lists the znodes that differ, and prints the
     commands that keep one of the trees. It changes no znode, and exits with 1 if they differ.

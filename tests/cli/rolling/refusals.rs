@@ -93,8 +93,10 @@ async fn a_scale_is_not_finished() {
     }
     insta::assert_snapshot!(refused(&world, "update zk --sasl").await, @"
     error: cannot update ensemble zk: a membership change is not finished
-    hint: kubectl zk status zk -n default
-    hint: finish that first, as status says
+    hint: cause: scaling to 5 voters is not finished: servers 4 and 5 are not members yet
+    hint: next: finish that change: kubectl zk scale zk --replicas 5 -n default
+    hint: otherwise: go back: kubectl zk scale zk --replicas 3 -n default
+    hint: for the step after that: kubectl zk status zk -n default
     ");
 }
 

@@ -190,6 +190,11 @@ async fn half_done() {
     ");
     insta::assert_snapshot!(world.zk("status zk").await.stdout, @"
     degraded · leader 1 · 3 of 3 voters in sync · survives 1 more failure
+    cause: warning: scaling to 5 voters is not finished: servers 4 and 5 are not members yet
+    next: finish that change
+      kubectl zk scale zk --replicas 5 -n default
+    otherwise: go back
+      kubectl zk scale zk --replicas 3 -n default
 
     SERVER   ROLE       STATE     POD             NODE     LAG   CLIENTS   LATENCY   AGE
     1        leader     serving   zk-server-1-0   node-1   0     1         11.0ms    3d1h
@@ -197,9 +202,6 @@ async fn half_done() {
     3        follower   serving   zk-server-3-0   node-3   0     1         3.7ms     3d1h
     4        follower   serving   zk-server-4-0   node-4   0     1         3.7ms     3d1h
     5        follower   serving   zk-server-5-0   node-5   0     1         3.7ms     3d1h
-
-    warning: scaling to 5 voters is not finished: servers 4 and 5 are not members yet
-      kubectl zk scale zk --replicas 5 -n default
     ");
     world.servers.members(|members| members.refusals.clear());
     scaled(&world, "--replicas 3 -q").await.succeeded();

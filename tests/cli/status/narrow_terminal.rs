@@ -25,6 +25,9 @@ async fn no_column_is_left_out() {
     let (_time, shown) = shown.split_once('\n').unwrap();
     insta::assert_snapshot!(shown, @r"
     degraded · leader 2 · 2 of 3 voters in sync · survives no further failure
+    cause: warning: server 3: connection refused
+    next: run this command
+      kubectl describe pod zk-server-3-0 -n default
     leader 2 was elected 14m ago, for epoch 1
 
     SERVER   ROLE       STATE         POD
@@ -47,8 +50,6 @@ async fn no_column_is_left_out() {
     2        8Gi
     3        8Gi
 
-    warning: server 3: connection refused
-      kubectl describe pod zk-server-3-0 -n default
     info: servers 1, 2 and 3 are on the same node
           ip-10-0-12-34.eu-central-1.compute.internal: they would fail together, and
           the others are no majority

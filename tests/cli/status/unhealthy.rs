@@ -50,14 +50,14 @@ async fn a_server_is_down() {
     world.servers.set_behaviour(3, Behaviour::Refuses);
     insta::assert_snapshot!(shown(&world).await, @r"
     degraded · leader 2 · 2 of 3 voters in sync · survives no further failure
+    cause: warning: server 3: connection refused
+    next: run this command
+      kubectl describe pod zk-server-3-0 -n default
 
     SERVER   ROLE       STATE         POD             NODE     LAG   CLIENTS   LATENCY   AGE
     1        follower   serving       zk-server-1-0   node-1   0     1         3.7ms     3d1h
     2        leader     serving       zk-server-2-0   node-2   0     1         11.0ms    3d1h
     3        -          unreachable   zk-server-3-0   node-3   -     -         -         3d1h
-
-    warning: server 3: connection refused
-      kubectl describe pod zk-server-3-0 -n default
     ");
     pod(
         &world,
@@ -66,20 +66,23 @@ async fn a_server_is_down() {
     );
     insta::assert_snapshot!(shown(&world).await, @r"
     degraded · leader 2 · 2 of 3 voters in sync · survives no further failure
+    cause: critical: server 3: it refuses to start: this disk belongs to another ensemble
+    next: run this command
+      kubectl logs zk-server-3-0 -n default
 
     SERVER   ROLE       STATE     POD             NODE     LAG   CLIENTS   LATENCY   AGE
     1        follower   serving   zk-server-1-0   node-1   0     1         3.7ms     3d1h
     2        leader     serving   zk-server-2-0   node-2   0     1         11.0ms    3d1h
     3        -          crashed   zk-server-3-0   node-3   -     -         -         3d1h
-
-    critical: server 3: it refuses to start: this disk belongs to another ensemble
-      kubectl logs zk-server-3-0 -n default
     ");
     world
         .api
         .store(|store| store.remove("pods", "zk-server-3-0"));
     insta::assert_snapshot!(shown(&world).await, @r"
     degraded · leader 2 · 2 of 3 voters in sync · survives no further failure
+    cause: server 3 has not been down for long, and shows no lasting fault
+    next: wait for it
+      kubectl zk status zk --wait --timeout 90s -n default
 
     SERVER   ROLE       STATE     POD             NODE     LAG   CLIENTS   LATENCY   AGE
     1        follower   serving   zk-server-1-0   node-1   0     1         3.7ms     3d1h
@@ -100,6 +103,9 @@ async fn no_quorum() {
     world.servers.set_behaviour(3, Behaviour::Closes);
     insta::assert_snapshot!(shown(&world).await, @r"
     no quorum · no leader · 0 of 3 voters in sync · needs 2 to serve
+    cause: warning: server 2: connection refused
+    next: run this command
+      kubectl describe pod zk-server-2-0 -n default
 
     SERVER   ROLE   STATE         POD             NODE     LAG   CLIENTS   LATENCY   AGE
     1        -      looking       zk-server-1-0   node-1   -     -         -         3d1h
@@ -108,8 +114,6 @@ async fn no_quorum() {
 
     warning: server 1: it is running and looking for a quorum
       kubectl logs zk-server-1-0 -n default
-    warning: server 2: connection refused
-      kubectl describe pod zk-server-2-0 -n default
     warning: server 3: the server closed the connection without an answer
       kubectl describe pod zk-server-3-0 -n default
     ");
@@ -123,14 +127,14 @@ async fn a_server_hangs() {
     let began = tokio::time::Instant::now();
     insta::assert_snapshot!(shown(&world).await, @r"
     degraded · leader 2 · 3 of 3 voters in sync · not all could be asked
+    cause: warning: server 1: no answer within 3s
+    next: run this command
+      kubectl describe pod zk-server-1-0 -n default
 
     SERVER   ROLE       STATE         POD             NODE     LAG   CLIENTS   LATENCY   AGE
     1        -          unreachable   zk-server-1-0   node-1   -     -         -         3d1h
     2        leader     serving       zk-server-2-0   node-2   0     1         11.0ms    3d1h
     3        follower   serving       zk-server-3-0   node-3   0     1         3.7ms     3d1h
-
-    warning: server 1: no answer within 3s
-      kubectl describe pod zk-server-1-0 -n default
     ");
     assert_eq!(began.elapsed().as_secs(), 3);
     let began = tokio::time::Instant::now();
@@ -199,14 +203,14 @@ async fn two_leaders() {
     let before = world.servers.query_count(follows);
     insta::assert_snapshot!(shown(&world).await, @r"
     degraded · 2 leaders · 3 of 3 voters in sync · only one of them can have a quorum
+    cause: critical: servers 1 and 2 both claim to be the leader: clients may be writing to two diverging copies
+    next: restart no server, and compare their member lists
+      kubectl zk exec zk conf srvr -n default
 
     SERVER   ROLE       STATE     POD             NODE     LAG   CLIENTS   LATENCY   AGE
     1        leader     serving   zk-server-1-0   node-1   -     1         11.0ms    3d1h
     2        leader     serving   zk-server-2-0   node-2   -     1         11.0ms    3d1h
     3        follower   serving   zk-server-3-0   node-3   -     1         3.7ms     3d1h
-
-    critical: servers 1 and 2 both claim to be the leader: clients may be writing to two diverging copies
-      kubectl zk exec zk conf srvr -n default
     ");
     assert_eq!(world.servers.query_count(follows), before + 2);
     let before = world.servers.query_count(leads);
@@ -269,20 +273,20 @@ async fn missing_and_changed_objects_are_reported() {
         .change("zk-server-3-0", |server| server.voters = 2);
     insta::assert_snapshot!(shown(&world).await, @"
     degraded · leader 2 · 3 of 3 voters in sync · survives 1 more failure, but not the loss of node node-1
+    cause: critical: ConfigMap zk-founded (the seal) is missing: a server that loses its disk could vote with no data
+    next: create the missing objects again, which keeps all data
+      kubectl zk create zk -n default
 
     SERVER   ROLE       STATE     POD             NODE     LAG   CLIENTS   LATENCY   AGE
     1        follower   serving   zk-server-1-0   node-1   0     1         3.7ms     3d1h
     2        leader     serving   zk-server-2-0   node-1   0     1         11.0ms    3d1h
     3        follower   serving   zk-server-3-0   node-3   0     1         3.7ms     3d1h
 
-    critical: ConfigMap zk-founded (the seal) is missing: a server that loses its disk could vote with no data
-      kubectl zk create zk -n default
     critical: StatefulSet zk-server-3 has 2 replicas: each server's own must have 1
       kubectl scale statefulset zk-server-3 --replicas 1 -n default
     warning: server 3 has the same version of the member list as the ensemble, but with other members or addresses
       kubectl zk repair zk --addresses -n default
     warning: PodDisruptionBudget zk is missing: a drain may take more servers than the ensemble survives
-      kubectl zk create zk -n default
     info: the pods of server 1 run an older template: no restart changed it; if the new one is as it should be: kubectl zk restart zk -n default
       kubectl zk diff zk -n default
     info: servers 1 and 2 are on the same node node-1: they would fail together, and the others are no majority
