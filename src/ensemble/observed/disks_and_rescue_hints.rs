@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::live_objects::persistent_volumes::ServerVolume;
 use crate::ensemble::suggestion::command;
 
 /// A synthetic phase, which Kubernetes does not have.
@@ -75,6 +76,30 @@ impl Member {
 }
 
 impl Observed {
+    pub(crate) fn persistent_volumes(&self) -> &[ServerVolume] {
+        self.extension().map_or(&[], |it| &it.persistent_volumes)
+    }
+
+    pub(crate) fn volume_name(&self, id: ServerId) -> Option<&str> {
+        self.live_objects()?
+            .claims
+            .get(&self.disk_name(id))?
+            .volume
+            .as_deref()
+    }
+
+    pub(crate) fn bound_volume(&self, id: ServerId) -> Option<&ServerVolume> {
+        let name = self.volume_name(id)?;
+        self.persistent_volumes().iter().find(|it| it.name == name)
+    }
+
+    /// Whether the server's claim is being deleted, and its volume is known to outlive it.
+    pub(crate) fn retains_volume(&self, id: ServerId) -> bool {
+        let claim = self.members.get(&id).and_then(|it| it.claim.as_ref());
+        claim.is_some_and(|it| it.deleting && it.phase == "Bound")
+            && self.bound_volume(id).is_some_and(|it| it.is_retained)
+    }
+
     /// Returns the state as it will be once the disks are annotated. Without a member list, nothing
     /// changes.
     pub(crate) fn with_marked_disks(mut self) -> Self {

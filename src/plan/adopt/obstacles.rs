@@ -316,7 +316,8 @@ fn of_services(found: &Inspection, adoption: &Adoption) -> Vec<String> {
 /// A budget that also selects the new servers is deleted, so it must protect nothing else.
 fn of_budgets(found: &Inspection, adoption: &Adoption) -> Vec<String> {
     let overlapping = adoption.source.overlapping_budgets.iter();
-    let shared = overlapping.filter(|it| is_general_budget(found, it)).map(|name| {
+    let shared = overlapping.filter(|it| is_general_budget(found, it));
+    let shared = shared.map(|name| {
         format!(
             "PodDisruptionBudget {name} is not only for its pods and would select the new ones, \
              and a pod with two budgets cannot be evicted (to rely on that budget alone, add \

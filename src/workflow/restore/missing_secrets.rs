@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Secret;
-use kube::ResourceExt as _;
 
 use crate::engine::Context;
 use crate::engine::id_generation::new_identity;
@@ -17,6 +16,7 @@ use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::certificate::client_record::ClientRecord;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::ensemble::object_fields::object_name;
 use crate::error::Error;
 use crate::manifest::client_secret;
 use crate::manifest::credential_secrets;
@@ -122,7 +122,7 @@ pub(super) async fn find(
         );
         found
             .writes
-            .retain(|it| required.contains(&it.1.name_any()));
+            .retain(|it| required.contains(&object_name(&it.1.metadata)));
         found.unconfirmed.retain(|it| required.contains(it));
         found.records.secrets.retain(|it| required.contains(it));
         found.records.client_entries.clear();
@@ -171,7 +171,7 @@ impl Search<'_> {
     }
 
     fn generate(&mut self, object: Secret) {
-        let secret = object.name_any();
+        let secret = object_name(&object.metadata);
         self.found
             .writes
             .push((ClientStep::Generate { secret }, object));

@@ -4,7 +4,6 @@
 use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::Secret;
-use kube::ResourceExt as _;
 
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
@@ -19,6 +18,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::object_fields::object_name;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -72,7 +72,7 @@ impl SecretRestore<'_> {
         self.write(&seen, &missing).await?;
         self.print(&missing)?;
         Box::pin(add_details(context, &mut seen, Depth::Health)).await;
-        let is_new = |it: &(_, Secret)| it.1.name_any() == self.name.identity();
+        let is_new = |it: &(_, Secret)| object_name(&it.1.metadata) == self.name.identity();
         match secrets::lost(&seen) {
             Some(mut step) if step.alternative.is_some() => {
                 step.action.description = "use a backup that has the current Secrets; a damaged \
@@ -87,10 +87,10 @@ impl SecretRestore<'_> {
             }
             Some(step) => step.hints().iter().for_each(|it| ui.hint(it)),
             None if missing.writes.iter().any(is_new) => {
-                ui.hint(&context.in_namespace(&command!("kubectl zk restart {}", self.name).purpose(
-                    "no backup has the superuser's password, so load the new one before you next \
-                     change members or users",
-                )));
+                let why = "no backup has the superuser's password, so load the new one before you \
+                           next change members or users";
+                let restart = command!("kubectl zk restart {}", self.name).purpose(why);
+                ui.hint(&context.in_namespace(&restart));
             }
             None => {}
         }
@@ -109,7 +109,12 @@ impl SecretRestore<'_> {
             .ensemble()
             .map(identity_secret::required_secrets)
             .unwrap_or_default();
-        needed.retain(|secret| missing.writes.iter().any(|it| it.1.name_any() == *secret));
+        needed.retain(|secret| {
+            missing
+                .writes
+                .iter()
+                .any(|it| object_name(&it.1.metadata) == *secret)
+        });
         if needed.is_empty() {
             return Ok(true);
         }

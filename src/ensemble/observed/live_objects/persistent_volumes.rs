@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 
@@ -50,30 +49,4 @@ pub(crate) fn unclaimed(volumes: &[ServerVolume]) -> VolumesByServer<'_> {
     let mut found: Vec<&ServerVolume> = volumes.iter().filter(has_data).collect();
     found.sort_by_key(|it| (it.binding == Binding::Reserved, it.changed, it.created));
     found.into_iter().map(|it| (it.server, it)).collect()
-}
-
-impl Observed {
-    pub(crate) fn persistent_volumes(&self) -> &[ServerVolume] {
-        self.extension().map_or(&[], |it| &it.persistent_volumes)
-    }
-
-    pub(crate) fn volume_name(&self, id: ServerId) -> Option<&str> {
-        self.live_objects()?
-            .claims
-            .get(&self.disk_name(id))?
-            .volume
-            .as_deref()
-    }
-
-    pub(crate) fn bound_volume(&self, id: ServerId) -> Option<&ServerVolume> {
-        let name = self.volume_name(id)?;
-        self.persistent_volumes().iter().find(|it| it.name == name)
-    }
-
-    /// Whether the server's claim is being deleted, and its volume is known to outlive it.
-    pub(crate) fn retains_volume(&self, id: ServerId) -> bool {
-        let claim = self.members.get(&id).and_then(|it| it.claim.as_ref());
-        claim.is_some_and(|it| it.deleting && it.phase == "Bound")
-            && self.bound_volume(id).is_some_and(|it| it.is_retained)
-    }
 }
