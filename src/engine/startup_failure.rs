@@ -65,18 +65,18 @@ pub(crate) async fn startup_error(
             causes.join("; ")
         ),
     );
-    // An ensemble without data can simply be created anew.
-    if seen.may_be_bootstrapped()
-        && let Some(step) = incident::cure(&*incident_hints::examine(context, seen).await)
-    {
-        return incident_hints::with_step(error, Some(step));
-    }
     if let Some((id, _)) = stuck.first()
         && let Some(log) = crash_log(context, seen, *id).await
     {
         context
             .ui
             .status(&format!("the end of the log of server {id}:\n{log}"));
+    }
+    // An ensemble without data can simply be created anew.
+    if seen.may_be_bootstrapped()
+        && let Some(step) = incident::cure(&*incident_hints::examine(context, seen).await)
+    {
+        return incident_hints::with_step(error, Some(step));
     }
     for fix in stuck
         .iter()

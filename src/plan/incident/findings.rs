@@ -2,6 +2,7 @@
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
@@ -101,7 +102,17 @@ pub(super) fn blocking_budget(seen: &Observed) -> Option<NextStep> {
 /// Waits until no server is down for a cause of its own, whose cure may bring the quorum back.
 pub(super) fn lost_disks(seen: &Observed) -> Option<NextStep> {
     let mut causes = seen.members.values().filter_map(|it| it.root_cause(seen));
-    if causes.any(|it| it != RootCause::NoStatefulSet) {
+    // A restored ensemble has one voter until the others have joined.
+    let is_starting = seen
+        .change
+        .as_ref()
+        .is_some_and(|it| it.aim.verb == Operation::Create)
+        && seen.members.len() == 1
+        && seen
+            .members
+            .values()
+            .all(|it| it.claim.as_ref().is_some_and(|claim| claim.marked));
+    if is_starting || causes.any(|it| it != RootCause::NoStatefulSet) {
         return None;
     }
     let found = first(seen, &["lost-disks"]).map(|it| (it.what, it.fix));
