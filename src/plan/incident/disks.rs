@@ -10,6 +10,7 @@ use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::disks_and_rescue_hints::PERMISSION_DENIED;
 use crate::ensemble::observed::live_objects::persistent_volumes::VolumesByServer;
+use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::suggestion::command;
 use crate::ensemble::suggestion::scale_command;
 use crate::plan::conflict::Resolution;
@@ -263,8 +264,24 @@ fn salvage(seen: &Observed) -> Option<NextStep> {
         ))
     };
     let (files, copies): (Vec<_>, Vec<_>) = seen.members.values().filter_map(copy).unzip();
+    // A crashed server cannot be copied, and may have later writes.
+    let has_data = |it: &&Member| {
+        it.claim
+            .as_ref()
+            .is_some_and(|claim| claim.marked && claim.phase != "Lost")
+    };
+    let misses_a_disk = seen
+        .members
+        .values()
+        .filter(has_data)
+        .any(|it| copy(it).is_none() && it.root_cause(seen) != Some(RootCause::DamagedData));
     let step = match &files[..] {
         [] => return None,
+        _ if misses_a_disk => step(
+            seen,
+            format!("copy the readable disks, and {ASK_FOR_RETAIN}"),
+        )
+        .command(copies.join(" && ")),
         [file] => step(
             seen,
             "if the other servers cannot return, copy the last disk and restore it",

@@ -2,6 +2,7 @@
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Probe;
@@ -144,7 +145,16 @@ fn emptied_during_a_change(seen: &Observed) -> Option<(String, Option<String>)> 
         .collect();
     let is_stuck =
         seen.sealed.is(&true) && seen.members.values().all(|it| it.is_election_stuck(seen));
-    if !is_stuck || new.is_empty() || !is_scale && new.len() < seen.members.len() {
+    // A scale adds the highest ids, so their new disks prove no loss.
+    let is_added = |id: &ServerId| {
+        *id != ServerId::any(1) && seen.members.range(*id..).all(|(_, it)| is_new(&it))
+    };
+    let is_lost = if is_scale {
+        !new.iter().all(is_added)
+    } else {
+        new.len() == seen.members.len()
+    };
+    if !is_stuck || !is_lost || new.is_empty() || missing_objects(seen).is_some() {
         return None;
     }
     let cause = format!(

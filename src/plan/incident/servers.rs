@@ -338,7 +338,9 @@ pub(super) fn lost_majority(seen: &Observed) -> Option<NextStep> {
         return Some(step.otherwise(restore, commands::restore(seen)));
     }
     // A disk that survives is newer than any backup, whatever keeps the repair from reading it.
-    if seen.members.values().any(can_vote) {
+    if seen.members.values().any(can_vote)
+        || causes(seen).any(|(_, it)| it == RootCause::DamagedData)
+    {
         return None;
     }
     if let (RootCause::NodeGone(name) | RootCause::NodeUnknown(name), Some(claim)) =
