@@ -119,7 +119,8 @@ fn stops(zk: &Ensemble<'_>, whole: &BTreeMap<u8, String>, update: &str, why: &st
     let mut unfinished = finding.filter(|it| it["id"] == "unfinished-update");
     let said = unfinished.next().unwrap().to_string();
     assert!(said.contains("have not been updated yet"), "{said}");
-    assert!(said.contains("kubectl zk update zk --undo"), "{said}");
+    let step = told["nextStep"].to_string();
+    assert!(step.contains("kubectl zk update zk --undo"), "{told}");
 }
 
 /// The undo restarts only the server that is down, as its dry run says.
