@@ -31,7 +31,7 @@ async fn deleted(voters: u8, flags: &str) -> World {
         world.api.store(|store| {
             store.put("nodes", "", node);
             store.change(CLAIMS, &claim, |it| {
-                it["spec"]["volumeName"] = volume.into()
+                it["spec"]["volumeName"] = volume.into();
             });
             store.kubectl(&["delete", "persistentvolumeclaim", &claim]);
         });

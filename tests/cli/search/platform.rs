@@ -135,7 +135,7 @@ impl Platform {
             let uid = uid(&store.objects[&key("pods", &name)]);
             if !self.pods.contains_key(&uid) && quota::admit(store, &name, self.pods.len()) {
                 edit(store, "pods", &name, |it| {
-                    it["spec"]["nodeName"] = Value::Null
+                    it["spec"]["nodeName"] = Value::Null;
                 });
                 self.pods
                     .insert(uid, PodState::Unschedulable(String::new()));

@@ -142,14 +142,14 @@ impl Site {
     }
 
     async fn follow_status(&self, mut has_backup: bool) -> Result<String, String> {
-        let (mut log, mut states) = (Vec::new(), BTreeSet::new());
+        let (mut log, mut visited) = (Vec::new(), BTreeSet::new());
         let failure = 'rounds: loop {
             let status = self.world.zk("status zk").await.stdout;
             log.push(status.clone());
             if status.starts_with("healthy") {
                 return Ok(log.join("\n"));
             }
-            if !states.insert((status.clone(), has_backup)) || 6 < states.len() {
+            if !visited.insert((status.clone(), has_backup)) || 6 < visited.len() {
                 break "a repeated state, or more than six rounds";
             }
             let Some(line) = status.lines().map(str::trim).find(|it| {
@@ -181,8 +181,11 @@ impl Site {
 
     /// Whether a client with this `ca.crt` and the servers trust each other.
     pub(super) fn admits(&self, ca: &str) -> bool {
-        let parse =
-            |it: &str| Vec::from_iter(CertificateDer::pem_slice_iter(it.as_bytes()).flatten());
+        let parse = |it: &str| {
+            CertificateDer::pem_slice_iter(it.as_bytes())
+                .flatten()
+                .collect::<Vec<_>>()
+        };
         let mut roots = RootCertStore::empty();
         roots.add_parsable_certificates(parse(ca));
         let provider = Arc::new(rustls::crypto::ring::default_provider());

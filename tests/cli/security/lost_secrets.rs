@@ -28,7 +28,7 @@ async fn with_earlier_backup(site: Site) -> Site {
     let mut swap = |world: &World| {
         world.api.store(|store| {
             store.change("configmaps", "zk", |it| {
-                std::mem::swap(&mut it["metadata"]["uid"], &mut uid)
+                std::mem::swap(&mut it["metadata"]["uid"], &mut uid);
             });
         });
     };
@@ -280,7 +280,7 @@ async fn a_new_superuser_password_is_not_refused_for_the_lost_one() {
             let fields = json!({"f:data": {"f:password": {}}});
             it["metadata"]["managedFields"] =
                 json!([{"manager": "kubectl-edit", "operation": "Update", "fieldsV1": fields}]);
-        })
+        });
     });
     assert!(refusal(&world, "restart zk").await.contains("superDigest"));
     run(&world, &["user passwd zk --superuser", "restart zk"]).await;

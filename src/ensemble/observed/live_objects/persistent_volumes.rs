@@ -1,4 +1,4 @@
-//! The PersistentVolumes behind the servers' claims. Reading them takes cluster-wide rights.
+//! The persistent volumes behind the servers' claims. Reading them takes cluster-wide rights.
 
 use std::collections::BTreeMap;
 

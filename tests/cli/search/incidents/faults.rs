@@ -185,7 +185,7 @@ impl Fault {
             Cause::Cordon if has_node => kubectl::run(store, &["uncordon", &self.node]).unwrap(),
             Cause::FullNode if has_node => nodes::make_room(store, &self.node),
             Cause::NoSpareNode if mentions(request, "add") && request.contains("node") => {
-                nodes::add(store, 11..=19)
+                nodes::add(store, 11..=19);
             }
             Cause::FullDisk | Cause::FullDiskAtStart if has_disk => {
                 let defects = &mut world.platform.as_mut().unwrap().defects;

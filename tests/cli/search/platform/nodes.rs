@@ -127,7 +127,7 @@ pub(crate) fn place(store: &mut Store, name: &str) -> Result<(), String> {
     };
     volumes::provision(store, &claim, &node);
     edit(store, "pods", name, |it| {
-        it["spec"]["nodeName"] = node.into()
+        it["spec"]["nodeName"] = node.into();
     });
     Ok(())
 }

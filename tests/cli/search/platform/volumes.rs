@@ -103,7 +103,7 @@ pub(crate) fn reconcile(store: &mut Store) {
         let unbound = one(store, CLAIMS, claim).filter(|it| it["spec"]["volumeName"].is_null());
         if let Some(uid) = unbound.filter(|_| reference["uid"].is_null()).map(uid) {
             edit(store, CLAIMS, claim, |it| {
-                it["spec"]["volumeName"] = name.clone().into()
+                it["spec"]["volumeName"] = name.clone().into();
             });
             edit(store, VOLUMES, &name, |it| {
                 it["spec"]["claimRef"]["uid"] = uid.into();
@@ -113,7 +113,7 @@ pub(crate) fn reconcile(store: &mut Store) {
             store.objects.remove(&key(VOLUMES, &name));
         } else if volume["status"]["phase"] == "Bound" {
             edit(store, VOLUMES, &name, |it| {
-                it["status"]["phase"] = "Released".into()
+                it["status"]["phase"] = "Released".into();
             });
         }
     }

@@ -32,7 +32,7 @@ fn every_incident(mut check: impl FnMut(Goal, World, &Ids, &Ids)) {
     let chosen = [(3, 5), (5, 3), (3, 1)].map(|(from, to)| (goal(from, 0), goal(to, 0)));
     for (from, to) in chosen.into_iter().chain(sample(3, pairs(5, 1))) {
         every_moment(from, to, |plan, world| {
-            let proposer = world.seen.leader().map(|(it, _)| it.id);
+            let first_leader = world.seen.leader().map(|(it, _)| it.id);
             let mut later = world.clone();
             plan.clone().advance(&mut later);
             let all: Vec<ServerId> = world.seen.members.keys().copied().collect();
@@ -50,7 +50,7 @@ fn every_incident(mut check: impl FnMut(Goal, World, &Ids, &Ids)) {
                 let voting = world.seen.serving().filter(|(_, it)| it.votes());
                 let voting: Ids = voting.map(|(it, _)| it.id).collect();
                 // A new leader has committed or discarded the proposals of the old one.
-                let is_pending = world.seen.leader().map(|(it, _)| it.id) == proposer;
+                let is_pending = world.seen.leader().map(|(it, _)| it.id) == first_leader;
                 let proposed = voters(if is_pending { &later.list } else { &world.list });
                 check(from, world, &(&voting - &hit), &proposed);
             }
