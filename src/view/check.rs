@@ -162,7 +162,7 @@ fn groups(checks: &[CheckedView]) -> impl Iterator<Item = &[CheckedView]> {
 fn section(group: &[CheckedView], look: TextOptions) -> String {
     let lines: String = group
         .iter()
-        .map(|it| it.lines(it.shown_fix().as_slice(), look))
+        .map(|it| it.lines(it.fix.as_deref().as_slice(), look))
         .collect();
     format!("\n{}\n{lines}", group[0].group)
 }

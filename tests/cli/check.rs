@@ -165,6 +165,7 @@ async fn reports_findings_and_unknown_results() {
 
     Servers
       warning   server 2: no answer within 3s
+                kubectl describe pod zk-server-2-0 -n default
       unknown   no server is read-only: server 2 could not be asked
       unknown   no server is far behind the leader: server 2 could not be asked
       unknown   all followers are in sync: server 2 could not be asked

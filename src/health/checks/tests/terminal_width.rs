@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::Observed;
 use crate::health::assess;
 use crate::health::rule_outcomes::review;
+use crate::plan::incident;
 use crate::ui::TextOptions;
 use crate::ui::View as _;
 use crate::ui::format::wrap::Platform;
@@ -29,10 +30,15 @@ pub(super) fn fits_80_columns(seen: &Observed) {
     });
     let fits = |line: &str| line.chars().count() <= 80;
     assert!(unix.lines().all(fits), "{unix}");
+    let step = incident::next_step(seen);
+    let actions = step
+        .iter()
+        .flat_map(|it| it.alternative.iter().chain([&it.action]));
     let fixes: BTreeSet<&str> = check
         .checks
         .iter()
         .filter_map(|it| it.fix.as_deref())
+        .chain(actions.filter_map(|it| it.command.as_deref()))
         .collect();
     let (commands, others): (Vec<&str>, Vec<&str>) =
         windows.lines().partition(|it| fixes.contains(it.trim()));
