@@ -252,7 +252,7 @@ mod tests {
         assert_eq!(
             finding_lines(&CHANGE_LEFT, &seen),
             [
-                "change-left: it is being deleted (since 00:00 UTC, by dev), but its command is no longer running; to revert it: kubectl zk create zk -n default [kubectl zk delete zk -n default]"
+                "change-left: it is being deleted (since 00:00 UTC, by dev), but its command is no longer running [kubectl zk delete zk -n default]"
             ]
         );
         let mut seen = fixture::ensemble(3, 3);

@@ -25,7 +25,7 @@ fn an_unfinished_update_says_how_to_resume_and_undo() {
     assert_eq!(
         finding_lines(&UNFINISHED_UPDATE, &seen),
         [
-            "unfinished-update: an update is not finished, server 3 has not been updated yet; to go back: kubectl zk update zk --undo -n default [kubectl zk update zk -n default]"
+            "unfinished-update: an update is not finished, server 3 has not been updated yet [kubectl zk update zk -n default]"
         ]
     );
     let first = seen.members.values_mut().next().unwrap();
@@ -36,7 +36,7 @@ fn an_unfinished_update_says_how_to_resume_and_undo() {
     assert_eq!(
         finding_lines(&UNFINISHED_UPDATE, &seen),
         [
-            "unfinished-update: an update is not finished, server 3 has not been updated yet; to continue once the cause is fixed: kubectl zk update zk -n default [kubectl zk update zk --undo -n default]"
+            "unfinished-update: an update is not finished, server 3 has not been updated yet [kubectl zk update zk --undo -n default]"
         ]
     );
     seen.updating = false;
@@ -52,7 +52,7 @@ fn an_unfinished_move_to_new_disks_keeps_its_flag() {
     assert_eq!(
         finding_lines(&UNFINISHED_UPDATE, &seen),
         [
-            "unfinished-update: an update is not finished; it moves the servers to new disks, so continuing and going back both delete disks, one at a time; to go back: kubectl zk update zk --replace-disks --undo -n default [kubectl zk update zk --replace-disks -n default]"
+            "unfinished-update: an update is not finished; it moves the servers to new disks, so continuing and going back both delete disks, one at a time [kubectl zk update zk --replace-disks -n default]"
         ]
     );
 }

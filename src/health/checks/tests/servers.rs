@@ -39,7 +39,7 @@ fn servers() {
             });
         },
         &[
-            "digest-mismatch: server 3 counted 2 transactions whose digest differs from the leader's: its data is damaged if the number rises, or if its `hash` differs from the others' at the newest transaction that they share [kubectl zk exec zk hash -n default]",
+            "digest-mismatch: server 3 counted 2 transactions whose digest differs from the leader's: that is normal after it has synced under load, but its data is damaged if the number rises [kubectl zk repair zk --data -n default]",
         ],
     );
     check(

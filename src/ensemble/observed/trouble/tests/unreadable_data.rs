@@ -82,8 +82,8 @@ fn damaged_data_is_replaced() {
 fn no_empty_disk_where_nobody_could_fill_it() {
     let damaged = member_with_load_error("CRC check failed");
     let trouble = damaged.trouble(&fixture::ensemble(3, 0)).unwrap();
-    let way = "kubectl zk repair zk --quorum -n default";
-    assert!(trouble.what.ends_with(way), "{trouble:?}");
+    let why = "no majority of other servers runs that could fill an empty disk";
+    assert!(trouble.what.ends_with(why), "{trouble:?}");
     assert_eq!(trouble.fix.unwrap(), "kubectl logs zk-server-1-0");
 }
 
@@ -93,13 +93,12 @@ fn a_single_server_is_repaired_from_its_own_disk() {
     let end = cut.pod.as_mut().unwrap().last_end.as_mut().unwrap();
     end.message = end.message.replace("IOException", "EOFException");
     let trouble = cut.trouble(&fixture::ensemble(1, 0)).unwrap();
-    let what = "its data is damaged: java.io.EOFException; a repair continues with what can be read from its disk; or, to go back to a backup: kubectl zk restore zk --from FILE -n default";
+    let what = "its data is damaged: java.io.EOFException";
     assert_eq!(trouble.what, what);
     assert_eq!(trouble.fix.unwrap(), "kubectl zk repair zk --quorum");
 }
 
-/// A cordoned node returns with its data. The disk is discarded only if the node is permanently
-/// lost.
+/// A cordoned node returns with its data, so the diagnosis alone never discards the disk.
 #[test]
 fn a_disk_that_is_bound_to_other_nodes() {
     let mut bound = member_with_load_error("");
@@ -107,8 +106,8 @@ fn a_disk_that_is_bound_to_other_nodes() {
     pod.last_end = None;
     pod.unschedulable =
         Some("0/3 nodes are available: 3 node(s) had volume node affinity conflict.".to_owned());
-    let what = "its pod cannot be scheduled: 0/3 nodes are available: 3 node(s) had volume node affinity conflict; if the node of its disk is gone for good: kubectl zk replace zk --id 1 -n default";
+    let what = "its pod cannot be scheduled: 0/3 nodes are available: 3 node(s) had volume node affinity conflict";
     check(&bound, 99, what, false);
     let fix = trouble(&bound, 99).unwrap().fix;
-    assert_eq!(fix.as_deref(), Some("kubectl get nodes"));
+    assert_eq!(fix.as_deref(), Some("kubectl describe pod zk-server-1-0"));
 }
