@@ -463,7 +463,8 @@ where
                 show_wait_reason(state, &self.progress, &seen, reason.to_string());
                 let is_due = state.borrow_mut().diagnosis.record(&seen);
                 if is_due
-                    && let Some(why) = incident_hints::futility(drive.context, &seen, &reason).await
+                    && let Some(why) =
+                        incident_hints::stuck_server(drive.context, &seen, &reason).await
                 {
                     return Err(refusal_error(drive.context, &seen, &why, &drive.attempt).await);
                 }

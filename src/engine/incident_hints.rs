@@ -19,7 +19,7 @@ use crate::plan::step::Reason;
 const DIAGNOSIS_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The time between two diagnoses. It exceeds every wait that a planner ends by itself.
-const PATIENCE: Duration = Duration::from_secs(45);
+const DIAGNOSIS_INTERVAL: Duration = Duration::from_secs(45);
 
 /// Adds the facts that only reports observe.
 pub(crate) async fn examine(context: &Context<'_>, seen: &Observed) -> Box<Observed> {
@@ -57,11 +57,13 @@ pub(crate) struct WaitDiagnosis {
 }
 
 impl WaitDiagnosis {
-    /// Records an observation of the wait, and returns whether it is time for `futility`.
+    /// Records an observation of the wait, and returns whether it is time for `stuck_server`.
     pub(crate) fn record(&mut self, seen: &Observed) -> bool {
         self.last = Some(Box::new(seen.clone()));
         self.since.get_or_insert_with(Instant::now);
-        self.since.take_if(|it| PATIENCE <= it.elapsed()).is_some()
+        self.since
+            .take_if(|it| DIAGNOSIS_INTERVAL <= it.elapsed())
+            .is_some()
     }
 
     /// Adds the step that `choose` finds to a timeout.
@@ -79,7 +81,7 @@ impl WaitDiagnosis {
 }
 
 /// Returns a refusal if waiting cannot help.
-pub(crate) async fn futility(
+pub(crate) async fn stuck_server(
     context: &Context<'_>,
     seen: &Observed,
     reason: &Reason,

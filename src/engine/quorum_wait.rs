@@ -20,7 +20,7 @@ use crate::engine::incident_hints::WaitDiagnosis;
 use crate::engine::lease::ChangeLease;
 use crate::engine::lease::preempted_error;
 use crate::engine::startup_failure::explain_wait_error;
-use crate::engine::startup_failure::require_prospect;
+use crate::engine::startup_failure::fail_if_stuck;
 use crate::engine::startup_failure::startup_error;
 use crate::engine::startup_failure::wait_reason;
 use crate::ensemble::Ensemble;
@@ -117,7 +117,7 @@ pub(crate) async fn wait(
                 require_probe_permission(context, &seen).await?;
                 set_pace(&pace, &seen);
                 *last.borrow_mut() = wait_reason(&seen, why);
-                require_prospect(context, &diagnosis, &seen, why)
+                fail_if_stuck(context, &diagnosis, &seen, why)
                     .await
                     .map(|()| None)
             }

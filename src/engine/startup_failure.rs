@@ -89,7 +89,7 @@ pub(crate) async fn startup_error(
 }
 
 /// Fails if the quorum depends on a server that will not come back by itself.
-pub(crate) async fn require_prospect(
+pub(crate) async fn fail_if_stuck(
     context: &Context<'_>,
     diagnosis: &RefCell<WaitDiagnosis>,
     seen: &Observed,
@@ -99,7 +99,7 @@ pub(crate) async fn require_prospect(
         diagnosis.borrow_mut().record(seen),
         Reason::Quorum(why.clone()),
     );
-    if is_due && let Some(why) = incident_hints::futility(context, seen, &reason).await {
+    if is_due && let Some(why) = incident_hints::stuck_server(context, seen, &reason).await {
         let error = Error::new(
             Kind::Cluster,
             format!("ensemble {} cannot come up; {why}", seen.name),

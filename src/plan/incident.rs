@@ -69,7 +69,7 @@ pub(crate) fn next_step(seen: &Observed) -> Option<NextStep> {
         return first(FAULTS, seen).or_else(|| first(OTHERS, seen));
     };
     // The running command stops servers and deletes objects on purpose, and admits no other.
-    let is_faulty = |it: &&Member| it.is_stuck(seen) || is_beyond_waiting(it, seen);
+    let is_faulty = |it: &&Member| it.is_stuck(seen) || needs_intervention(it, seen);
     let running = change.describe(seen.now);
     let step = match seen.members.values().find(is_faulty) {
         Some(member) => servers::step(
@@ -101,7 +101,7 @@ fn first(rules: &[Rule], seen: &Observed) -> Option<NextStep> {
 
 /// Returns a server that the wait depends on, and that will not come back by itself.
 pub(crate) fn waits_in_vain<'a>(seen: &'a Observed, reason: &Reason) -> Option<&'a Member> {
-    let is_lost = |it: &Member| is_beyond_waiting(it, seen);
+    let is_lost = |it: &Member| needs_intervention(it, seen);
     let is_awaited = |it: &Member| match reason {
         Reason::Unsynced(id, _)
         | Reason::Joining(id, _)
@@ -117,7 +117,7 @@ pub(crate) fn waits_in_vain<'a>(seen: &'a Observed, reason: &Reason) -> Option<&
 }
 
 /// An autoscaler or the end of a maintenance can still bring a pending pod its node.
-fn is_beyond_waiting(member: &Member, seen: &Observed) -> bool {
+fn needs_intervention(member: &Member, seen: &Observed) -> bool {
     let since = member
         .pod
         .as_ref()
