@@ -6,6 +6,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::quorum;
+use crate::ensemble::observed::trouble::root_cause::OVERDUE_SECONDS;
 use crate::plan::refusal::Refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
@@ -29,9 +30,6 @@ pub(crate) fn voters(seen: &Observed) -> BTreeSet<ServerId> {
     let list = seen.leader().and_then(|(_, leader)| leader.config.as_ref());
     list.map(quorum::voters).unwrap_or_default()
 }
-
-/// The time that a pod may outlast its grace period before its kubelet counts as down, in seconds.
-const OVERDUE_SECONDS: i64 = 30;
 
 /// Whether the server's node cannot be expected to stop its pod.
 pub(crate) fn needs_force(id: ServerId, seen: &Observed) -> bool {

@@ -9,7 +9,7 @@ use crate::ensemble::observed::trouble::error_cause_extraction::DataLoadError;
 use crate::ensemble::observed::trouble::exception;
 
 /// The time that a pod may outlast its grace period before its kubelet counts as down, in seconds.
-const OVERDUE_SECONDS: i64 = 30;
+pub(crate) const OVERDUE_SECONDS: i64 = 30;
 
 /// Seconds for which a restarted container counts as likely to run out of memory again.
 const RECENT_RESTART_SECS: i64 = 900;
