@@ -54,6 +54,8 @@ pub(crate) struct Preflight {
     pub terminating: Vec<String>,
     /// The existing StatefulSets from which an unfinished update withholds its pod template.
     pub withheld: Vec<String>,
+    /// Whether any of the desired StatefulSets exists.
+    pub has_servers: bool,
     /// What a restore has left for a new identity.
     pub restored: IdentityRecords,
 }
@@ -126,6 +128,7 @@ impl Cluster {
         let another = |set: &StatefulSet| ours.is_none() && set.name_any() == name.as_str();
         finder.record_all(sets.iter().filter(|it| another(it)));
         finder.record_all(claims.iter().copied());
+        finder.ignore_claims_in_use(&claims, &sets);
 
         // An existing ensemble must remain changeable beside a Helm release with the same name.
         let others = if ours.is_some() { &[] } else { &sets[..] };
@@ -147,6 +150,7 @@ impl Cluster {
             withheld: withheld
                 .filter(|it| sets.iter().any(|set| set.name_any() == *it))
                 .collect(),
+            has_servers: 0 < with_desired_names(&sets, &objects.stateful_sets).count(),
             restored: restored_records(&claims),
             ensemble,
             objects,
@@ -202,6 +206,16 @@ struct OwnershipCheck<'a> {
 impl OwnershipCheck<'_> {
     fn is_ours<K: Resource>(&self, object: &K) -> bool {
         object_facts::is_ours(object.meta(), self.name)
+    }
+
+    /// A Terminating claim stays for as long as its server runs, so waiting for it cannot help.
+    fn ignore_claims_in_use(&mut self, claims: &[&PersistentVolumeClaim], sets: &[StatefulSet]) {
+        for claim in claims {
+            let set = server_of_disk(claim, self.name).map(|id| self.name.stateful_set(id));
+            if sets.iter().any(|it| it.metadata.name == set) {
+                self.terminating.retain(|it| *it != qualified_name(*claim));
+            }
+        }
     }
 
     fn record_all<'k, K: Object + 'k>(&mut self, objects: impl Iterator<Item = &'k K>) {

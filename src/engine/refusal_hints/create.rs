@@ -87,9 +87,11 @@ fn lost_labels_hint(
 /// Returns the recovery hint that loses no data.
 fn lossless_hint(context: &Context<'_>, name: &EnsembleName, refusal: &Refusal) -> Option<String> {
     Some(match refusal {
-        Refusal::OtherSize { .. } => format!(
+        Refusal::OtherSize { voters, .. } => format!(
             "reuse them as they are: {}",
-            context.in_namespace(&command!("kubectl zk create {}", name))
+            context.in_namespace(
+                &command!("kubectl zk create {}", name).flag("--replicas", voters.last())
+            )
         ),
         Refusal::DisksGone { .. } | Refusal::Unfinished { .. } => {
             "bring the other disks back, if possible".to_owned()

@@ -159,7 +159,18 @@ fn without_intent(seen: &Observed) -> Vec<Case> {
     let lives =
         kept || may_have_run || seen.may_be_bootstrapped() || seen.members.values().any(may_serve);
     let missing = format!("ConfigMap {name} (the intent) is missing, but its StatefulSets exist");
-    let (what, fix) = if lives {
+    let (what, fix) = if lives && !seen.remembered && !seen.may_be_bootstrapped() {
+        let voters = seen
+            .committed()
+            .map_or(seen.services.len(), |it| it.voters().count());
+        (
+            format!(
+                "{missing}, and no disk records its settings yet: add the flags that it was created with, such as those for TLS and logins"
+            ),
+            command!("kubectl zk create {}", name)
+                .flag("--replicas", (0 < voters).then_some(voters)),
+        )
+    } else if lives {
         (missing, command!("kubectl zk create {}", name))
     } else {
         (

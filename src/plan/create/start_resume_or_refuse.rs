@@ -217,6 +217,29 @@ pub fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
     })
 }
 
+/// Like [`begin`], if StatefulSets exist. An interrupted `create` then continues as it would with
+/// its intent, although it has not created every disk yet.
+pub(crate) fn resume(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
+    match begin(desired, found) {
+        Err(Refusal::Unfinished { left, .. })
+            if left
+                .iter()
+                .zip(1..)
+                .all(|(id, position)| id.get() == position) =>
+        {
+            let intent = Intent::Known(Box::new(desired.clone()));
+            begin(
+                desired,
+                &Existing {
+                    intent,
+                    ..found.clone()
+                },
+            )
+        }
+        other => other,
+    }
+}
+
 /// The voters: from a marked disk, else from the identity, else as desired.
 fn voters(desired: &Ensemble, found: &Existing) -> BTreeSet<ServerId> {
     let marked = found

@@ -148,7 +148,12 @@ pub(super) async fn plan_creation(
     context: &Context<'_>,
     found: &Preflight,
 ) -> Result<Begin, Error> {
-    let refusal = match start_resume_or_refuse::begin(&found.ensemble, &found.existing) {
+    let plan = if found.has_servers {
+        start_resume_or_refuse::resume
+    } else {
+        start_resume_or_refuse::begin
+    };
+    let refusal = match plan(&found.ensemble, &found.existing) {
         Ok(begin) => return Ok(begin),
         Err(refusal) => refusal,
     };
