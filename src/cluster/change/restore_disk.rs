@@ -139,16 +139,15 @@ impl Cluster {
         Ok(same.map(|pod| state_of(&pod)))
     }
 
-    /// Deletes the helper pod if it exists and has this UID. A pod that has finished its work gets
-    /// no grace period.
+    /// Deletes the helper pod if it exists and has this UID. `at_once` skips the grace period.
     pub(crate) async fn delete_helper_pod(
         &self,
         name: &EnsembleName,
         uid: &str,
-        has_finished: bool,
+        at_once: bool,
     ) -> Result<(), Fault> {
         let params = DeleteParams {
-            grace_period_seconds: has_finished.then_some(0),
+            grace_period_seconds: at_once.then_some(0),
             preconditions: Some(Preconditions {
                 uid: Some(uid.to_owned()),
                 resource_version: None,

@@ -28,6 +28,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::disks_and_rescue_hints::PERMISSION_DENIED;
+use crate::ensemble::observed::trouble::root_cause::OVERDUE_SECONDS;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -319,8 +320,12 @@ impl<'a> DiskHelper<'a> {
 
     /// Deletes the helper pod and waits until it is gone, so that another pod can mount the disk.
     pub(super) async fn delete_pod_and_wait(&self) -> Result<(), Error> {
+        let began = Instant::now();
         let gone = || async {
-            let gone = self.delete_pod().await?;
+            // On a failed node, the pod would hold its claim forever. If it still runs, it writes
+            // only under the disk's lock.
+            let is_overdue = OVERDUE_SECONDS.unsigned_abs() < began.elapsed().as_secs();
+            let gone = self.delete_pod(is_overdue).await?;
             Ok(gone.then_some(()))
         };
         poll::until(self.time_left(), gone)
@@ -329,7 +334,7 @@ impl<'a> DiskHelper<'a> {
     }
 
     /// Deletes the pod of this run, or one that an earlier run left, without waiting. Returns true if there was none.
-    pub(super) async fn delete_pod(&self) -> Result<bool, Error> {
+    pub(super) async fn delete_pod(&self, at_once: bool) -> Result<bool, Error> {
         let (cluster, name) = (self.context.cluster, &self.ensemble.name);
         let Some(pod) = cluster.helper_pod(name).await? else {
             return Ok(true);
@@ -338,8 +343,8 @@ impl<'a> DiskHelper<'a> {
         if self.created.borrow().as_ref() != Some(&pod.uid) {
             self.check_ownership().await?;
         }
-        if !pod.is_terminating {
-            cluster.delete_helper_pod(name, &pod.uid, false).await?;
+        if !pod.is_terminating || at_once {
+            cluster.delete_helper_pod(name, &pod.uid, at_once).await?;
         }
         Ok(false)
     }

@@ -269,7 +269,7 @@ impl InPlaceRestore<'_> {
         let tidy_up = async {
             // A leftover helper pod would block the server's disk. If this fails, the next run
             // deletes it.
-            drop(fill.delete_pod().await);
+            drop(fill.delete_pod(false).await);
             let id = lease.id();
             self.context
                 .cluster
