@@ -42,7 +42,14 @@ pub(crate) fn collect(
         claims: claims
             .map(|it| {
                 let (volume, created) = (it.fact.volume.clone(), it.meta.created);
-                (it.meta.name.clone(), ClaimBinding { volume, created })
+                (
+                    it.meta.name.clone(),
+                    ClaimBinding {
+                        volume,
+                        created,
+                        lasts: it.fact.facts.lasts(),
+                    },
+                )
             })
             .collect(),
         claim_owners: owned

@@ -45,6 +45,8 @@ pub(crate) struct OtherBudget {
 pub(crate) struct ClaimBinding {
     pub(crate) volume: Option<String>,
     pub(crate) created: Option<i64>,
+    /// See `Claim::lasts`.
+    pub(crate) lasts: bool,
 }
 
 /// The spec of a server's StatefulSet.

@@ -29,7 +29,11 @@ pub(super) fn exclusive(seen: &Observed) -> Option<NextStep> {
     let finish = in_namespace(seen, &change.aim.suggestion(&seen.name)?);
     let back = revert_suggestion(&change.aim, seen).map(|it| in_namespace(seen, &it));
     Some(
-        match back.filter(|_| change.aim.verb != Operation::Quorum) {
+        match back.filter(|_| match change.aim.verb {
+            Operation::Quorum => false,
+            Operation::Restore => has_old_data(seen),
+            _ => true,
+        }) {
             Some(back) => {
                 NextStep::new(cause, "start the servers again with the data that they had")
                     .command(back)
@@ -38,6 +42,15 @@ pub(super) fn exclusive(seen: &Observed) -> Option<NextStep> {
             None => NextStep::new(cause, "finish that change").command(finish),
         },
     )
+}
+
+/// Whether any disk outlasts the helper pod.
+fn has_old_data(seen: &Observed) -> bool {
+    let mut claims = seen
+        .live_objects()
+        .into_iter()
+        .flat_map(|it| it.claims.values());
+    !seen.missing_rights.is_empty() || claims.any(|it| it.lasts)
 }
 
 pub(super) fn failed_update(seen: &Observed) -> Option<NextStep> {
