@@ -19,6 +19,7 @@ use crate::plan::restore;
 use crate::plan::rolling::replace;
 use crate::plan::rolling::update;
 use crate::plan::run_state::Run;
+use crate::plan::simulate;
 use crate::plan::step::Next;
 
 pub(super) fn replace(seen: &Observed, id: ServerId) -> Option<String> {
@@ -31,25 +32,39 @@ pub(super) fn replace(seen: &Observed, id: ServerId) -> Option<String> {
     of_servers(seen, Operation::Replace, [id].into()).map(|(_, command)| command)
 }
 
-/// Returns to the committed member list, if servers were to be added to it.
-pub(super) fn abandon_scale(seen: &Observed) -> Option<String> {
-    let (list, desired) = (seen.committed()?, seen.ensemble()?);
+pub(super) fn scale(seen: &Observed, voters: usize, observers: usize) -> Option<String> {
     let goal = scale::Goal {
-        voters: Size::try_from(u8::try_from(list.voters().count()).ok()?).ok()?,
-        observers: u8::try_from(list.observers().count()).ok()?,
+        voters: Size::try_from(u8::try_from(voters).ok()?).ok()?,
+        observers: u8::try_from(observers).ok()?,
         delete_data: false,
     };
-    if goal.roles() != list.roles() || desired.roles().len() <= list.servers.len() {
-        return None;
-    }
-    // The new servers may have been added to save the data of Terminating claims.
-    if !durable_majority_checks::has_durable_majority(seen) {
-        return None;
-    }
-    begins(&scale::next(&goal, seen, &Run::default()))?;
+    let next = |seen: &Observed, run: &Run| scale::next(&goal, seen, run);
+    simulate::plan(seen.clone(), Run::default(), next).ok()?;
     unless_blocked(seen, &ChangeGoal::of(Operation::Scale))?;
-    let back = scale_back_command(seen, goal.voters.get().into(), goal.observers.into());
-    Some(in_namespace(seen, &back))
+    Some(in_namespace(
+        seen,
+        &scale_back_command(seen, voters, observers),
+    ))
+}
+
+/// Ends an unfinished scale at the size of the committed member list.
+pub(super) fn scale_to_committed(seen: &Observed) -> Option<String> {
+    let list = seen.committed().filter(|_| seen.is_scaling())?;
+    scale(seen, list.voters().count(), list.observers().count())
+}
+
+/// Returns to the committed member list, if servers were to be added to it.
+pub(super) fn abandon_scale(seen: &Observed) -> Option<String> {
+    let list = seen.committed()?;
+    let ids = list
+        .voters()
+        .chain(list.observers())
+        .map(|(id, _)| id.get());
+    let moves_no_vote = ids.zip(1..).all(|(id, position)| id == position);
+    let grows = list.servers.len() < seen.ensemble()?.roles().len();
+    // The new servers may have been added to save the data of Terminating claims.
+    let is_safe = moves_no_vote && durable_majority_checks::has_durable_majority(seen);
+    (grows && is_safe).then(|| scale_to_committed(seen))?
 }
 
 /// A cure cannot wait for a commit, so this is a command even if a file manages the ensemble.
@@ -71,7 +86,10 @@ pub(super) fn update(seen: &Observed, change: &SettingChange) -> Option<String> 
     ))
 }
 
-pub(super) fn repair_quorum(seen: &Observed, lost: BTreeSet<ServerId>) -> Option<String> {
+/// Also names the servers that have no disk, such as those that a scale has yet to start.
+pub(super) fn repair_quorum(seen: &Observed, mut lost: BTreeSet<ServerId>) -> Option<String> {
+    let desired = seen.ensemble()?.roles().into_keys();
+    lost.extend(desired.filter(|id| !seen.disks.contains(id)));
     reseed(seen, Operation::Quorum, lost)
 }
 

@@ -12,21 +12,14 @@ use crate::ensemble::observed::disks_and_rescue_hints::PERMISSION_DENIED;
 use crate::ensemble::observed::live_objects::persistent_volumes::VolumesByServer;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::suggestion::command;
-use crate::ensemble::suggestion::scale_command;
-use crate::plan::conflict::Resolution;
-use crate::plan::conflict::resolve_observed;
 use crate::plan::durable_majority_checks::affected_voters;
 use crate::plan::durable_majority_checks::has_durable_majority;
 use crate::plan::durable_majority_checks::rescue_size;
 use crate::plan::durable_majority_checks::retention_refusal;
+use crate::plan::incident::commands;
 use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::volume_commands;
-use crate::plan::members::scale;
 use crate::plan::restore;
-use crate::plan::rolling::replace;
-use crate::plan::run_state::Run;
-use crate::plan::simulate;
-use crate::plan::step::Next;
 
 const ASK_FOR_RETAIN: &str = "ask the cluster's administrator to run status and follow its steps, \
     which need the rights to get and patch PersistentVolumes";
@@ -93,11 +86,6 @@ fn volumes(seen: &Observed) -> VolumesByServer<'_> {
         .collect()
 }
 
-fn is_accepted(seen: &Observed, goal: &ChangeGoal, next: impl Fn(&Observed, &Run) -> Next) -> bool {
-    !matches!(resolve_observed(goal, seen), Resolution::Refused(_))
-        && simulate::plan(seen.clone(), Run::default(), next).is_ok()
-}
-
 fn retain(seen: &Observed) -> Option<NextStep> {
     let mut volumes = volumes(seen);
     volumes.retain(|_, it| !it.is_retained);
@@ -112,40 +100,18 @@ fn replace_one(seen: &Observed) -> Option<NextStep> {
     let leader = seen.leader()?.0.id;
     going.sort_by_key(|id| (seen.response_of(*id).is_some(), *id == leader));
     going.into_iter().find_map(|id| {
-        let aim = ChangeGoal {
-            servers: [id].into(),
-            ..ChangeGoal::of(Operation::Replace)
-        };
-        let goal = replace::Goal {
-            id,
-            may_empty: true,
-            made_since: false,
-        };
-        let command = aim.suggestion(&seen.name)?.in_namespace(&seen.namespace);
+        let command = commands::replace(seen, id)?;
         let action = format!("give server {id} a new disk, which it fills from the others");
-        is_accepted(seen, &aim, |seen, run| replace::next(goal, seen, run))
-            .then(|| after_backup(seen, &action).command(command))
+        Some(after_backup(seen, &action).command(command))
     })
-}
-
-/// Returns the command that scales to this size, if its planner accepts it.
-fn scale_to(seen: &Observed, voters: usize) -> Option<String> {
-    let goal = scale::Goal {
-        voters: u8::try_from(voters).ok()?.try_into().ok()?,
-        observers: seen.ensemble()?.observers,
-        delete_data: false,
-    };
-    let command = scale_command(&seen.name, voters, goal.observers.into());
-    let aim = ChangeGoal::of(Operation::Scale);
-    is_accepted(seen, &aim, |seen, run| scale::next(&goal, seen, run))
-        .then(|| command.in_namespace(&seen.namespace))
 }
 
 fn grow(seen: &Observed) -> Option<NextStep> {
     if !seen.extension()?.rescue_scale_fits || seen.members.values().any(|it| it.is_stuck(seen)) {
         return None;
     }
-    let scale = scale_to(seen, rescue_size(seen)?.get().into())?;
+    let observers = seen.ensemble()?.observers.into();
+    let scale = commands::scale(seen, rescue_size(seen)?.get().into(), observers)?;
     Some(after_backup(seen, "add servers until a majority has disks that last").command(scale))
 }
 
@@ -154,10 +120,7 @@ fn abandon_scale(seen: &Observed) -> Option<NextStep> {
     let is_retained = affected_voters(seen)
         .iter()
         .all(|id| seen.retains_volume(*id));
-    let list = seen
-        .committed()
-        .filter(|_| is_retained && seen.is_scaling())?;
-    let back = scale_to(seen, list.voters().count())?;
+    let back = commands::scale_to_committed(seen).filter(|_| is_retained)?;
     Some(after_backup(seen, "abandon the unfinished scale").command(back))
 }
 
@@ -208,10 +171,7 @@ fn restore_in_place(seen: &Observed) -> Option<NextStep> {
     {
         return None;
     }
-    let back = seen
-        .is_scaling()
-        .then(|| scale_to(seen, list.voters().count()))
-        .flatten();
+    let back = commands::scale_to_committed(seen);
     match restore::refusal(&ChangeGoal::of(Operation::Restore), seen) {
         Some(restore::Refusal::Unfinished) if back.is_some() && !seen.updating => {}
         Some(_) => return Some(step(seen, ASK_FOR_RETAIN)),
