@@ -55,6 +55,7 @@ const OTHERS: &[Rule] = &[
     changes::blocking_scale,
     findings::stuck_server,
     findings::blocking_budget,
+    findings::starting_quorum,
     changes::unfinished,
     findings::starting_server,
     findings::gravest,

@@ -20,12 +20,14 @@ pub(super) const RECREATE: &str = "create the missing objects again, which keeps
 /// Seconds within which a server normally starts and joins.
 const START_SECS: i64 = 60;
 
+pub(super) fn of<'a>(seen: &'a Observed, id: &'a str) -> impl Iterator<Item = Finding> + 'a {
+    let rules = checks::all().filter(move |it| it.id == id);
+    rules.flat_map(|it| it.findings(seen))
+}
+
 /// Returns the first finding of the first of these rules that has one.
 pub(super) fn first(seen: &Observed, ids: &[&str]) -> Option<Finding> {
-    let mut rules = ids
-        .iter()
-        .filter_map(|id| checks::all().find(|it| it.id == *id));
-    rules.find_map(|it| it.findings(seen).into_iter().next())
+    ids.iter().find_map(|id| of(seen, id).next())
 }
 
 fn step(seen: &Observed, ids: &[&str], action: &str) -> Option<NextStep> {
@@ -182,6 +184,11 @@ pub(super) fn stuck_server(seen: &Observed) -> Option<NextStep> {
 fn is_looking(found: &Finding, seen: &Observed) -> bool {
     let mut members = found.servers.iter().filter_map(|id| seen.members.get(id));
     found.id == "server-down" && members.all(|it| matches!(it.probe, Probe::NotServing))
+}
+
+/// No change can be finished before there is a quorum.
+pub(super) fn starting_quorum(seen: &Observed) -> Option<NextStep> {
+    starting_server(seen).filter(|_| seen.leader().is_none())
 }
 
 pub(super) fn starting_server(seen: &Observed) -> Option<NextStep> {

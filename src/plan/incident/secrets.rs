@@ -10,7 +10,6 @@ use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
-use crate::health::checks;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::checks::security::stored;
 use crate::health::checks::users;
@@ -18,6 +17,7 @@ use crate::health::finding::Finding;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
+use crate::plan::incident::findings;
 use crate::plan::incident::next_step::Action;
 use crate::plan::incident::next_step::NextStep;
 
@@ -57,13 +57,6 @@ pub(crate) fn lost(seen: &Observed) -> Option<NextStep> {
 
 /// The step for Secrets that exist, but that do not agree with each other or with the servers.
 pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
-    if seen
-        .change
-        .as_ref()
-        .is_some_and(|it| it.is_lease_held(seen.now))
-    {
-        return None;
-    }
     let rotate = Some(rotate(seen));
     let ids = ["bad-certificate", "no-ca", "old-ca"];
     let mut certificates = ids.into_iter().filter_map(|id| finding(seen, id));
@@ -88,7 +81,7 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
             "no-login",
         ];
         // ACLs can be changed only once the servers have the superuser's new password.
-        let restart = findings(seen, "new-identity").pop().and_then(|it| it.fix);
+        let restart = findings::first(seen, &["new-identity"]).and_then(|it| it.fix);
         return Some(step.command(restart).command(finish).explains(&symptoms));
     }
     let found = finding(seen, "no-login").filter(|_| seen.foreign.is_empty())?;
@@ -96,14 +89,8 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
     Some(from_finding(found, action))
 }
 
-fn findings(seen: &Observed, id: &str) -> Vec<Finding> {
-    let rule = checks::all().find(|it| it.id == id);
-    rule.map(|it| it.findings(seen)).unwrap_or_default()
-}
-
 fn finding(seen: &Observed, id: &str) -> Option<Finding> {
-    let all = findings(seen, id);
-    all.into_iter().find(|it| it.severity <= Severity::Warning)
+    findings::of(seen, id).find(|it| it.severity <= Severity::Warning)
 }
 
 fn from_finding(found: Finding, action: &str) -> NextStep {

@@ -185,7 +185,9 @@ impl<'a> OnCall<'a> {
                 .find_map(|it| it.strip_prefix(ENDED)?.parse::<u8>().ok());
             code.is_some()
         });
-        assert_eq!(code, Some(0), "{line}");
+        // The exit code of `status` is its verdict.
+        let has_verdict = line.starts_with("kubectl zk status ") && code.is_some();
+        assert!(code == Some(0) || has_verdict, "{line}: {code:?}");
         println!("{}", terminal.screen().trim_end());
     }
 }
