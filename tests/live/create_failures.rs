@@ -84,6 +84,9 @@ pub(crate) fn run_hint(line: &str) -> Run {
         ""
     };
     let mut line = format!("{line}{yes}");
+    if line.contains(" --interactive") {
+        line = format!("echo y | {line}");
+    }
     if !is_timed(&line) {
         line = line.replace("kubectl zk ", &format!("kubectl zk {PATIENT} "));
     }

@@ -53,7 +53,10 @@ fn incomplete(seen: &Observed, lacks: &[&str]) -> Case {
     };
     let remembers = |it: &Member| it.claim.as_ref().is_some_and(|claim| claim.uuid.is_some());
     let fix = if !seen.members.is_empty() && seen.members.values().all(remembers) {
-        let delete = in_namespace(seen, &command!("kubectl delete secret {}", name));
+        let delete = in_namespace(
+            seen,
+            &command!("kubectl delete secret {} --interactive", name),
+        );
         format!("{delete} && {}", recreate_command(seen))
     } else {
         in_namespace(seen, &command!("kubectl edit secret {}", name))
@@ -216,7 +219,7 @@ mod tests {
         assert_eq!(
             [found("password", Some("a")), found("ensemble", None)].concat(),
             [
-                "no-identity: Secret zk-identity (the identity) has no password: the member list cannot be changed [kubectl delete secret zk-identity -n default && kubectl zk create zk -n default]",
+                "no-identity: Secret zk-identity (the identity) has no password: the member list cannot be changed [kubectl delete secret zk-identity --interactive -n default && kubectl zk create zk -n default]",
                 "no-identity: Secret zk-identity (the identity) has no ensemble: no pod can start [kubectl edit secret zk-identity -n default]"
             ]
         );
