@@ -24,6 +24,9 @@ pub(crate) const LEASE_DURATION_SECS: i64 = 60;
 /// Follows the hash of the desired state if an update may replace disks.
 const NEW_DISKS: &str = "+disks";
 
+/// The `desired` of a quorum repair that has read the disks, and can continue with none of them.
+pub(crate) const NO_USABLE_DISK: &str = "no-usable-disk";
+
 /// Marks the restart that rotates the superuser's password.
 const SUPERUSER_ROTATION: &str = "superuser";
 

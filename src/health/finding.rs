@@ -48,12 +48,13 @@ pub struct Finding {
 /// Returns the command that recreates missing objects. Given only a name, `create` keeps the
 /// current settings, or those recorded on the claims.
 pub(crate) fn recreate_command(seen: &Observed) -> String {
+    in_namespace(seen, &recreate_suggestion(seen))
+}
+
+pub(crate) fn recreate_suggestion(seen: &Observed) -> Suggestion {
     // Without the flag, an externally edited field causes a conflict.
-    let create = command!("kubectl zk create {}", seen.name);
-    in_namespace(
-        seen,
-        &create.arg_if(!seen.foreign.is_empty(), "--force-conflicts"),
-    )
+    command!("kubectl zk create {}", seen.name)
+        .arg_if(!seen.foreign.is_empty(), "--force-conflicts")
 }
 
 /// Appends the ensemble's namespace and the connection flags to a command.

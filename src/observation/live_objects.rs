@@ -47,7 +47,8 @@ pub(crate) fn collect(
                     ClaimBinding {
                         volume,
                         created,
-                        lasts: it.fact.facts.lasts(),
+                        facts: it.fact.facts.clone(),
+                        voters: it.fact.voters.clone(),
                     },
                 )
             })

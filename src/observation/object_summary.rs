@@ -130,6 +130,7 @@ pub(crate) struct Pod {
 pub(crate) struct Claim {
     /// Whether the claim is annotated with its ensemble's desired state.
     pub has_intent: bool,
+    pub voters: BTreeSet<ServerId>,
     /// The kind and name of each owner.
     pub owners: Vec<(String, String)>,
     pub volume: Option<String>,
@@ -252,6 +253,7 @@ impl Fact for Claim {
             owners: owners
                 .map(|it| (it.kind.clone(), it.name.clone()))
                 .collect(),
+            voters: object_facts::ids(&claim.metadata, labels::VOTERS),
             has_intent: intent.is_some_and(|it| serde_json::from_str::<Ensemble>(it).is_ok()),
             volume: claim.spec.as_ref().and_then(|it| it.volume_name.clone()),
             facts: object_facts::claim(claim),

@@ -6,8 +6,11 @@
 mod changes;
 mod commands;
 pub(crate) mod disks;
+pub(crate) mod exclusive_changes;
 mod findings;
+mod lost_quorum;
 pub(crate) mod next_step;
+mod objects;
 pub(crate) mod released_volumes;
 pub(crate) mod secrets;
 mod servers;
@@ -25,29 +28,30 @@ type Rule = fn(&Observed) -> Option<NextStep>;
 /// The faults whose cause and cure are known.
 const FAULTS: &[Rule] = &[
     findings::diverged_data,
-    findings::unusable_intent,
-    changes::exclusive,
+    objects::unusable_intent,
+    exclusive_changes::unfinished,
     disks::terminating_claims,
     released_volumes::lost_claims,
     released_volumes::earlier_uuid,
     servers::stopped,
     servers::cordoned,
     secrets::lost,
-    findings::lost_disks,
-    changes::missing_servers,
-    findings::missing_objects,
+    lost_quorum::unless_curable,
+    objects::missing,
     changes::failed_update,
     servers::quota,
     disks::denied_writes,
     servers::replaceable,
-    findings::hung_server,
-    findings::unsealed,
+    disks::read_only,
+    servers::hung,
+    objects::unsealed,
     servers::no_room,
     servers::terminating_disk,
-    servers::full_disk,
     servers::out_of_memory,
+    servers::full_disk,
     servers::node_down,
-    servers::lost_majority,
+    lost_quorum::unknown_node,
+    lost_quorum::recover,
 ];
 
 const OTHERS: &[Rule] = &[
@@ -69,6 +73,9 @@ pub(crate) fn next_step(seen: &Observed) -> Option<NextStep> {
     let Some(change) = seen.change.as_ref().filter(|it| it.is_lease_held(seen.now)) else {
         return first(FAULTS, seen).or_else(|| first(OTHERS, seen));
     };
+    if let Some(step) = first(&[disks::terminating_claims], seen) {
+        return Some(step);
+    }
     // The running command stops servers and deletes objects on purpose, and admits no other.
     let is_faulty = |it: &&Member| it.is_stuck(seen) || needs_intervention(it, seen);
     let running = change.describe(seen.now);
@@ -115,6 +122,11 @@ pub(crate) fn waits_in_vain<'a>(seen: &'a Observed, reason: &Reason) -> Option<&
     seen.members
         .values()
         .find(|it| is_lost(it) && is_awaited(it))
+}
+
+/// Whether a restore waits for a pod whose node will not come back by itself.
+pub(crate) fn restores_in_vain(seen: &Observed) -> bool {
+    exclusive_changes::blocked(seen).any(|it| needs_intervention(it, seen))
 }
 
 /// An autoscaler or the end of a maintenance can still bring a pending pod its node.

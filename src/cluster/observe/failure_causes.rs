@@ -101,7 +101,12 @@ impl Cluster {
 
     /// Looks up by name a claim that was not found by its labels. Returns a placeholder if it was
     /// deleted under the pod, which keeps its volume between container restarts.
-    async fn unlisted_claim(&self, namespace: &str, name: String, pod: &Pod) -> Option<Claim> {
+    pub(super) async fn unlisted_claim(
+        &self,
+        namespace: &str,
+        name: String,
+        pod: &Pod,
+    ) -> Option<Claim> {
         let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
         let named = ListParams::default().fields(&format!("metadata.name={name}"));
         let found = lists::list(&claims, &named).await.ok()?;
@@ -177,7 +182,7 @@ impl Cluster {
 
     /// Adds events and node trouble to a member's pod. The node is not checked while the pod is
     /// still within its normal startup time.
-    async fn explain_pod(&self, namespace: &str, member: &mut Member, now: i64) {
+    pub(super) async fn explain_pod(&self, namespace: &str, member: &mut Member, now: i64) {
         let silent = member.probe.failure_reason().is_some();
         let Some(pod) = &mut member.pod else {
             return;
@@ -187,7 +192,7 @@ impl Cluster {
         }
         pod.event = Box::pin(self.start_event(namespace, pod, now)).await;
         let begins = !pod.has_started() && !pod.is_overdue(now);
-        let mute = (silent || pod.is_container_pending()) && !begins;
+        let mute = (silent || !pod.running) && !begins;
         if let Some(node) = pod.node.as_ref().filter(|_| mute) {
             let nodes: Api<Node> = Api::all(self.client.clone());
             let node = nodes.get(node).await.ok();

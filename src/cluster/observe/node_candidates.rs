@@ -1,12 +1,16 @@
-//! Finds the nodes that can mount the disks of unschedulable servers, because the scheduler only
+//! Finds the nodes that can mount the disks of unschedulable pods, because the scheduler only
 //! counts nodes. No printed Role may read nodes or volumes, so those are optional.
 
 use k8s_openapi::api::core::v1::Node;
 use k8s_openapi::api::core::v1::PersistentVolume;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Pod;
 use kube::Api;
 use kube::ResourceExt as _;
+use kube::api::ListParams;
 
 use crate::cluster::Cluster;
+use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::node_candidates::NodeCandidates;
@@ -18,19 +22,23 @@ const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 
 impl Cluster {
     pub(crate) async fn add_node_candidates(&self, seen: &mut Observed) {
+        let helper = self.restore_helper(seen).await;
+        seen.extension_mut().restore_helper.clone_from(&helper);
         let pending = seen
             .members
             .values()
+            .chain(&helper)
             .filter(|it| it.scheduler_message(seen).is_some());
         let pending: Vec<ServerId> = pending.map(|it| it.id).collect();
         if pending.is_empty() {
             return;
         }
-        let (claims, nodes) = futures::join!(self.claims_in_use(seen), self.all_nodes());
+        let (claims, nodes) =
+            futures::join!(self.list_all::<PersistentVolumeClaim>(), self.all_nodes());
         let Ok(claims) = claims else { return };
         let volumes = Api::<PersistentVolume>::all(self.client.clone());
         for id in pending {
-            let claim = claims.get(&id);
+            let claim = claims.iter().find(|it| it.name_any() == seen.disk_name(id));
             let volume = match claim.and_then(|it| it.spec.as_ref()?.volume_name.as_ref()) {
                 Some(name) => volumes.get(name).await.ok(),
                 None => Some(PersistentVolume::default()),
@@ -43,6 +51,25 @@ impl Cluster {
             let all = &mut seen.extension_mut().node_candidates;
             all.insert(id, NodeCandidates { selected, nodes });
         }
+    }
+
+    async fn restore_helper(&self, seen: &Observed) -> Option<Member> {
+        seen.change
+            .as_ref()
+            .filter(|it| it.aim.verb.reseeds_data())?;
+        let named =
+            ListParams::default().fields(&format!("metadata.name={}", seen.name.restore_pod()));
+        let pod = self.api::<Pod>().list(&named).await.ok()?.items.pop()?;
+        let disk = pod.spec.as_ref()?.volumes.as_ref()?.first()?;
+        let name = &disk.persistent_volume_claim.as_ref()?.claim_name;
+        let mut helper = Member::new(seen.name.server_of("PersistentVolumeClaim", name)?);
+        let pod = helper.pod.insert(object_facts::pod(&pod));
+        helper.claim = self
+            .unlisted_claim(&seen.namespace, name.clone(), pod)
+            .await;
+        self.explain_pod(&seen.namespace, &mut helper, seen.now)
+            .await;
+        Some(helper)
     }
 }
 

@@ -21,7 +21,9 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::placement::AntiAffinity;
+use crate::ensemble::observed::disks_and_rescue_hints::NO_SPACE;
 use crate::ensemble::observed::disks_and_rescue_hints::PERMISSION_DENIED;
+use crate::ensemble::observed::disks_and_rescue_hints::READ_ONLY;
 use crate::ensemble::observed::live_objects::persistent_volumes::Binding;
 use crate::ensemble::observed::live_objects::persistent_volumes::REATTACHED;
 use crate::ensemble::observed::live_objects::persistent_volumes::ServerVolume;
@@ -40,7 +42,7 @@ impl Cluster {
         if seen.ensemble().is_none_or(Ensemble::is_ephemeral) {
             return;
         }
-        self.add_denied_writes(seen).await;
+        self.add_write_errors(seen).await;
         let is_idle = !seen
             .change
             .as_ref()
@@ -129,7 +131,7 @@ impl Cluster {
     }
 
     /// The start script guesses why it cannot write, but its log has the reason.
-    async fn add_denied_writes(&self, seen: &mut Observed) {
+    async fn add_write_errors(&self, seen: &mut Observed) {
         let api = Api::namespaced(self.client.clone(), &seen.namespace);
         for pod in seen.members.values_mut().filter_map(|it| it.pod.as_mut()) {
             if !pod.running
@@ -147,8 +149,12 @@ impl Cluster {
                     previous: false,
                 };
                 let log = timeout(DEADLINE, logs::tail(&api, container, tail)).await;
-                if matches!(log, Ok(Ok(log)) if log.contains(PERMISSION_DENIED)) {
-                    end.message = format!("{what}: {PERMISSION_DENIED}");
+                let is_logged = |it: &&str| matches!(&log, Ok(Ok(log)) if log.contains(it));
+                if let Some(why) = [PERMISSION_DENIED, READ_ONLY, NO_SPACE]
+                    .into_iter()
+                    .find(is_logged)
+                {
+                    end.message = format!("{what}: {why}");
                 }
             }
         }

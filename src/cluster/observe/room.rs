@@ -243,7 +243,7 @@ impl Cluster {
         Ok(vacant)
     }
 
-    pub(crate) async fn claims_in_use(
+    async fn claims_in_use(
         &self,
         seen: &Observed,
     ) -> Result<BTreeMap<ServerId, PersistentVolumeClaim>, String> {

@@ -11,6 +11,12 @@ use crate::ensemble::suggestion::command;
 /// A synthetic phase, which Kubernetes does not have.
 const GONE: &str = "Gone";
 
+/// The text of `ENOSPC`.
+pub(crate) const NO_SPACE: &str = "No space left on device";
+
+/// The text of `EROFS`.
+pub(crate) const READ_ONLY: &str = "Read-only file system";
+
 /// The text of `EACCES`.
 pub(crate) const PERMISSION_DENIED: &str = "Permission denied";
 
@@ -78,6 +84,35 @@ impl Member {
 impl Observed {
     pub(crate) fn persistent_volumes(&self) -> &[ServerVolume] {
         self.extension().map_or(&[], |it| &it.persistent_volumes)
+    }
+
+    pub(crate) fn knows_claims(&self) -> bool {
+        !self
+            .missing_rights
+            .iter()
+            .any(|it| it.is("list", "persistentvolumeclaims"))
+    }
+
+    /// Returns a server's claim, even if it has no other object.
+    pub(crate) fn claim_of(&self, id: ServerId) -> Option<&Claim> {
+        let mounted = self.members.get(&id).and_then(|it| it.claim.as_ref());
+        mounted.or_else(|| Some(&self.live_objects()?.claims.get(&self.name.claim(id))?.facts))
+    }
+
+    /// Returns the voters that the claims record, or else the first ones, as `create` assumes them.
+    pub(crate) fn recorded_voters(&self) -> BTreeSet<ServerId> {
+        let mut claims = self
+            .live_objects()
+            .into_iter()
+            .flat_map(|it| it.claims.values());
+        match claims.find(|it| it.facts.marked && !it.voters.is_empty()) {
+            Some(claim) => claim.voters.clone(),
+            None => self
+                .ensemble()
+                .iter()
+                .flat_map(|it| it.bootstrap_ids())
+                .collect(),
+        }
     }
 
     pub(crate) fn volume_name(&self, id: ServerId) -> Option<&str> {

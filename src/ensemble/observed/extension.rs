@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use serde::Deserialize;
 use serde::Serialize;
 
+use crate::ensemble::Member;
 use crate::ensemble::ServerId;
 use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::declaration::AppliedRecord;
@@ -59,6 +60,8 @@ pub struct ObservedExtension {
     /// The room for moving servers, or the reason why it is unknown. Observed only if the servers of
     /// a healthy ensemble share a node, or a zone that the quorum needs.
     pub(crate) room: Option<Result<Room, String>>,
+    /// The helper pod of a restore, as the server whose disk it mounts. Only reports have this.
+    pub(crate) restore_helper: Option<Member>,
     /// The nodes that each unschedulable server could use.
     pub(crate) node_candidates: BTreeMap<ServerId, NodeCandidates>,
     /// How the tree of each serving follower and observer compares with the leader's.

@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::labels::MANAGER;
+use crate::ensemble::observed::disks_and_rescue_hints::Claim;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 
@@ -40,13 +41,14 @@ pub(crate) struct OtherBudget {
     pub(crate) max_unavailable: Option<usize>,
 }
 
-/// The volume of a claim, and the claim's creation time in Unix seconds.
+/// A claim with its volume, and its creation time in Unix seconds.
 #[derive(Clone, Debug)]
 pub(crate) struct ClaimBinding {
     pub(crate) volume: Option<String>,
     pub(crate) created: Option<i64>,
-    /// See `Claim::lasts`.
-    pub(crate) lasts: bool,
+    pub(crate) facts: Claim,
+    /// The voters when the claim was last marked.
+    pub(crate) voters: BTreeSet<ServerId>,
 }
 
 /// The spec of a server's StatefulSet.

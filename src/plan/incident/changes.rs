@@ -7,7 +7,6 @@ use crate::ensemble::observed::change_state::revert_suggestion;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::suggestion::Suggestion;
 use crate::health::finding::in_namespace;
-use crate::health::finding::recreate_command;
 use crate::plan::incident::commands;
 use crate::plan::incident::findings;
 use crate::plan::incident::next_step::NextStep;
@@ -16,42 +15,6 @@ use crate::plan::rolling::unresponsive::is_loading;
 
 /// Seconds within which a server with working settings joins, unless it is loading its data.
 const JOIN_SECS: i64 = 120;
-
-/// No other command runs beside these changes. The way that keeps the data comes first.
-pub(super) fn exclusive(seen: &Observed) -> Option<NextStep> {
-    let change = seen.change.as_ref();
-    let change =
-        change.filter(|it| it.aim.verb.reseeds_data() || it.aim.verb == Operation::Delete)?;
-    let cause = format!(
-        "{}, but its command is no longer running",
-        change.describe(seen.now)
-    );
-    let finish = in_namespace(seen, &change.aim.suggestion(&seen.name)?);
-    let back = revert_suggestion(&change.aim, seen).map(|it| in_namespace(seen, &it));
-    Some(
-        match back.filter(|_| match change.aim.verb {
-            Operation::Quorum => false,
-            Operation::Restore => has_old_data(seen),
-            _ => true,
-        }) {
-            Some(back) => {
-                NextStep::new(cause, "start the servers again with the data that they had")
-                    .command(back)
-                    .otherwise("finish that change", finish)
-            }
-            None => NextStep::new(cause, "finish that change").command(finish),
-        },
-    )
-}
-
-/// Whether any disk outlasts the helper pod.
-fn has_old_data(seen: &Observed) -> bool {
-    let mut claims = seen
-        .live_objects()
-        .into_iter()
-        .flat_map(|it| it.claims.values());
-    !seen.missing_rights.is_empty() || claims.any(|it| it.lasts)
-}
 
 pub(super) fn failed_update(seen: &Observed) -> Option<NextStep> {
     let member = broken_by_update(seen)?;
@@ -136,28 +99,4 @@ pub(super) fn blocking_scale(seen: &Observed) -> Option<NextStep> {
     let member = seen.members.values().find(|it| it.is_stuck(seen))?;
     let action = "abandon the unfinished scale, which keeps all disks";
     Some(servers::step(seen, member, action).command(commands::abandon_scale(seen)?))
-}
-
-/// A scale creates the servers that it adds, and does not need those that it removes.
-pub(super) fn missing_servers(seen: &Observed) -> Option<NextStep> {
-    let ensemble = seen.ensemble().filter(|_| seen.missing_rights.is_empty())?;
-    let roles = ensemble.roles();
-    let is_member = |id| match seen.committed() {
-        Some(list) => list.servers.contains_key(id),
-        None => {
-            seen.disks.contains(id)
-                || ensemble.is_ephemeral()
-                || ensemble.bootstrap_ids().any(|it| it == *id)
-        }
-    };
-    let is_missing = |id| seen.members.get(id).is_none_or(|it| it.workload.is_none());
-    let missing = roles.keys().filter(|id| is_member(*id) && is_missing(*id));
-    let names: Vec<String> = missing.map(|id| seen.name.stateful_set(*id)).collect();
-    let cause = match &names[..] {
-        [] => return None,
-        [name] => format!("StatefulSet {name} is missing"),
-        _ => format!("StatefulSets {} are missing", names.join(", ")),
-    };
-    let step = NextStep::new(cause, findings::RECREATE).command(recreate_command(seen));
-    Some(step.explains(&["no-statefulset", "client-service", "server-service"]))
 }

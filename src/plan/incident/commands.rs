@@ -2,15 +2,20 @@
 
 use std::collections::BTreeSet;
 
+use crate::ensemble::Ensemble;
+use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Size;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::observed::change_state::scale_back_command;
+use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::in_namespace;
+use crate::health::finding::recreate_suggestion;
 use crate::plan::conflict;
 use crate::plan::conflict::Resolution;
 use crate::plan::durable_majority_checks;
@@ -30,6 +35,44 @@ pub(super) fn replace(seen: &Observed, id: ServerId) -> Option<String> {
     };
     begins(&replace::next(goal, seen, &Run::default()))?;
     of_servers(seen, Operation::Replace, [id].into()).map(|(_, command)| command)
+}
+
+/// Returns the replaceable servers that are losing their disks, and their commands. A server that is
+/// down comes first, and the leader last.
+pub(super) fn replace_losing_disks(seen: &Observed) -> (Vec<ServerId>, Vec<String>) {
+    let mut losing: Vec<ServerId> = seen.losing_disks().into_iter().collect();
+    let leader = seen.leader().map(|(it, _)| it.id);
+    losing.sort_by_key(|id| (seen.response_of(*id).is_some(), Some(*id) == leader));
+    let (mut ids, commands): (Vec<_>, _) = losing
+        .into_iter()
+        .filter_map(|id| Some((id, replace(seen, id)?)))
+        .unzip();
+    ids.sort();
+    (ids, commands)
+}
+
+/// `create` refuses an ensemble that has lost most of its claims.
+pub(super) fn can_create(seen: &Observed) -> bool {
+    let voters = seen.recorded_voters();
+    !seen.may_be_bootstrapped()
+        || !seen.knows_claims()
+        || seen.ensemble().is_none_or(Ensemble::is_ephemeral)
+        || quorum(voters.len()) <= voters.intersection(&seen.disks).count()
+}
+
+/// Whether a server has a fault that the ensemble's objects do not explain.
+pub(super) fn has_other_fault(seen: &Observed) -> bool {
+    let is_faulty = |it: &Member| match it.root_cause(seen) {
+        Some(cause) => !matches!(cause, RootCause::NoStatefulSet | RootCause::Stopped),
+        None => it.has_bad_disk(seen) || it.hang_evidence(seen).is_some(),
+    };
+    !seen.losing_disks().is_empty() || seen.members.values().any(is_faulty)
+}
+
+/// Waits for the servers only if they can all start.
+pub(super) fn create(seen: &Observed) -> String {
+    let create = recreate_suggestion(seen).arg_if(has_other_fault(seen), "--no-wait");
+    in_namespace(seen, &create)
 }
 
 pub(super) fn scale(seen: &Observed, voters: usize, observers: usize) -> Option<String> {

@@ -9,6 +9,7 @@ use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::disks_and_rescue_hints::PERMISSION_DENIED;
+use crate::ensemble::observed::disks_and_rescue_hints::READ_ONLY;
 use crate::ensemble::observed::live_objects::persistent_volumes::VolumesByServer;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::suggestion::command;
@@ -18,6 +19,8 @@ use crate::plan::durable_majority_checks::rescue_size;
 use crate::plan::durable_majority_checks::retention_refusal;
 use crate::plan::incident::commands;
 use crate::plan::incident::next_step::NextStep;
+use crate::plan::incident::objects;
+use crate::plan::incident::servers;
 use crate::plan::incident::volume_commands;
 use crate::plan::restore;
 
@@ -45,7 +48,8 @@ pub(super) fn terminating_claims(seen: &Observed) -> Option<NextStep> {
     }
     let steps = [
         retain,
-        replace_one,
+        prepare,
+        replace,
         grow,
         reattach,
         restore_in_place,
@@ -94,16 +98,45 @@ fn retain(seen: &Observed) -> Option<NextStep> {
     (!volumes.is_empty()).then(|| step(seen, action).command(volume_commands::retain(&volumes)))
 }
 
-/// A server that is down comes first, and the leader last.
-fn replace_one(seen: &Observed) -> Option<NextStep> {
-    let mut going = Vec::from_iter(affected_voters(seen));
-    let leader = seen.leader()?.0.id;
-    going.sort_by_key(|id| (seen.response_of(*id).is_some(), *id == leader));
-    going.into_iter().find_map(|id| {
-        let command = commands::replace(seen, id)?;
-        let action = format!("give server {id} a new disk, which it fills from the others");
-        Some(after_backup(seen, &action).command(command))
+/// A replacement needs the ensemble's objects, and room for its new pod. These steps stop no server.
+fn prepare(seen: &Observed) -> Option<NextStep> {
+    let is_pending = |it: &Member| it.pod.as_ref().is_none_or(|pod| pod.node.is_none());
+    let mut voters = seen
+        .committed()?
+        .voters()
+        .filter_map(|(id, _)| seen.members.get(&id));
+    let is_retained = affected_voters(seen)
+        .iter()
+        .all(|id| seen.retains_volume(*id));
+    let needs_room = is_retained && voters.any(is_pending);
+    let room = [
+        servers::stopped,
+        servers::cordoned,
+        servers::quota,
+        servers::no_room,
+    ];
+    objects::missing(seen).or_else(|| {
+        room.iter()
+            .filter(|_| needs_room)
+            .find_map(|rule| rule(seen))
     })
+}
+
+fn replace(seen: &Observed) -> Option<NextStep> {
+    let (ids, commands) = commands::replace_losing_disks(seen);
+    ids.iter().find(|id| affected_voters(seen).contains(id))?;
+    let action = match ids[..] {
+        [id] => format!("give server {id} a new disk, which it fills from the others"),
+        _ => format!(
+            "give {} new disks in turn, which they fill from the others",
+            servers(ids.into_iter())
+        ),
+    };
+    Some(
+        commands
+            .into_iter()
+            .fold(after_backup(seen, &action), NextStep::command),
+    )
 }
 
 fn grow(seen: &Observed) -> Option<NextStep> {
@@ -258,18 +291,34 @@ fn salvage(seen: &Observed) -> Option<NextStep> {
     Some(step)
 }
 
+/// Whether the start script fails to write for this reason.
+fn cannot_write(member: &Member, reason: &str) -> bool {
+    let pod = member.pod.as_ref().filter(|it| !it.running);
+    let end = pod.and_then(|it| it.last_end.as_ref());
+    end.is_some_and(|it| it.message.starts_with("cannot write ") && it.message.ends_with(reason))
+}
+
+pub(super) fn read_only(seen: &Observed) -> Option<NextStep> {
+    let member = seen
+        .members
+        .values()
+        .find(|it| cannot_write(it, READ_ONLY))?;
+    let cause = format!("the volume of server {} is mounted read-only", member.id);
+    let claim = seen.disk_name(member.id);
+    Some(NextStep::new(
+        cause,
+        format!(
+            "ask the cluster's administrator to repair the volume of PersistentVolumeClaim {claim}"
+        ),
+    ))
+}
+
 /// Names volumes that belong to another user, because their driver ignores `fsGroup`.
 pub(super) fn denied_writes(seen: &Observed) -> Option<NextStep> {
-    let is_denied = |member: &&Member| {
-        let pod = member.pod.as_ref().filter(|it| !it.running);
-        pod.and_then(|it| it.last_end.as_ref()).is_some_and(|it| {
-            it.message.starts_with("cannot write ") && it.message.ends_with(PERMISSION_DENIED)
-        })
-    };
     let ids: Vec<ServerId> = seen
         .members
         .values()
-        .filter(is_denied)
+        .filter(|it| cannot_write(it, PERMISSION_DENIED))
         .map(|it| it.id)
         .collect();
     if ids.is_empty() || seen.updating {

@@ -187,6 +187,31 @@ pub(super) fn replaceable(seen: &Observed) -> Option<NextStep> {
     })
 }
 
+/// An unfinished change blocks `restart`. The quorum does not count on a hung server, so its pod
+/// can be deleted instead.
+pub(super) fn hung(seen: &Observed) -> Option<NextStep> {
+    seen.members.values().find_map(|member| {
+        let (_, mut restart) = member.hang_evidence(seen)?;
+        let pod = member.pod.as_ref().filter(|it| it.exception.is_none())?;
+        if seen.change.is_some() || seen.updating || seen.is_scaling() {
+            // An update restarts a hung follower by itself.
+            let is_covered = seen.updating && seen.leader().is_some();
+            member
+                .claim
+                .as_ref()
+                .filter(|it| it.lasts() && !is_covered)?;
+            restart = command!("kubectl delete pod {}", pod.name);
+        }
+        let step = step(seen, member, "restart it, which keeps its data");
+        Some(
+            step.command(in_namespace(seen, &restart))
+                .explains(&["server-down"])
+                .about([member.id])
+                .unconfirmed(),
+        )
+    })
+}
+
 fn bring_back(name: Option<&String>) -> String {
     let node = name.map_or_else(|| "the node".to_owned(), |it| format!("node {it}"));
     format!("{ASK} bring {node} back, which loses nothing")
@@ -194,10 +219,7 @@ fn bring_back(name: Option<&String>) -> String {
 
 /// Such a server keeps serving until its pod ends.
 pub(super) fn terminating_disk(seen: &Observed) -> Option<NextStep> {
-    let losing = seen.losing_disks().into_iter();
-    let (ids, commands): (Vec<_>, Vec<_>) = losing
-        .filter_map(|id| Some((id, commands::replace(seen, id)?)))
-        .unzip();
+    let (ids, commands) = commands::replace_losing_disks(seen);
     let step = match ids[..] {
         [] => return None,
         [id] => NextStep::new(
@@ -222,16 +244,22 @@ pub(super) fn full_disk(seen: &Observed) -> Option<NextStep> {
     let Storage::Claim { size, .. } = storage else {
         return None;
     };
-    let before = seen
-        .intent_before_update()
-        .filter(|_| !seen.is_moving_disks());
-    let has_grown = before.is_some_and(|it| it.storage != *storage);
+    // A move leaves the old disks as they are.
+    let has_grown = seen.is_moving_disks()
+        || seen
+            .intent_before_update()
+            .is_some_and(|it| it.storage != *storage);
+    // An update that restarts no server stops at any that cannot start.
+    let is_blocked = seen.members.values().any(|it| {
+        it.root_cause(seen) != Some(RootCause::FullDisk)
+            && it.trouble(seen).is_some_and(|it| it.lasting)
+    });
     let present = claim
         .size
         .parse::<Quantity>()
         .map_or(0, |it| it.mebibytes());
     let larger = STORAGE.set(Quantity::from_mebibytes(2 * size.mebibytes().max(present)));
-    let enlarge = commands::update(seen, &larger).filter(|_| !has_grown);
+    let enlarge = commands::update(seen, &larger).filter(|_| !has_grown && !is_blocked);
     let request = format!(
         "{ASK} enlarge or free space on the volume of PersistentVolumeClaim {}",
         claim.name
@@ -267,6 +295,7 @@ pub(super) fn out_of_memory(seen: &Observed) -> Option<NextStep> {
         .filter(|it| resource_limits::needs_memory(it, seen));
     let (ids, pods): (Vec<ServerId>, Vec<_>) = failed
         .filter_map(|it| Some((it.id, it.pod.as_ref()?)))
+        .filter(|(_, pod)| !pod.is_on_failed_node(seen.now))
         .unzip();
     let pod = pods.first()?;
     // The unfinished update is the cure, or admission withholds the memory.
@@ -287,14 +316,16 @@ pub(super) fn out_of_memory(seen: &Observed) -> Option<NextStep> {
     )
 }
 
+pub(super) fn unknown_node(seen: &Observed) -> Option<NextStep> {
+    causes(seen).find_map(|(member, cause)| match cause {
+        RootCause::NodeUnknown(name) => Some(step(seen, member, bring_back(name.as_ref()))),
+        _ => None,
+    })
+}
+
 /// Without a majority of other servers, the node may hold the only copy of some writes.
 pub(super) fn node_down(seen: &Observed) -> Option<NextStep> {
     causes(seen).find_map(|(member, cause)| {
-        if let RootCause::NodeUnknown(name) = &cause {
-            let mut step = step(seen, member, bring_back(name.as_ref()));
-            step.alternative = lost_majority(seen).map(|it| it.action);
-            return Some(step);
-        }
         let RootCause::NodeDown(name) = cause else {
             return None;
         };
@@ -307,51 +338,18 @@ pub(super) fn node_down(seen: &Observed) -> Option<NextStep> {
     })
 }
 
-/// The last resort, when the servers with usable data are no majority.
-pub(super) fn lost_majority(seen: &Observed) -> Option<NextStep> {
-    let is_gone = |it: &RootCause| {
-        matches!(
-            it,
-            RootCause::NodeGone(_) | RootCause::NodeUnknown(_) | RootCause::LostDisk
-        )
-    };
-    let is_lost = |it: &RootCause| is_gone(it) || *it == RootCause::DamagedData;
-    let (member, cause) = causes(seen).find(|(_, it)| is_lost(it))?;
-    let can_vote = |it: &Member| {
-        !it.root_cause(seen).as_ref().is_some_and(is_lost)
-            && it
-                .claim
-                .as_ref()
-                .is_some_and(|it| it.marked || seen.sealed.is(&false))
-    };
-    if seen.is_majority(can_vote) || seen.serving().next().is_some() {
+/// A restore writes to the first disk, which must not be tied to a lost node.
+pub(super) fn stranded_claim(seen: &Observed) -> Option<NextStep> {
+    let member = seen.members.get(&ServerId::any(1))?;
+    let (RootCause::NodeGone(name) | RootCause::NodeUnknown(name)) = member.root_cause(seen)?
+    else {
         return None;
-    }
-    let gone = causes(seen)
-        .filter(|(_, it)| is_gone(it))
-        .map(|(it, _)| it.id);
-    let restore = "restore a backup, which loses the writes after it";
-    if let Some(repair) = commands::repair_quorum(seen, gone.collect()) {
-        let action = "unless the lost data can come back, save the remaining disks and continue with the \
-                      newest of them, which may lack the last writes";
-        let step = step(seen, member, action).command(repair);
-        return Some(step.otherwise(restore, commands::restore(seen)));
-    }
-    // A disk that survives is newer than any backup, whatever keeps the repair from reading it.
-    if seen.members.values().any(can_vote)
-        || causes(seen).any(|(_, it)| it == RootCause::DamagedData)
-    {
-        return None;
-    }
-    if let (RootCause::NodeGone(name) | RootCause::NodeUnknown(name), Some(claim)) =
-        (&cause, &member.claim)
-    {
-        // A restore writes to the first disk, which must not be tied to that node.
-        let delete = command!("kubectl delete pvc {} --interactive", claim.name);
-        let action =
-            "if the node is gone for good, delete the claim, so that a backup can be restored";
-        let step = step(seen, member, action).command(in_namespace(seen, &delete));
-        return Some(step.otherwise(bring_back(name.as_ref()), None));
-    }
-    Some(step(seen, member, restore).command(commands::restore(seen)?))
+    };
+    let delete = command!(
+        "kubectl delete pvc {} --interactive",
+        member.claim.as_ref()?.name
+    );
+    let action = "if the node is gone for good, delete the claim, so that a backup can be restored";
+    let step = step(seen, member, action).command(in_namespace(seen, &delete));
+    Some(step.otherwise(bring_back(name.as_ref()), None))
 }

@@ -18,6 +18,9 @@ use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::announcement::Seeded;
 use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::incident;
+use crate::plan::incident::exclusive_changes;
 use crate::plan::restore;
 use crate::plan::restore::Data;
 use crate::plan::restore::Next;
@@ -59,7 +62,7 @@ impl RestoreReconciler<'_> {
         tokio::select! {
             biased;
             uuid = Box::pin(reconcile(helper.context.ui, Some(lease), &pace, timeout, self)) => uuid,
-            never = Box::pin(renew_forever(helper, lease)) => never,
+            error = Box::pin(renew_until_stuck(helper, lease)) => Err(error),
         }
     }
 
@@ -176,6 +179,9 @@ impl Reconciler for RestoreReconciler<'_> {
 
     async fn perform(&mut self, next: Next, objects: RestoreObjects) -> Result<StepOutcome, Error> {
         self.step(&next, &objects).await?;
+        if !matches!(next, Next::Wait(_)) {
+            self.helper.blocked.take();
+        }
         match next {
             // This step is recorded once the servers have started.
             Next::Start(uuid) => self.finished = Some(uuid),
@@ -196,16 +202,22 @@ pub(super) async fn hand_over_to_create(lease: &ChangeLease<'_>) -> Result<(), E
         .await
 }
 
-async fn renew_forever<T>(helper: &DiskHelper<'_>, lease: &ChangeLease<'_>) -> T {
+async fn renew_until_stuck(helper: &DiskHelper<'_>, lease: &ChangeLease<'_>) -> Error {
+    let (cluster, name) = (helper.context.cluster, &helper.ensemble.name);
     loop {
         tokio::time::sleep(RENEW_INTERVAL).await;
-        let seen = helper
-            .context
-            .cluster
-            .observe(&helper.ensemble.name, ProbeOptions::nobody())
-            .await;
-        if let Some(seen) = seen.ok().flatten().filter(|seen| lease.is_held_in(seen)) {
+        let seen = cluster.observe(name, ProbeOptions::nobody()).await;
+        if let Some(mut seen) = seen.ok().flatten().filter(|seen| lease.is_held_in(seen)) {
             lease.renew(&seen).await;
+            cluster.add_node_candidates(&mut seen).await;
+            let step = exclusive_changes::is_blocked(&seen).then(|| incident::cure(&seen));
+            helper.blocked.replace(step.flatten());
+            if incident::restores_in_vain(&seen) {
+                let text = format!(
+                    "the data of ensemble {name} cannot be replaced, because a node has failed"
+                );
+                return Error::new(Kind::Refused, text);
+            }
         }
     }
 }

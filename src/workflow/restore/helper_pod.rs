@@ -26,6 +26,7 @@ use crate::engine::lease::ChangeLease;
 use crate::engine::lease::preempted_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
+use crate::ensemble::announcement::NO_USABLE_DISK;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::disks_and_rescue_hints::PERMISSION_DENIED;
 use crate::ensemble::observed::trouble::root_cause::OVERDUE_SECONDS;
@@ -34,6 +35,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::restore_pods_and_claims;
 use crate::manifest::restore_pods_and_claims::FillParams;
+use crate::plan::incident::next_step::NextStep;
 use crate::poll;
 use crate::poll::Pace;
 use crate::ui::Line;
@@ -75,6 +77,8 @@ pub(super) struct DiskHelper<'a> {
     ownership: Ownership<'a>,
     /// The uid of the last pod that this run created.
     created: RefCell<Option<String>>,
+    /// The next step, for as long as a node blocks the work.
+    pub(super) blocked: RefCell<Option<NextStep>>,
 }
 
 impl<'a> DiskHelper<'a> {
@@ -90,6 +94,7 @@ impl<'a> DiskHelper<'a> {
             deadline: Instant::now() + timeout,
             ownership,
             created: RefCell::default(),
+            blocked: RefCell::default(),
         }
     }
 
@@ -120,6 +125,17 @@ impl<'a> DiskHelper<'a> {
             drop(cluster.delete_helper_pod(name, &uid, false).await);
         }
         Err(error)
+    }
+
+    /// Records that repeating the quorum repair cannot help, so that `status` advises a restore.
+    pub(super) async fn give_up(&self, error: Error) -> Error {
+        if let Ownership::Change(lease) = self.ownership {
+            let mut change = lease.change();
+            change.aim.desired = Some(NO_USABLE_DISK.to_owned());
+            // The error has its own hints, so a failure here must not hide it.
+            drop(lease.reannounce(change).await);
+        }
+        error
     }
 
     /// Fills the first disk. The pod touches nothing until the data is sent, so it does no harm if it was created late.

@@ -6,6 +6,7 @@ use std::time::Duration;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
+use crate::engine::incident_hints;
 use crate::engine::lease;
 use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::Attempt;
@@ -266,6 +267,10 @@ impl InPlaceRestore<'_> {
         let Err(error) = seeded else {
             return seeded;
         };
+        // A blocked helper pod stays, so that `status` can name the cause too.
+        if let Some(step) = fill.blocked.take() {
+            return Err(incident_hints::with_step(error, Some(step)));
+        }
         let tidy_up = async {
             // A leftover helper pod would block the server's disk. If this fails, the next run
             // deletes it.

@@ -101,19 +101,19 @@ pub(super) async fn newest_survivor(
         give_up.into_iter().fold(error, Error::hint)
     };
     if let Some((id, error)) = unreadable {
-        return Err(with_ways_on(error, id));
+        return Err(helper.give_up(with_ways_on(error, id)).await);
     }
-    let newest =
-        newest.ok_or_else(|| Error::new(Kind::Refused, "no disk that is left has any data"))?;
+    let Some(newest) = newest else {
+        let error = Error::new(Kind::Refused, "no disk that is left has any data");
+        return Err(helper.give_up(error).await);
+    };
     if let Some(id) = disk_comparison_doubts::in_doubt(&newest.state(), &states) {
         let text = format!(
             "server {id} may have had the newest data, but its logs are missing or damaged"
         );
         let partial = "for a copy that may lack data, restore needs --allow-inexact";
-        return Err(with_ways_on(
-            manual_choice_error(helper.context, &helper.ensemble.name, &text).hint(partial),
-            id,
-        ));
+        let error = manual_choice_error(helper.context, &helper.ensemble.name, &text);
+        return Err(helper.give_up(with_ways_on(error.hint(partial), id)).await);
     }
     let (context, profile) = (helper.context, &newest.data.profile);
     settings_for_data::require_settings(context, profile, helper.ensemble, Severity::Fatal)

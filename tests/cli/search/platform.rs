@@ -34,6 +34,10 @@ pub(crate) enum Defect {
     Full(String, Value),
     /// The claim with this uid is unreadable for as long as it has this generation of the data.
     Damaged(String, u32),
+    /// The claim with this uid is mounted read-only.
+    ReadOnly(String),
+    /// The server in the pod with this uid has hung.
+    Hang(String),
     /// The data needs a heap of more than this many mebibytes.
     Heap(u32),
 }
@@ -162,10 +166,12 @@ impl Platform {
             Defect::Damaged(of, generation) => {
                 *of == uid(claim) && disk.is_some_and(|it| it.generation == *generation)
             }
+            Defect::ReadOnly(of) => *of == uid(claim),
+            Defect::Hang(of) => *of == uid(pod),
             Defect::Heap(too_small) => heap(pod) <= Some(*too_small),
         });
         let symptom = defect.map(|(_, symptom)| symptom.clone());
-        if matches!(before, PodState::Running { .. }) {
+        if matches!(before, PodState::Running { .. } | PodState::Hung) {
             return symptom.unwrap_or_else(|| before.clone());
         }
         let is_mounted = matches!(before, PodState::CannotJoin(_) | PodState::Crashing(..));
@@ -203,6 +209,7 @@ impl Platform {
     pub(crate) fn dial_error(&self, store: &Store, pod: &str) -> Option<Unreachable> {
         match self.state(store, pod)? {
             PodState::Unreachable => Some(Unreachable::Node(nodes::NO_KUBELET.to_owned())),
+            PodState::Hung => Some(Unreachable::TimedOut),
             PodState::Crashing(..) => Some(Unreachable::Refused),
             _ => None,
         }

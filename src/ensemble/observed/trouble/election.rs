@@ -49,16 +49,18 @@ impl Member {
         ))
     }
 
+    /// Whether the server has looked for a quorum for longer than an election takes.
+    pub(crate) fn has_looked_long(&self, now: i64) -> bool {
+        let pod = self.pod.as_ref().filter(|it| !it.ready);
+        let since = pod.and_then(|it| it.running_since.max(it.unready_since));
+        matches!(self.probe, Probe::NotServing)
+            && since.is_some_and(|it| it + MAX_ELECTION_SECS < now)
+    }
+
     /// Whether this server is in an election that will not finish: no server is serving, and either
     /// its log repeats an exception or a majority has been looking for too long.
     pub(crate) fn is_election_stuck(&self, seen: &Observed) -> bool {
-        let has_looked_long = |member: &Self| {
-            let pod = member.pod.as_ref();
-            let since =
-                pod.and_then(|it| it.running_since.max(it.unready_since).filter(|_| !it.ready));
-            matches!(member.probe, Probe::NotServing)
-                && since.is_some_and(|it| it + MAX_ELECTION_SECS < seen.now)
-        };
+        let has_looked_long = |member: &Self| member.has_looked_long(seen.now);
         let throws = self.pod.as_ref().is_some_and(|pod| pod.exception.is_some())
             && matches!(self.probe, Probe::NotServing);
         seen.serving().next().is_none()

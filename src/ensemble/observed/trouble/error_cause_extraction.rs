@@ -173,6 +173,7 @@ impl ContainerExit {
             "is the disk full",
             "No space left on device",
             "Input/output error",
+            "Read-only file system",
         ];
         phrases.iter().any(|it| self.message.contains(it))
     }

@@ -3,6 +3,7 @@
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::observed::disks_and_rescue_hints::NO_SPACE;
 use crate::ensemble::observed::node_candidates::NodeState;
 use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::observed::trouble::error_cause_extraction::DataLoadError;
@@ -64,8 +65,10 @@ impl Member {
         // A disk on which no server has ever run is more likely to have the wrong owner.
         let has_served = self.claim.as_ref().is_some_and(|it| it.marked);
         let is_full = |text: &str| {
-            text.contains("No space left on device")
+            text.contains(NO_SPACE)
                 || text.contains("Disk quota exceeded")
+                // The start script writes this file last, so the disk is writable.
+                || text.contains("/spare: is the disk full")
                 || text.contains("is the disk full") && has_served && self.has_bad_disk(seen)
         };
         if is_full(thrown) || end.is_some_and(|it| is_full(&it.message)) {
@@ -139,7 +142,7 @@ impl Pod {
     /// Whether the node cannot be expected to start or stop the pod.
     pub(crate) fn is_on_failed_node(&self, now: i64) -> bool {
         let is_overdue = self.due.is_some_and(|due| due + OVERDUE_SECONDS < now);
-        self.node_trouble.is_some() || is_overdue && self.running
+        self.node_trouble.is_some() || is_overdue && (self.running || self.finalizers.is_empty())
     }
 
     /// Whether the container has run out of memory, and has not run for long since.

@@ -46,26 +46,36 @@ impl Member {
                 command!("kubectl zk exec {} cons --id {}", seen.name, self.id),
             );
         }
-        let silent = matches!(self.probe, Probe::Unreachable(_) | Probe::UsedUp(_));
-        let well = (pod.ready || pod.fails_probe) && pod.node_trouble.is_none() && !pod.deleting;
-        if silent && well && pod.may_be_loading(seen.now) {
+        if self.is_silent(pod) && pod.may_be_loading(seen.now) {
             return Trouble::new(
                 format!("{what}; it may still be loading its data"),
                 false,
                 pod.logs_command(),
             );
         }
-        // A restart would roll out external edits.
-        let may_restart = silent && well && seen.is_managed() && !seen.has_template_drift(self.id);
-        match self.hang_evidence(pod, seen).filter(|_| may_restart) {
+        match self.hang_evidence(seen) {
             Some((sign, fix)) => Trouble::new(format!("{what}, and {sign}"), false, fix),
             None => pod.transient_trouble(what),
         }
     }
 
-    /// Returns further evidence that the server is hung, and the command that restarts it. For a
-    /// single server that is not `restart`, which first waits for a leader.
-    fn hang_evidence(&self, pod: &Pod, seen: &Observed) -> Option<(&'static str, Suggestion)> {
+    /// Whether the server does not respond, although its pod runs on a working node.
+    fn is_silent(&self, pod: &Pod) -> bool {
+        let runs = (pod.ready || pod.fails_probe) && pod.node_trouble.is_none() && !pod.deleting;
+        runs && matches!(self.probe, Probe::Unreachable(_) | Probe::UsedUp(_))
+    }
+
+    /// Returns further evidence that the server is hung, and the command that restarts it. Without
+    /// a quorum, that is not `restart`, which first waits for a leader.
+    pub(crate) fn hang_evidence(&self, seen: &Observed) -> Option<(&'static str, Suggestion)> {
+        let pod = self
+            .pod
+            .as_ref()
+            .filter(|it| self.is_silent(it) && !it.may_be_loading(seen.now))?;
+        // A restart would roll out external edits.
+        if !seen.is_managed() || seen.has_template_drift(self.id) {
+            return None;
+        }
         let restart = command!("kubectl zk restart {} --id {}", seen.name, self.id);
         if seen.is_uncounted_by_leader(self.id) {
             return Some((
@@ -74,13 +84,17 @@ impl Member {
             ));
         }
         let mut observers = seen.committed().into_iter().flat_map(Membership::observers);
+        let is_looking = |it: &Self| matches!(it.probe, Probe::NotServing);
+        let lacks_quorum = seen.members.len() == 1
+            || seen.serving().next().is_none() && seen.members.values().any(is_looking);
         let fix = if observers.any(|(id, _)| id == self.id) && seen.leader().is_some() {
             restart
-        } else if seen.members.len() == 1 && self.claim.as_ref().is_some_and(Claim::lasts) {
+        } else if lacks_quorum && self.claim.as_ref().is_some_and(Claim::lasts) {
             command!("kubectl delete pod {}", pod.name)
         } else {
             return None;
         };
-        (pod.fails_probe && pod.was_ready()).then_some(("its readiness probe fails, too", fix))
+        (pod.fails_probe && pod.was_ready() && !matches!(self.probe, Probe::UsedUp(_)))
+            .then_some(("its readiness probe fails, too", fix))
     }
 }

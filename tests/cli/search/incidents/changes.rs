@@ -24,8 +24,9 @@ use crate::search::world::Shared;
 use crate::search::world::World;
 
 /// The unfinished changes, each with the fewest servers that it needs. One new server runs in
-/// `growing`, both do in `joining`, and they vote in `promoting`.
-pub(super) const CHANGES: [(&str, u8); 11] = [
+/// `growing`, both do in `joining`, and they vote in `promoting`. In `swapping`, a restore can no
+/// longer be undone.
+pub(super) const CHANGES: [(&str, u8); 12] = [
     ("none", 1),
     ("creating", 1),
     ("growing", 1),
@@ -37,6 +38,7 @@ pub(super) const CHANGES: [(&str, u8); 11] = [
     ("moving", 3),
     ("rotating", 1),
     ("restoring", 1),
+    ("swapping", 1),
 ];
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -95,7 +97,7 @@ impl Setup {
         match (self.change, &scene.file) {
             ("replacing", _) => format!("replace zk --id {replicas}"),
             ("rotating", _) => "user passwd zk --superuser".to_owned(),
-            ("restoring", _) => {
+            ("restoring" | "swapping", _) => {
                 let backup = scene.backup.as_ref().unwrap().display();
                 format!("restore zk --from {backup} --confirm zk --no-backup")
             }
@@ -121,6 +123,7 @@ impl Setup {
             "promoting" | "shrinking" => new.list.voters().len() != size,
             "updating" | "rotating" => old.servers.keys().any(|it| !new.servers.contains_key(it)),
             "replacing" | "moving" => old.claims.keys().any(|it| !new.claims.contains_key(it)),
+            "swapping" => now.change()["seeded"].is_object(),
             _ => Helper::running(&now.store).is_some(),
         }
     }
@@ -168,7 +171,7 @@ impl Scenes {
             fs::write(&file, setup.declaration()).unwrap();
             scene.file = Some(file);
         }
-        if setup.change == "restoring" {
+        if matches!(setup.change, "restoring" | "swapping") {
             fs::write(&backup, data::archive(1, data::BACKUPS[0].1)).unwrap();
             scene.backup = Some(backup.clone());
         }

@@ -22,6 +22,8 @@ java.io.IOException: No space left on device
 
 const NO_SPACE_TO_START: &str = "cannot write /data/conf/spare: is the disk full?";
 
+const READ_ONLY: &str = "cannot write /data: is the disk full or read-only?";
+
 const BAD_CHECKSUM: &str = "\
 java.lang.RuntimeException: Unable to run quorum server
 \tat org.apache.zookeeper.server.quorum.QuorumPeer.loadDataBase(QuorumPeer.java:1204)
@@ -52,6 +54,10 @@ pub(super) enum Cause {
     FullDisk,
     /// The same, but the start script already fails.
     FullDiskAtStart,
+    /// The start script fails until the disk is replaced or repaired.
+    ReadOnlyDisk,
+    /// The server is silent until its pod is deleted.
+    Hang,
     /// No StorageClass allows expansion.
     NoExpansion,
     /// The last write is unreadable, and the server exits until it has other data.
@@ -69,7 +75,7 @@ const ALL_CLAIMS: Cause = Cause::Kubectl("delete pvc --all");
 pub(super) type Row = (&'static str, &'static [Cause]);
 
 #[rustfmt::skip]
-pub(super) const FAULTS: [Row; 27] = [
+pub(super) const FAULTS: [Row; 29] = [
     ("node-dead",             &[Cause::DeadNode]),
     ("node-dead-evicted",     &[Cause::DeadNode, POD]),
     ("node-deleted",          &[Cause::DeadNode, Cause::Kubectl("delete node NODE")]),
@@ -79,10 +85,12 @@ pub(super) const FAULTS: [Row; 27] = [
     ("disk-full",             &[Cause::FullDisk]),
     ("disk-full-fixed",       &[Cause::FullDisk, Cause::NoExpansion]),
     ("disk-full-at-start",    &[Cause::FullDiskAtStart]),
+    ("disk-read-only",        &[Cause::ReadOnlyDisk]),
     ("disk-damaged",          &[Cause::Damage]),
     ("claim-terminating",     &[CLAIM]),
     ("claims-terminating",    &[ALL_CLAIMS]),
     ("claims-no-spare-node",  &[ALL_CLAIMS, Cause::NoSpareNode]),
+    ("server-hung",           &[Cause::Hang]),
     ("heap-full",             &[Cause::FullHeap]),
     ("quota-full",            &[Cause::Quota, POD]),
     ("scaled-to-zero",        &[Cause::Kubectl("scale statefulset --all --replicas 0")]),
@@ -152,6 +160,14 @@ impl Fault {
                 .defects
                 .push((full, PodState::CannotJoin(NO_SPACE))),
             Cause::FullDiskAtStart => platform.defects.push((full, exits(78, NO_SPACE_TO_START))),
+            Cause::ReadOnlyDisk => platform
+                .defects
+                .push((Defect::ReadOnly(uid(&self.claim)), exits(78, READ_ONLY))),
+            Cause::Hang => {
+                let pod = uid(one(store, "pods", &format!("zk-server-{}-0", self.id))?);
+                world.disks.servers.get(&pod).filter(|it| it.synced)?;
+                platform.defects.push((Defect::Hang(pod), PodState::Hung));
+            }
             Cause::NoExpansion => volumes::allow_expansion(store, false),
             Cause::Damage => {
                 let disk = world.disks.claims.get_mut(&uid(&self.claim))?;
@@ -187,10 +203,10 @@ impl Fault {
             Cause::NoSpareNode if mentions(request, "add") && request.contains("node") => {
                 nodes::add(store, 11..=19);
             }
-            Cause::FullDisk | Cause::FullDiskAtStart if has_disk => {
+            Cause::FullDisk | Cause::FullDiskAtStart | Cause::ReadOnlyDisk if has_disk => {
                 let defects = &mut world.platform.as_mut().unwrap().defects;
                 defects.retain(
-                    |(it, _)| !matches!(it, Defect::Full(of, _) if *of == uid(&self.claim)),
+                    |(it, _)| !matches!(it, Defect::Full(of, _) | Defect::ReadOnly(of) if *of == uid(&self.claim)),
                 );
             }
             Cause::Quota if mentions(request, quota::NAME) => quota::limit(store, 100),

@@ -20,6 +20,8 @@ pub(crate) enum PodState {
     CannotJoin(&'static str),
     /// Its container keeps exiting with this code and message.
     Crashing(i32, String),
+    /// Its container runs, but its server responds to nobody.
+    Hung,
     /// Its node is not ready.
     Unreachable,
     /// It is the helper pod, whose script decides its status.
@@ -55,6 +57,9 @@ impl PodState {
     pub(crate) fn log(&self) -> String {
         match self {
             Self::CannotJoin(text) => text.repeat(3),
+            Self::Crashing(_, text) if text.ends_with("read-only?") => {
+                format!("/zk/start: line 448: /data/lock: Read-only file system\n{text}")
+            }
             Self::Crashing(_, text) => text.clone(),
             _ => String::new(),
         }
@@ -65,10 +70,11 @@ impl PodState {
         let is_ready = *self == Self::Running { is_ready: true };
         let ready = if is_ready { "True" } else { "False" };
         let conditions = json!([{"type": "Ready", "status": ready, "lastTransitionTime": now}]);
+        let has_started = self.has_process() || *self == Self::Hung;
         let started = |state: Value, last: Value, restarts: u8| {
             json!({"phase": "Running", "conditions": conditions, "containerStatuses": [{
                 "name": name, "image": "", "imageID": "", "ready": is_ready, "state": state,
-                "started": self.has_process(), "restartCount": restarts, "lastState": last,
+                "started": has_started, "restartCount": restarts, "lastState": last,
             }]})
         };
         pod["status"] = match self {
@@ -78,7 +84,7 @@ impl PodState {
                 status
             }
             Self::Waiting(reason, message) => status(&name, &PodOutcome::Waits(reason, message)),
-            Self::Running { .. } | Self::CannotJoin(_) => {
+            Self::Running { .. } | Self::CannotJoin(_) | Self::Hung => {
                 started(json!({"running": {"startedAt": now}}), json!({}), 0)
             }
             Self::Crashing(code, message) => {

@@ -1,0 +1,88 @@
+//! The steps for an unfinished restore, quorum repair or deletion, beside which no other command runs.
+
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::announcement::NO_USABLE_DISK;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::observed::Claim;
+use crate::ensemble::observed::change_state::revert_suggestion;
+use crate::health::finding::in_namespace;
+use crate::plan::incident::commands;
+use crate::plan::incident::next_step::NextStep;
+use crate::plan::incident::servers;
+
+/// The way that keeps the data comes first. A quorum repair keeps it too, so it is undone only if
+/// it cannot continue.
+pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
+    let change = seen.change.as_ref()?;
+    let verb = change.aim.verb;
+    if !verb.reseeds_data() && verb != Operation::Delete {
+        return None;
+    }
+    let cause = format!(
+        "{}, but its command is no longer running",
+        change.describe(seen.now)
+    );
+    let finish = in_namespace(seen, &change.aim.suggestion(&seen.name)?);
+    let back = revert_suggestion(&change.aim, seen).filter(|_| match verb {
+        Operation::Quorum => is_blocked(seen),
+        Operation::Restore => seen.ensemble().is_none_or(|it| {
+            it.roles()
+                .into_keys()
+                .any(|id| may_have_data(seen, id, |it| it.marked && it.lasts()))
+        }),
+        _ => true,
+    });
+    if let Some(back) = back {
+        let step = NextStep::new(cause, "start the servers again with the data that they had");
+        return Some(
+            step.command(in_namespace(seen, &back))
+                .otherwise("finish that change", finish),
+        );
+    }
+    let has_failed = change.aim.desired.as_deref() == Some(NO_USABLE_DISK)
+        || change.seeded.is_some() && !may_have_data(seen, ServerId::any(1), Claim::lasts);
+    if verb == Operation::Quorum && has_failed {
+        let cause = "a quorum repair has no disk with which it can safely continue";
+        let action = "restore the newest readable copy that it has saved, or else a backup";
+        return Some(NextStep::new(cause, action).command(commands::restore(seen)));
+    }
+    obstacle(seen).or_else(|| Some(NextStep::new(cause, "finish that change").command(finish)))
+}
+
+fn may_have_data(seen: &Observed, id: ServerId, has_data: fn(&Claim) -> bool) -> bool {
+    seen.claim_of(id).map_or(!seen.knows_claims(), has_data)
+}
+
+/// Returns the helper pod and the servers that cannot start or stop because of a node.
+pub(super) fn blocked(seen: &Observed) -> impl Iterator<Item = &Member> {
+    let helper = seen.extension().and_then(|it| it.restore_helper.as_ref());
+    let is_waiting = |it: &&Member| it.scheduler_message(seen).is_some() && it.claim.is_some();
+    let all = seen.members.values().chain(helper);
+    all.filter(|it| {
+        it.pod
+            .as_ref()
+            .is_some_and(|pod| pod.is_on_failed_node(seen.now))
+    })
+    .chain(helper.filter(is_waiting))
+}
+
+pub(crate) fn is_blocked(seen: &Observed) -> bool {
+    blocked(seen).next().is_some()
+}
+
+/// Returns the step for a node that keeps a server from stopping, or the helper pod from running.
+fn obstacle(seen: &Observed) -> Option<NextStep> {
+    let seen = Observed {
+        members: blocked(seen).map(|it| (it.id, it.clone())).collect(),
+        ..seen.clone()
+    };
+    let rules = [
+        servers::cordoned,
+        servers::no_room,
+        servers::stranded_claim,
+        servers::node_down,
+    ];
+    rules.iter().find_map(|rule| rule(&seen))
+}

@@ -1,0 +1,165 @@
+//! The last resort, when the disks with usable data are no majority: a quorum repair or a restore.
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::formatting;
+use crate::ensemble::intent::voter_count::quorum;
+use crate::ensemble::observed::trouble::root_cause::RootCause;
+use crate::plan::incident::commands;
+use crate::plan::incident::findings;
+use crate::plan::incident::next_step::NextStep;
+use crate::plan::incident::objects;
+use crate::plan::incident::servers;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Disk {
+    Intact,
+    /// It is not marked, but an unfinished change may have filled it.
+    Uncertain,
+    Empty,
+    Damaged,
+    Gone,
+}
+
+fn disk(seen: &Observed, id: ServerId) -> Disk {
+    let cause = seen.members.get(&id).and_then(|it| it.root_cause(seen));
+    match (cause, seen.claim_of(id)) {
+        (Some(RootCause::NodeGone(_) | RootCause::NodeUnknown(_) | RootCause::LostDisk), _) => {
+            Disk::Gone
+        }
+        (Some(RootCause::DamagedData), _) => Disk::Damaged,
+        _ if seen.mismatched_disks().contains(&id) => Disk::Gone,
+        _ if !seen.may_be_bootstrapped() => Disk::Intact,
+        (_, None) => Disk::Gone,
+        (_, Some(claim)) if claim.phase == "Lost" => Disk::Gone,
+        (_, Some(claim)) if claim.marked => Disk::Intact,
+        _ if seen.change.is_some() => Disk::Uncertain,
+        _ => Disk::Empty,
+    }
+}
+
+/// Returns the servers' disks, if they cannot form a quorum.
+fn lost_disks(seen: &Observed) -> Option<BTreeMap<ServerId, Disk>> {
+    let ensemble = seen
+        .ensemble()
+        .filter(|it| !it.is_ephemeral() && seen.knows_claims())?;
+    if seen
+        .members
+        .values()
+        .any(|it| it.answer().is_some() || it.is_state_unknown())
+    {
+        return None;
+    }
+    let mut lists: Vec<BTreeSet<ServerId>> = vec![ensemble.replicas.ids().collect()];
+    // A scale and a restore hide who votes.
+    let change = seen.change.as_ref();
+    let is_resizing = change.is_some_and(|it| it.involves_scale() || it.seeded.is_some());
+    lists.extend(is_resizing.then(|| seen.recorded_voters()));
+    let ids = lists
+        .iter()
+        .flatten()
+        .chain(seen.members.keys())
+        .chain(&seen.disks);
+    let disks: BTreeMap<ServerId, Disk> = ids.map(|id| (*id, disk(seen, *id))).collect();
+    let lacks = |list: &BTreeSet<ServerId>, usable: &[Disk]| {
+        list.iter().filter(|id| usable.contains(&disks[id])).count() < quorum(list.len())
+    };
+    let lacks_objects = objects::missing_servers(seen).is_some();
+    let is_certain = lists
+        .iter()
+        .all(|it| lacks(it, &[Disk::Intact, Disk::Uncertain]))
+        || lacks_objects && !commands::can_create(seen);
+    let is_possible = lists.iter().any(|it| lacks(it, &[Disk::Intact]))
+        || lists[1..]
+            .iter()
+            .flatten()
+            .any(|id| disks[id] != Disk::Intact);
+    // Then only an election that does not end shows that the quorum needs a lost disk.
+    let has_tried = |it: &Member| {
+        it.has_looked_long(seen.now)
+            || is_displaced(it, seen)
+            || disks[&it.id] != Disk::Intact && it.is_stuck(seen)
+    };
+    let is_shown =
+        is_possible && objects::missing(seen).is_none() && seen.members.values().all(has_tried);
+    (is_certain || is_shown).then_some(disks)
+}
+
+/// Whether another server has taken the node of this one's disk. A repair stops that server.
+fn is_displaced(member: &Member, seen: &Observed) -> bool {
+    let has_volume = member.claim.as_ref().is_some_and(|it| it.phase == "Bound");
+    has_volume
+        && matches!(member.root_cause(seen), Some(RootCause::NoRoom(Some(_))))
+        && member
+            .scheduler_message(seen)
+            .is_some_and(|it| it.contains("anti-affinity"))
+}
+
+/// Waits until no server is down for a curable cause, because it may bring the quorum back, and
+/// because a repair must mount its disk.
+pub(super) fn unless_curable(seen: &Observed) -> Option<NextStep> {
+    let is_curable = |it: &Member| match it.root_cause(seen) {
+        None => it.has_bad_disk(seen),
+        Some(
+            RootCause::NoStatefulSet
+            | RootCause::NodeGone(_)
+            | RootCause::LostDisk
+            | RootCause::DamagedData,
+        ) => false,
+        Some(_) => !is_displaced(it, seen),
+    };
+    (!seen.members.values().any(is_curable)).then(|| recover(seen))?
+}
+
+pub(super) fn recover(seen: &Observed) -> Option<NextStep> {
+    let disks = lost_disks(seen)?;
+    let with = |kinds: &[Disk]| -> BTreeSet<ServerId> {
+        disks
+            .keys()
+            .copied()
+            .filter(|id| kinds.contains(&disks[id]))
+            .collect()
+    };
+    let step = |action: &str| {
+        let failed = with(&[Disk::Gone, Disk::Damaged]);
+        let mut members = failed.iter().filter_map(|id| seen.members.get(id));
+        if let Some(found) = findings::first(seen, &["lost-disks"]) {
+            NextStep::new(found.what, action)
+        } else if let Some(member) = members.find(|it| it.pod.is_some()) {
+            servers::step(seen, member, action)
+        } else {
+            let who =
+                formatting::servers(with(&[Disk::Gone, Disk::Empty, Disk::Uncertain]).into_iter());
+            NextStep::new(
+                format!("no quorum forms, and the disks of {who} are new or missing"),
+                action,
+            )
+        }
+    };
+    let restore = "restore a backup, which loses the writes after it";
+    // A disk that survives is newer than any backup, whatever keeps the repair from reading it.
+    if !with(&[Disk::Intact, Disk::Uncertain, Disk::Damaged]).is_empty() {
+        let action = "unless the lost data can come back, save the remaining disks and continue with the \
+                      newest of them, which may lack the last writes";
+        let repair = commands::repair_quorum(seen, &with(&[Disk::Gone]) & &seen.disks)?;
+        return Some(
+            step(action)
+                .command(repair)
+                .otherwise(restore, commands::restore(seen)),
+        );
+    }
+    let command = commands::restore(seen).filter(|_| seen.mismatched_disks().is_empty())?;
+    let action = format!("unless the old disks can come back, {restore}");
+    servers::stranded_claim(seen).or_else(|| Some(step(&action).command(command)))
+}
+
+/// A user who may not read nodes must find out whether one is gone.
+pub(super) fn unknown_node(seen: &Observed) -> Option<NextStep> {
+    let mut step = servers::unknown_node(seen)?;
+    step.alternative = recover(seen).map(|it| it.action);
+    Some(step)
+}

@@ -1,0 +1,79 @@
+//! The steps for an ensemble's deleted or edited objects.
+
+use crate::ensemble::Observed;
+use crate::health::finding::recreate_command;
+use crate::plan::incident::commands;
+use crate::plan::incident::findings;
+use crate::plan::incident::next_step::NextStep;
+
+const RECREATE: &str = "create the missing objects again, which keeps all data";
+
+/// Every other command needs the intent, and finds the objects by their labels.
+pub(super) fn unusable_intent(seen: &Observed) -> Option<NextStep> {
+    findings::step(seen, &["relabelled"], "restore the labels").or_else(|| {
+        let action = "correct that first, because no other command works";
+        let mut step = findings::step(seen, &["no-intent", "bad-intent"], action)?;
+        if step.action.command == Some(recreate_command(seen)) {
+            step.action.command = Some(commands::create(seen));
+        }
+        Some(step)
+    })
+}
+
+pub(super) fn missing(seen: &Observed) -> Option<NextStep> {
+    let create = commands::can_create(seen).then(|| commands::create(seen));
+    if let Some(cause) = missing_servers(seen) {
+        let step = NextStep::new(cause, RECREATE).command(create?);
+        return Some(step.explains(&["no-statefulset", "client-service", "server-service"]));
+    }
+    let ids = ["no-config", "server-service", "client-service"];
+    let Some(found) = findings::first(seen, &ids) else {
+        return findings::step(
+            seen,
+            &["address-differs"],
+            "give the servers the new address",
+        );
+    };
+    // The finding's `update` stops at another fault. Only it replaces an outdated configuration.
+    let needs_update = found.id == "no-config" && seen.updating;
+    let command = create.filter(|_| commands::has_other_fault(seen) && !needs_update);
+    let step = NextStep::new(
+        found.what,
+        "restore the ensemble's objects, which keeps all data",
+    );
+    Some(step.command(command.or(found.fix)?).explains(&ids))
+}
+
+/// `create` waits for all servers. The commands that cure one of them also create the seal.
+pub(super) fn unsealed(seen: &Observed) -> Option<NextStep> {
+    findings::step(seen, &["unsealed"], RECREATE)
+}
+
+/// Describes the missing StatefulSets. A scale creates the servers that it adds, and needs those
+/// that it removes only to regain a quorum.
+pub(super) fn missing_servers(seen: &Observed) -> Option<String> {
+    let ensemble = seen.ensemble().filter(|_| seen.missing_rights.is_empty())?;
+    let mut ids: Vec<_> = ensemble.roles().into_keys().collect();
+    if let Some(list) = seen.committed() {
+        ids.retain(|id| list.servers.contains_key(id));
+    } else {
+        let voters = seen.recorded_voters();
+        if seen.change.as_ref().is_some_and(|it| it.involves_scale()) && seen.leaving.is_empty() {
+            let may_vote =
+                |id| voters.contains(&id) && seen.claim_of(id).is_some_and(|it| it.marked);
+            ids = ensemble
+                .with_further_servers(may_vote)
+                .roles()
+                .into_keys()
+                .collect();
+        }
+        ids.retain(|id| seen.disks.contains(id) || ensemble.is_ephemeral() || voters.contains(id));
+    }
+    ids.retain(|id| seen.members.get(id).is_none_or(|it| it.workload.is_none()));
+    let names: Vec<String> = ids.iter().map(|id| seen.name.stateful_set(*id)).collect();
+    match &names[..] {
+        [] => None,
+        [name] => Some(format!("StatefulSet {name} is missing")),
+        _ => Some(format!("StatefulSets {} are missing", names.join(", "))),
+    }
+}
