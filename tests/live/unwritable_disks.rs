@@ -1,4 +1,4 @@
-//! Unwritable disks: full, read-only, and filling up under a running server.
+//! Unwritable disks: full, read-only, owned by root, and filling up under a running server.
 
 use serde_json::json;
 
@@ -27,6 +27,11 @@ struct Disk<'a> {
 impl<'a> Disk<'a> {
     #[track_caller]
     fn new(namespace: &'a Namespace, options: &str) -> Self {
+        Self::of_kind(namespace, "local", options)
+    }
+
+    #[track_caller]
+    fn of_kind(namespace: &'a Namespace, kind: &str, options: &str) -> Self {
         let name = namespace.name.clone();
         let path = format!("/var/lib/{name}");
         on_node(
@@ -35,7 +40,7 @@ impl<'a> Disk<'a> {
         );
         let here = json!({"key": "kubernetes.io/hostname", "operator": "In", "values": [NODE]});
         namespace.apply(&json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": name}, "spec": {
-            "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": name, "local": {"path": path},
+            "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": name, kind: {"path": path},
             "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [here]}]}}}}));
         Self {
             namespace,
@@ -63,10 +68,10 @@ impl Drop for Disk<'_> {
 
 /// `create` fails with the reason if the disk is unwritable, and a rerun succeeds once it is fixed.
 #[track_caller]
-fn refused_then_repaired(namespace: &Namespace, options: &str, mended: &str, file: &str) {
+fn refused_then_repaired(namespace: &Namespace, options: &str, mended: &str, error: &str) {
     let disk = Disk::new(namespace, options);
     let flags = ["--storage-class", &disk.name];
-    let why = format!("it refuses to start: cannot write {file}: is the disk full or read-only?");
+    let why = format!("it refuses to start: cannot write {error}");
     let cause = Cause {
         name: "zk",
         flags: &flags,
@@ -85,13 +90,23 @@ fn refused_then_repaired(namespace: &Namespace, options: &str, mended: &str, fil
 #[live_test(tier = full, area = disks, minutes = 1)]
 fn a_full_disk() {
     let namespace = Namespace::new("full");
-    refused_then_repaired(&namespace, "size=4k", "size=64m", "/data/myid");
+    refused_then_repaired(
+        &namespace,
+        "size=4k",
+        "size=64m",
+        "/data/myid: No space left on device",
+    );
 }
 
 #[live_test(tier = full, area = disks, minutes = 1)]
 fn a_disk_that_is_read_only() {
     let namespace = Namespace::new("read-only");
-    refused_then_repaired(&namespace, "size=64m,ro", "rw", "/data");
+    refused_then_repaired(
+        &namespace,
+        "size=64m,ro",
+        "rw",
+        "/data: Read-only file system",
+    );
 }
 
 /// The disk fills up and the pod is deleted. `status` explains why it cannot start, and no data is
@@ -134,7 +149,8 @@ fn a_disk_that_fills_up() {
         let reason = zk.server(1)["reason"].clone();
         reason.as_str().is_some_and(|reason| {
             reason.starts_with("it refuses to start: cannot write /data/conf/")
-                && reason.contains("is the disk full")
+                && (reason.contains("is the disk full")
+                    || reason.ends_with("No space left on device"))
         })
     });
     on_node(NODE, &format!("rm {}/filled", disk.path));
@@ -145,4 +161,46 @@ fn a_disk_that_fills_up() {
         ))
         .ok();
     zk.verify(&written);
+}
+
+/// A `hostPath` volume ignores `fsGroup`, so only the init container makes it writable.
+#[live_test(tier = full, area = disks, minutes = 2)]
+fn a_backup_is_restored_to_a_volume_of_root() {
+    let (namespace, folder) = (Namespace::new("root"), tempfile::tempdir().unwrap());
+    let [backup, template] =
+        ["zk.tgz", "pod.yaml"].map(|it| folder.path().join(it).display().to_string());
+    let source = namespace.create("source", &["--replicas", "1"]);
+    let written = source.write(20);
+    namespace.zk(&["backup", "source", "-o", &backup]).ok();
+    let owner = json!({
+        "name": "owner", "command": ["chown", "-R", "1000:1000", "/data"],
+        "image": namespace.get("pod", &source.pod(1))["spec"]["containers"][0]["image"],
+        "securityContext": {"runAsUser": 0, "runAsNonRoot": false},
+        "volumeMounts": [{"name": "data", "mountPath": "/data"}],
+    });
+    std::fs::write(
+        &template,
+        json!({"spec": {"initContainers": [owner]}}).to_string(),
+    )
+    .unwrap();
+    let privileged = "pod-security.kubernetes.io/enforce=privileged";
+    namespace
+        .kubectl(&[
+            "label",
+            "namespace",
+            &namespace.name,
+            privileged,
+            "--overwrite",
+        ])
+        .ok();
+    let disk = Disk::of_kind(&namespace, "hostPath", "size=64m,mode=0755");
+    let flags = [
+        "--from",
+        &backup,
+        "--pod-template",
+        &template,
+        "--storage-class",
+        &disk.name,
+    ];
+    namespace.create("zk", &flags).verify(&written);
 }

@@ -220,3 +220,15 @@ fn the_namespace_is_deleted_and_its_volumes_are_retained() {
     }
     on_call.recover();
 }
+
+#[live_test(tier = soak, area = disks, minutes = 4)]
+fn claims_and_pods_are_deleted_and_their_volumes_are_retained() {
+    let namespace = Namespace::exclusive("retained-claims");
+    let volumes = Volumes(&namespace);
+    let zk = namespace.create("zk", &[LOCAL]);
+    let on_call = OnCall::begin(&zk);
+    volumes.set_policy("Retain");
+    kubectl(&namespace, "delete pvc --all --wait=false");
+    zk.delete_pods();
+    on_call.recover();
+}
