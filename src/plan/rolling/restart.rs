@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
+use crate::plan::members::unfinished::has_pending_joiner;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::Rollout;
 use crate::plan::run_state::Run;
@@ -46,7 +47,7 @@ pub fn next(targets: &Targets, seen: &Observed, run: &Run) -> Next {
             if run.acted {
                 None
             } else {
-                roll.check_preconditions()
+                check_start(&roll)
                     .or_else(|| roll.check_services())
                     .or_else(|| check_image(&roll))
                     .or_else(|| roll.check_data_loss())
@@ -57,6 +58,21 @@ pub fn next(targets: &Targets, seen: &Observed, run: &Run) -> Next {
         .or_else(|| roll.next())
         .or_else(|| roll.wait_until_settled())
         .unwrap_or(Next::Done)
+}
+
+/// A scale may need a restart, which gives the servers the superuser's password. The scale must end
+/// first while it starts or stops servers.
+fn check_start(roll: &Rollout<'_>) -> Option<Next> {
+    let seen = roll.seen;
+    let mut desired = seen
+        .ensemble()
+        .into_iter()
+        .flat_map(|it| it.roles().into_keys());
+    if seen.leaving.is_empty() && desired.all(|id| roll.serves(id)) && !has_pending_joiner(seen) {
+        roll.check_servers()
+    } else {
+        roll.check_preconditions()
+    }
 }
 
 /// Refuses to change a serving server's image. Only `update` validates an image and can roll it

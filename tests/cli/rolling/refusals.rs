@@ -84,13 +84,11 @@ async fn a_scale_is_not_finished() {
         .members(|members| members.refusals = vec![-14; 9999]);
     world.zk("scale zk --replicas 5 --timeout 20s -q").await;
     world.api.reset();
-    for line in ["restart zk", "update zk --tls"] {
-        let said = refused(&world, line).await;
-        assert!(
-            said.contains("a membership change is not finished"),
-            "{said}"
-        );
-    }
+    let said = refused(&world, "update zk --tls").await;
+    assert!(
+        said.contains("a membership change is not finished"),
+        "{said}"
+    );
     insta::assert_snapshot!(refused(&world, "update zk --sasl").await, @"
     error: cannot update ensemble zk: a membership change is not finished
     hint: cause: scaling to 5 voters is not finished: servers 4 and 5 are not members yet
