@@ -12,6 +12,7 @@ use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::service_address::where_clients_connect;
 use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
@@ -100,6 +101,7 @@ async fn attempt(
             return Ok(None);
         };
         if !reservation.begin.taken_back.is_empty() {
+            remove_helper_pod(context, &ensemble.name, lease).await;
             retained_settings::warn_of_unusable_secret(context, &reservation.found.ensemble).await;
         }
         if !options.wait {
@@ -111,6 +113,25 @@ async fn attempt(
         finished.await.map(Some)
     };
     lease.abandon_on_error(Box::pin(work)).await
+}
+
+/// A restore whose intent was deleted has left a pod that would keep its claim from being replaced.
+async fn remove_helper_pod(context: &Context<'_>, name: &EnsembleName, lease: &ChangeLease<'_>) {
+    let cluster = context.cluster;
+    let removed = async {
+        match cluster.helper_pod(name).await? {
+            Some(pod) if lease.is_held().await => {
+                cluster.delete_helper_pod(name, &pod.uid, true).await
+            }
+            _ => Ok(()),
+        }
+    };
+    if cluster.has_helper_pod(name).await && Box::pin(removed).await.is_err() {
+        let delete = command!("kubectl delete pod {}", name.restore_pod());
+        context.ui.hint(
+            &context.in_namespace(&delete.purpose("a restore has left its pod; to remove it")),
+        );
+    }
 }
 
 /// Waits for the quorum and prints the status. An existing quorum is verified by the first

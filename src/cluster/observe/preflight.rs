@@ -26,6 +26,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::observed::disks_and_rescue_hints::FIRST_CLAIM_SECS;
 use crate::ensemble::preexisting_objects::ConflictingObject;
 use crate::ensemble::preexisting_objects::Existing;
 use crate::ensemble::preexisting_objects::Identity;
@@ -56,6 +57,8 @@ pub(crate) struct Preflight {
     pub withheld: Vec<String>,
     /// Whether any of the desired StatefulSets exists.
     pub has_servers: bool,
+    /// Whether a claim is much younger than its StatefulSet, and so has replaced another.
+    pub has_replaced_disk: bool,
     /// What a restore has left for a new identity.
     pub restored: IdentityRecords,
 }
@@ -151,6 +154,7 @@ impl Cluster {
                 .filter(|it| sets.iter().any(|set| set.name_any() == *it))
                 .collect(),
             has_servers: 0 < with_desired_names(&sets, &objects.stateful_sets).count(),
+            has_replaced_disk: claims.iter().any(|it| is_replacement(it, &sets, name)),
             restored: restored_records(&claims),
             ensemble,
             objects,
@@ -188,6 +192,24 @@ fn may_still_vote(
         })
 }
 
+fn stateful_set_of<'a>(
+    claim: &PersistentVolumeClaim,
+    sets: &'a [StatefulSet],
+    name: &EnsembleName,
+) -> Option<&'a StatefulSet> {
+    let wanted = name.stateful_set(server_of_disk(claim, name)?);
+    sets.iter().find(|it| it.name_any() == wanted)
+}
+
+fn is_replacement(
+    claim: &PersistentVolumeClaim,
+    sets: &[StatefulSet],
+    name: &EnsembleName,
+) -> bool {
+    let set = stateful_set_of(claim, sets, name).and_then(|it| object_facts::created(&it.metadata));
+    set.is_some_and(|it| Some(it + FIRST_CLAIM_SECS) < object_facts::created(&claim.metadata))
+}
+
 fn restored_records(claims: &[&PersistentVolumeClaim]) -> IdentityRecords {
     let restored = claims.iter().find(|it| retained_disk(it).restored);
     restored
@@ -211,8 +233,7 @@ impl OwnershipCheck<'_> {
     /// A Terminating claim stays for as long as its server runs, so waiting for it cannot help.
     fn ignore_claims_in_use(&mut self, claims: &[&PersistentVolumeClaim], sets: &[StatefulSet]) {
         for claim in claims {
-            let set = server_of_disk(claim, self.name).map(|id| self.name.stateful_set(id));
-            if sets.iter().any(|it| it.metadata.name == set) {
+            if stateful_set_of(claim, sets, self.name).is_some() {
                 self.terminating.retain(|it| *it != qualified_name(*claim));
             }
         }

@@ -11,6 +11,9 @@ use crate::ensemble::suggestion::command;
 /// A synthetic phase, which Kubernetes does not have.
 const GONE: &str = "Gone";
 
+/// The seconds within which a StatefulSet creates its first claim.
+pub(crate) const FIRST_CLAIM_SECS: i64 = 60;
+
 /// The text of `ENOSPC`.
 pub(crate) const NO_SPACE: &str = "No space left on device";
 
@@ -69,6 +72,13 @@ impl Claim {
 }
 
 impl Member {
+    /// Whether the start script has found its disk empty, and no other server to join.
+    pub(crate) fn lacks_member_list(&self, now: i64) -> bool {
+        let pod = self.pod.as_ref().filter(|it| !it.is_running_stably(now));
+        let end = pod.and_then(|it| it.last_end.as_ref());
+        end.is_some_and(|it| it.message.contains("has no membership on its disk"))
+    }
+
     /// Returns the recorded and the expected owner of a disk that the start script refuses, each as
     /// `UUID ID`.
     pub(crate) fn disk_owners(&self, now: i64) -> Option<(&str, &str)> {
@@ -97,6 +107,15 @@ impl Observed {
     pub(crate) fn claim_of(&self, id: ServerId) -> Option<&Claim> {
         let mounted = self.members.get(&id).and_then(|it| it.claim.as_ref());
         mounted.or_else(|| Some(&self.live_objects()?.claims.get(&self.name.claim(id))?.facts))
+    }
+
+    /// Whether the server's claim is much younger than the ensemble.
+    pub(crate) fn has_later_claim(&self, id: ServerId) -> bool {
+        let claim = self
+            .live_objects()
+            .and_then(|it| it.claims.get(&self.name.claim(id)));
+        self.created
+            .is_some_and(|it| Some(it + FIRST_CLAIM_SECS) < claim.and_then(|it| it.created))
     }
 
     /// Returns the voters that the claims record, or else the first ones, as `create` assumes them.

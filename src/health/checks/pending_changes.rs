@@ -159,13 +159,16 @@ fn without_intent(seen: &Observed) -> Vec<Case> {
     let lives =
         kept || may_have_run || seen.may_be_bootstrapped() || seen.members.values().any(may_serve);
     let missing = format!("ConfigMap {name} (the intent) is missing, but its StatefulSets exist");
-    let (what, fix) = if lives && !seen.remembered && !seen.may_be_bootstrapped() {
+    let is_marked = |it: &Member| it.claim.as_ref().is_some_and(|claim| claim.marked);
+    let is_recorded =
+        kept || seen.remembered || !seen.knows_claims() || seen.members.values().any(is_marked);
+    let (what, fix) = if lives && !is_recorded {
         let voters = seen
             .committed()
             .map_or(seen.services.len(), |it| it.voters().count());
         (
             format!(
-                "{missing}, and no disk records its settings yet: add the flags that it was created with, such as those for TLS and logins"
+                "{missing}, and no disk records its settings: add the flags that it was created with, such as those for TLS and logins"
             ),
             command!("kubectl zk create {}", name)
                 .flag("--replicas", (0 < voters).then_some(voters)),

@@ -217,27 +217,47 @@ pub fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
     })
 }
 
-/// Like [`begin`], if StatefulSets exist. An interrupted `create` then continues as it would with
-/// its intent, although it has not created every disk yet.
-pub(crate) fn resume(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
-    match begin(desired, found) {
-        Err(Refusal::Unfinished { left, .. })
-            if left
-                .iter()
-                .zip(1..)
-                .all(|(id, position)| id.get() == position) =>
-        {
-            let intent = Intent::Known(Box::new(desired.clone()));
-            begin(
-                desired,
-                &Existing {
-                    intent,
-                    ..found.clone()
-                },
-            )
-        }
-        other => other,
+/// Like [`begin`], if StatefulSets exist. If neither an intent nor a marked disk is left, the
+/// ensemble continues as it would with its intent. A replaced disk then shows that it may have had
+/// data, so that it must not bootstrap again.
+pub(crate) fn resume(
+    desired: &Ensemble,
+    found: &Existing,
+    has_replaced_disk: bool,
+) -> Result<Begin, Refusal> {
+    let plan = begin(desired, found);
+    if found.intent != Intent::Absent || found.claims.values().any(|it| it.founded.is_some()) {
+        return plan;
     }
+    let sealed = found.sealed || has_replaced_disk;
+    let continues = match &plan {
+        // An interrupted `create` has not created the last disks yet.
+        Err(Refusal::Unfinished { left, .. }) => {
+            sealed
+                || left
+                    .iter()
+                    .zip(1..)
+                    .all(|(id, position)| id.get() == position)
+        }
+        Ok(_) | Err(Refusal::OtherSize { .. }) => sealed,
+        Err(_) => false,
+    };
+    if !continues {
+        return plan;
+    }
+    let intent = Intent::Known(Box::new(desired.clone()));
+    let plan = begin(
+        desired,
+        &Existing {
+            intent,
+            sealed,
+            ..found.clone()
+        },
+    )?;
+    Ok(Begin {
+        seal_first: sealed && !found.sealed,
+        ..plan
+    })
 }
 
 /// The voters: from a marked disk, else from the identity, else as desired.

@@ -106,18 +106,23 @@ async fn apply_dependencies(
     apply_options: ApplyOptions<'_>,
 ) -> Result<Vec<AppliedObject>, Fault> {
     let (objects, versions) = (&found.objects, &found.versions);
-    let mut made = cluster
-        .apply(&found.ensemble, objects, versions, apply_options)
-        .await?;
+    let mut made = Vec::new();
+    // A pod that exists starts as soon as it has its configuration.
+    if seal_first {
+        cluster.check_fence_before_apply(apply_options).await?;
+        made.push(cluster.seal(&found.ensemble, apply_options).await?);
+    }
+    made.extend(
+        cluster
+            .apply(&found.ensemble, objects, versions, apply_options)
+            .await?,
+    );
     let next = made
         .last()
         .map_or(apply_options, |last| apply_options.after(last));
     cluster.check_fence_before_apply(next).await?;
     if let Some(secret) = secret {
         made.push(cluster.create_identity(&secret, apply_options).await?);
-    }
-    if seal_first {
-        made.push(cluster.seal(&found.ensemble, apply_options).await?);
     }
     Ok(made)
 }

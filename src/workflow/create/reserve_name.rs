@@ -149,11 +149,11 @@ pub(super) async fn plan_creation(
     found: &Preflight,
 ) -> Result<Begin, Error> {
     let plan = if found.has_servers {
-        start_resume_or_refuse::resume
+        start_resume_or_refuse::resume(&found.ensemble, &found.existing, found.has_replaced_disk)
     } else {
-        start_resume_or_refuse::begin
+        start_resume_or_refuse::begin(&found.ensemble, &found.existing)
     };
-    let refusal = match plan(&found.ensemble, &found.existing) {
+    let refusal = match plan {
         Ok(begin) => return Ok(begin),
         Err(refusal) => refusal,
     };

@@ -10,6 +10,7 @@ use crate::search::platform::key;
 use crate::search::platform::names;
 use crate::search::platform::nodes;
 use crate::search::platform::pod_state::PodState;
+use crate::search::platform::pod_state::minutes_ago;
 use crate::search::platform::quota;
 use crate::search::platform::volumes;
 use crate::search::world::World;
@@ -132,6 +133,7 @@ impl Fault {
     /// Returns `None` if what it would strike does not exist.
     pub(super) fn begin(&self, world: &mut World) -> Option<()> {
         let (store, platform) = (&mut world.store, world.platform.as_mut()?);
+        let old: Vec<String> = store.of(CLAIMS).map(uid).collect();
         let full = Defect::Full(uid(&self.claim), self.claim["status"]["capacity"].clone());
         let exits = |code, message: &str| PodState::Crashing(code, message.to_owned());
         match self.cause {
@@ -182,6 +184,12 @@ impl Fault {
             Cause::Quota => quota::limit(store, platform.pods.len().checked_sub(1)?),
         }
         world.prepare(|_| ());
+        // The fake gives all objects the same age.
+        for (key, claim) in &mut world.store.objects {
+            if key.0 == CLAIMS && !old.contains(&uid(claim)) {
+                claim["metadata"]["creationTimestamp"] = minutes_ago(60);
+            }
+        }
         Some(())
     }
 

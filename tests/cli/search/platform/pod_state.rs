@@ -28,7 +28,7 @@ pub(crate) enum PodState {
     Helper,
 }
 
-fn minutes_ago(minutes: i64) -> Value {
+pub(crate) fn minutes_ago(minutes: i64) -> Value {
     format!(
         "{:.0}",
         Timestamp::now() - SignedDuration::from_mins(minutes)
