@@ -1,6 +1,7 @@
 //! Finds the ensemble that a verb targets, with the same errors for all verbs.
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Service;
 
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::ProbeOptions;
@@ -186,6 +187,11 @@ async fn not_found_with(
     {
         return hints.into_iter().fold(error, Error::hint);
     }
+    if all == 0
+        && let Some(hint) = Box::pin(lost_disks_hint(context, name)).await
+    {
+        return error.hint(hint);
+    }
     let names: Vec<&str> = existing.iter().map(|seen| seen.name.as_str()).collect();
     match nearest(name.as_str(), names.iter().copied()) {
         Some(near) => error.hint(format!("did you mean {near}?")),
@@ -211,6 +217,35 @@ pub(crate) async fn retained_volume_hints(
             .next_step(name, namespace, cluster.is_namespace_missing().await)
             .hints(),
     )
+}
+
+/// Returns the way back for an ensemble whose Services have outlived its intent and its disks.
+async fn lost_disks_hint(context: &Context<'_>, name: &EnsembleName) -> Option<String> {
+    let cluster = context.cluster;
+    cluster.list_own::<Service>(name).await.ok()?.first()?;
+    let claims = cluster.list_own::<PersistentVolumeClaim>(name).await.ok()?;
+    if claims
+        .iter()
+        .any(|it| it.metadata.deletion_timestamp.is_none())
+    {
+        return None;
+    }
+    let helper = command!("kubectl delete pod {} --interactive", name.restore_pod());
+    let commands = [
+        cluster.has_helper_pod(name).await.then_some(helper),
+        Some(command!("kubectl zk delete {} --delete-data", name)),
+        Some(command!("kubectl zk create {} --from FILE", name)),
+    ];
+    let commands: Vec<String> = commands
+        .iter()
+        .flatten()
+        .map(|it| context.in_namespace(it))
+        .collect();
+    Some(format!(
+        "its disks were deleted; if you have a backup, delete what is left, including any CAs and \
+         passwords, which only an encrypted backup restores: {}",
+        commands.join(" && ")
+    ))
 }
 
 /// The disk of an unfinished restore or bootstrap does not count.
