@@ -9,6 +9,7 @@ use crate::breaking::incidents::volumes::Volumes;
 use crate::breaking::scale_nodes::Cordoned;
 use crate::harness::ensemble::APART;
 use crate::harness::ensemble::Ensemble;
+use crate::harness::ensemble::create;
 use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::Running;
 use crate::harness::subprocess::await_until;
@@ -109,6 +110,17 @@ fn all_secrets_are_deleted() {
 fn recover_from_a_full_disk_and_a_drain(test: &str, deletes_pod: bool) {
     let namespace = Namespace::exclusive(test);
     let disks = SmallDisks::new(&namespace);
+    // Until the claims are bound, the scheduler could provision other volumes for them.
+    let cordoned = Cordoned::new(&namespace, &testbed::NODES);
+    namespace
+        .zk(&create("zk", &[APART, LOCAL, "--no-wait"]))
+        .ok();
+    await_until("the claims are bound", || {
+        (1..=3).all(|id| {
+            namespace.get("pvc", &format!("data-zk-server-{id}-0"))["status"]["phase"] == "Bound"
+        })
+    });
+    drop(cordoned);
     let zk = namespace.create("zk", &[APART, LOCAL]);
     let on_call = OnCall::begin(&zk);
     disks.fill_first();
