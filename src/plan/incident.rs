@@ -42,6 +42,7 @@ const FAULTS: &[Rule] = &[
     servers::quota,
     disks::denied_writes,
     servers::replaceable,
+    changes::leaving_server,
     disks::read_only,
     servers::hung,
     objects::unsealed,
@@ -56,7 +57,9 @@ const FAULTS: &[Rule] = &[
 
 const OTHERS: &[Rule] = &[
     secrets::unfinished,
+    changes::outdated_password,
     changes::blocking_scale,
+    servers::rejected,
     findings::stuck_server,
     findings::blocking_budget,
     findings::starting_quorum,

@@ -137,7 +137,11 @@ fn may_complete_unattended(goal: &ChangeGoal, seen: &Observed) -> bool {
     let comes = |id: &ServerId| {
         let member = seen.members.get(id).filter(|it| it.workload.is_some());
         member.is_some_and(|member| {
-            !member.is_stuck(seen) && !member.pod.as_ref().is_some_and(is_hopeless)
+            // Only a command stops a server that still serves from a Terminating claim.
+            let keeps_disk = member.answer().is_some()
+                && seen.losing_disks().contains(id)
+                && member.pod.as_ref().is_some_and(|it| !it.deleting);
+            !keeps_disk && !member.is_stuck(seen) && !member.pod.as_ref().is_some_and(is_hopeless)
         })
     };
     goal.verb == Operation::Replace && seen.leader().is_some() && goal.servers.iter().any(comes)

@@ -68,10 +68,8 @@ fn broken_by_update(seen: &Observed) -> Option<&Member> {
             is_unproven && !was_down(member)
         }
         Some(_) => false,
-        None => {
-            member.is_stuck(seen) && !member.has_bad_disk(seen)
-                || is_unproven && is_late(member) && !has_other_cause
-        }
+        None if member.has_bad_disk(seen) => false,
+        None => member.is_stuck(seen) || is_unproven && is_late(member) && !has_other_cause,
     })
 }
 
@@ -94,9 +92,50 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
     })
 }
 
-/// A server is down, and the unfinished scale is all that stands in the way of its cure.
+/// A server needs no cure if the unfinished scale removes it.
+pub(super) fn leaving_server(seen: &Observed) -> Option<NextStep> {
+    let desired = seen.ensemble().filter(|_| seen.leader().is_some())?;
+    let (staying, leaving): (Vec<&Member>, Vec<&Member>) = seen
+        .members
+        .values()
+        .partition(|it| desired.roles().contains_key(&it.id));
+    let member = leaving.into_iter().find(|it| {
+        it.root_cause(seen)
+            .is_some_and(|cause| cause != RootCause::NoStatefulSet)
+    })?;
+    if staying.iter().any(|it| it.answer().is_none()) {
+        return None;
+    }
+    let command = commands::scale(
+        seen,
+        desired.replicas.get().into(),
+        desired.observers.into(),
+    )?;
+    Some(
+        servers::step(seen, member, "finish the scale, which removes that server").command(command),
+    )
+}
+
+/// The unfinished scale is all that stands in the way of a cure.
 pub(super) fn blocking_scale(seen: &Observed) -> Option<NextStep> {
-    let member = seen.members.values().find(|it| it.is_stuck(seen))?;
     let action = "abandon the unfinished scale, which keeps all disks";
-    Some(servers::step(seen, member, action).command(commands::abandon_scale(seen)?))
+    let step = if let Some(member) = seen.members.values().find(|it| it.is_stuck(seen)) {
+        servers::step(seen, member, action)
+    } else {
+        NextStep::new(
+            findings::first(seen, &["disk-going", "new-identity"])?.what,
+            action,
+        )
+    };
+    Some(step.command(commands::abandon_scale(seen)?))
+}
+
+/// A scale needs servers that know the superuser's password.
+pub(super) fn outdated_password(seen: &Observed) -> Option<NextStep> {
+    let found = findings::first(seen, &["new-identity"]).filter(|_| seen.is_scaling())?;
+    let step = NextStep::new(
+        found.what,
+        "restart them, so that the scale can be finished",
+    );
+    Some(step.command(commands::restart(seen)?))
 }

@@ -22,6 +22,7 @@ use crate::plan::durable_majority_checks;
 use crate::plan::members::scale;
 use crate::plan::restore;
 use crate::plan::rolling::replace;
+use crate::plan::rolling::restart;
 use crate::plan::rolling::update;
 use crate::plan::run_state::Run;
 use crate::plan::simulate;
@@ -64,7 +65,11 @@ pub(super) fn can_create(seen: &Observed) -> bool {
 pub(super) fn has_other_fault(seen: &Observed) -> bool {
     let is_faulty = |it: &Member| match it.root_cause(seen) {
         Some(cause) => !matches!(cause, RootCause::NoStatefulSet | RootCause::Stopped),
-        None => it.has_bad_disk(seen) || it.hang_evidence(seen).is_some(),
+        None => {
+            it.pod.is_none() && it.is_stuck(seen)
+                || it.has_bad_disk(seen)
+                || it.hang_evidence(seen).is_some()
+        }
     };
     !seen.losing_disks().is_empty() || seen.members.values().any(is_faulty)
 }
@@ -73,6 +78,15 @@ pub(super) fn has_other_fault(seen: &Observed) -> bool {
 pub(super) fn create(seen: &Observed) -> String {
     let create = recreate_suggestion(seen).arg_if(has_other_fault(seen), "--no-wait");
     in_namespace(seen, &create)
+}
+
+pub(super) fn restart(seen: &Observed) -> Option<String> {
+    begins(&restart::next(
+        &restart::Targets::All,
+        seen,
+        &Run::default(),
+    ))?;
+    unless_blocked(seen, &ChangeGoal::of(Operation::Restart))
 }
 
 pub(super) fn scale(seen: &Observed, voters: usize, observers: usize) -> Option<String> {
@@ -96,7 +110,7 @@ pub(super) fn scale_to_committed(seen: &Observed) -> Option<String> {
     scale(seen, list.voters().count(), list.observers().count())
 }
 
-/// Returns to the committed member list, if servers were to be added to it.
+/// Returns to the committed member list, if that moves no vote.
 pub(super) fn abandon_scale(seen: &Observed) -> Option<String> {
     let list = seen.committed()?;
     let ids = list
@@ -104,10 +118,9 @@ pub(super) fn abandon_scale(seen: &Observed) -> Option<String> {
         .chain(list.observers())
         .map(|(id, _)| id.get());
     let moves_no_vote = ids.zip(1..).all(|(id, position)| id == position);
-    let grows = list.servers.len() < seen.ensemble()?.roles().len();
     // The new servers may have been added to save the data of Terminating claims.
     let is_safe = moves_no_vote && durable_majority_checks::has_durable_majority(seen);
-    (grows && is_safe).then(|| scale_to_committed(seen))?
+    is_safe.then(|| scale_to_committed(seen))?
 }
 
 /// A cure cannot wait for a commit, so this is a command even if a file manages the ensemble.

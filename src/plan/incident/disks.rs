@@ -22,6 +22,7 @@ use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::objects;
 use crate::plan::incident::servers;
 use crate::plan::incident::volume_commands;
+use crate::plan::members::unfinished::has_pending_joiner;
 use crate::plan::restore;
 
 const ASK_FOR_RETAIN: &str = "ask the cluster's administrator to run status and follow its steps, \
@@ -36,7 +37,11 @@ pub(super) fn terminating_claims(seen: &Observed) -> Option<NextStep> {
     };
     let change = seen.change.as_ref();
     let is_intended = change.is_some_and(|it| it.aim.delete_data || it.aim.verb.reseeds_data());
-    if is_intended || !affected_voters(seen).iter().any(has_data) || has_durable_majority(seen) {
+    // Without a quorum, any disk may be the last with the newest writes.
+    let needed = seen
+        .committed()
+        .map_or_else(|| seen.losing_disks(), |_| affected_voters(seen));
+    if is_intended || !needed.iter().any(has_data) || has_durable_majority(seen) {
         return None;
     }
     if change.is_some_and(|it| it.is_lease_held(seen.now)) {
@@ -46,11 +51,13 @@ pub(super) fn terminating_claims(seen: &Observed) -> Option<NextStep> {
         let kept = retain(seen).or_else(|| reattach(seen));
         return kept.or_else(|| salvage(seen).filter(|_| !quorum_can_return(seen)));
     }
-    let steps = [
+    let steps: [fn(&Observed) -> Option<NextStep>; _] = [
         retain,
         prepare,
         replace,
         grow,
+        // A pending server could take the node of one that restarts.
+        |seen| abandon_scale(seen).filter(|_| has_pending_joiner(seen)),
         reattach,
         restore_in_place,
         abandon_scale,
@@ -161,7 +168,7 @@ fn abandon_scale(seen: &Observed) -> Option<NextStep> {
 fn reattach(seen: &Observed) -> Option<NextStep> {
     let can_restart = |it: &Member| {
         it.workload.is_some()
-            && !it.probe.is_inconclusive()
+            && (!it.probe.is_inconclusive() || it.pod.as_ref().is_some_and(|pod| pod.fails_probe))
             && it.pod.as_ref().is_none_or(|pod| pod.node_trouble.is_none())
     };
     let mut volumes = volumes(seen);

@@ -14,11 +14,12 @@ use crate::plan::incident::findings;
 use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::objects;
 use crate::plan::incident::servers;
+use crate::plan::restore::earlier_uuid::has_never_served;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Disk {
     Intact,
-    /// It is not marked, but an unfinished change may have filled it.
+    /// It is not marked, but its server may have filled it.
     Uncertain,
     Empty,
     Damaged,
@@ -33,12 +34,19 @@ fn disk(seen: &Observed, id: ServerId) -> Disk {
         }
         (Some(RootCause::DamagedData), _) => Disk::Damaged,
         _ if seen.mismatched_disks().contains(&id) => Disk::Gone,
+        _ if !seen.may_be_bootstrapped() && seen.has_later_claim(id) => Disk::Uncertain,
         _ if !seen.may_be_bootstrapped() => Disk::Intact,
         (_, None) => Disk::Gone,
         (_, Some(claim)) if claim.phase == "Lost" => Disk::Gone,
         (_, Some(claim)) if claim.marked => Disk::Intact,
-        _ if seen.change.is_some() => Disk::Uncertain,
-        _ => Disk::Empty,
+        (_, Some(claim)) if claim.phase == "Pending" => Disk::Empty,
+        _ if seen.members.get(&id).is_some_and(|it| {
+            has_never_served(it, seen) == Some(true) || it.lacks_member_list(seen.now)
+        }) =>
+        {
+            Disk::Empty
+        }
+        _ => Disk::Uncertain,
     }
 }
 
@@ -69,11 +77,15 @@ fn lost_disks(seen: &Observed) -> Option<BTreeMap<ServerId, Disk>> {
         list.iter().filter(|id| usable.contains(&disks[id])).count() < quorum(list.len())
     };
     let lacks_objects = objects::missing_servers(seen).is_some();
-    let is_certain = lists
-        .iter()
-        .all(|it| lacks(it, &[Disk::Intact, Disk::Uncertain]))
-        || lacks_objects && !commands::can_create(seen);
-    let is_possible = lists.iter().any(|it| lacks(it, &[Disk::Intact]))
+    // A change fills new disks before it marks them.
+    let usable = [
+        Disk::Intact,
+        change.map_or(Disk::Intact, |_| Disk::Uncertain),
+    ];
+    let is_certain =
+        lists.iter().all(|it| lacks(it, &usable)) || lacks_objects && !commands::can_create(seen);
+    let is_possible = seen.members.values().any(|it| is_displaced(it, seen))
+        || lists.iter().any(|it| lacks(it, &[Disk::Intact]))
         || lists[1..]
             .iter()
             .flatten()
@@ -91,9 +103,7 @@ fn lost_disks(seen: &Observed) -> Option<BTreeMap<ServerId, Disk>> {
 
 /// Whether another server has taken the node of this one's disk. A repair stops that server.
 fn is_displaced(member: &Member, seen: &Observed) -> bool {
-    let has_volume = member.claim.as_ref().is_some_and(|it| it.phase == "Bound");
-    has_volume
-        && matches!(member.root_cause(seen), Some(RootCause::NoRoom(Some(_))))
+    matches!(member.root_cause(seen), Some(RootCause::NoRoom(Some(_))))
         && member
             .scheduler_message(seen)
             .is_some_and(|it| it.contains("anti-affinity"))
@@ -126,7 +136,10 @@ pub(super) fn recover(seen: &Observed) -> Option<NextStep> {
     };
     let step = |action: &str| {
         let failed = with(&[Disk::Gone, Disk::Damaged]);
-        let mut members = failed.iter().filter_map(|id| seen.members.get(id));
+        let mut members = seen
+            .members
+            .values()
+            .filter(|it| failed.contains(&it.id) || is_displaced(it, seen));
         if let Some(found) = findings::first(seen, &["lost-disks"]) {
             NextStep::new(found.what, action)
         } else if let Some(member) = members.find(|it| it.pod.is_some()) {

@@ -21,7 +21,8 @@ pub(super) fn unusable_intent(seen: &Observed) -> Option<NextStep> {
 }
 
 pub(super) fn missing(seen: &Observed) -> Option<NextStep> {
-    let create = commands::can_create(seen).then(|| commands::create(seen));
+    let create =
+        (commands::can_create(seen) && !may_bootstrap_again(seen)).then(|| commands::create(seen));
     if let Some(cause) = missing_servers(seen) {
         let step = NextStep::new(cause, RECREATE).command(create?);
         return Some(step.explains(&["no-statefulset", "client-service", "server-service"]));
@@ -42,6 +43,15 @@ pub(super) fn missing(seen: &Observed) -> Option<NextStep> {
         "restore the ensemble's objects, which keeps all data",
     );
     Some(step.command(command.or(found.fix)?).explains(&ids))
+}
+
+/// Before the seal, a new server and one on a replaced disk would outvote a server that has data
+/// and is down.
+fn may_bootstrap_again(seen: &Observed) -> bool {
+    !seen.may_be_bootstrapped()
+        && seen.leader().is_none()
+        && commands::has_other_fault(seen)
+        && seen.disks.iter().any(|id| seen.has_later_claim(*id))
 }
 
 /// `create` waits for all servers. The commands that cure one of them also create the seal.

@@ -166,10 +166,8 @@ fn empty_since(seen: &Observed, id: ServerId) -> Option<i64> {
     if claim.phase == "Pending" {
         return Some(created);
     }
-    let (pod, volume) = (member.pod.as_ref()?, seen.bound_volume(id)?);
-    let says_so = pod.last_end.as_ref().is_some_and(|it| {
-        !pod.is_running_stably(seen.now) && it.message.contains("has no membership on its disk")
-    });
+    let volume = seen.bound_volume(id)?;
+    let says_so = member.lacks_member_list(seen.now);
     let never_served = has_never_served(member, seen)?;
     (!claim.marked && (says_so || never_served && created <= volume.created?)).then_some(created)
 }

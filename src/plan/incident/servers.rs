@@ -8,10 +8,12 @@ use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::Storage;
+use crate::ensemble::observed::trouble::error_cause_extraction::is_limit_range_violation;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::in_namespace;
+use crate::health::finding::recreate_command;
 use crate::health::resource_limits;
 use crate::plan::incident::commands;
 use crate::plan::incident::next_step::NextStep;
@@ -128,6 +130,29 @@ pub(super) fn quota(seen: &Observed) -> Option<NextStep> {
             &format!("raise ResourceQuota {name}"),
         )),
         _ => None,
+    })
+}
+
+/// A StatefulSet retries a rejected pod only after up to 17 minutes.
+pub(super) fn rejected(seen: &Observed) -> Option<NextStep> {
+    seen.members.values().find_map(|member| {
+        let why = member.workload.as_ref()?.failed_create.as_ref()?;
+        let fix = member.trouble(seen).filter(|it| it.lasting)?.fix?;
+        // Otherwise the diagnosis has a cure of its own.
+        if !fix.starts_with("kubectl describe ") {
+            return None;
+        }
+        let rule = if is_limit_range_violation(why) {
+            "the namespace's LimitRange"
+        } else {
+            "the rule that rejects it"
+        };
+        let step = step(
+            seen,
+            member,
+            format!("{ASK} admit the pod, by changing {rule}"),
+        );
+        Some(step.otherwise("if that is done, retry the pod now", recreate_command(seen)))
     })
 }
 

@@ -198,3 +198,49 @@ async fn a_timeout_names_the_cause() {
         .await;
     assert_eq!(command.stdout.trim(), back);
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_limit_range_that_rejects_a_pod_is_named() {
+    let world = applied("").await;
+    let denied = PodOutcome::Denied(
+        "Pod \"zk-server-1-0\" is invalid: spec.containers[0].resources.requests: Invalid value: \
+         \"250m\": must be less than or equal to cpu limit of 200m",
+    );
+    world.api.store(|store| {
+        store.controllers.set_outcome("zk-server-1", denied);
+        store.remove_pod(&("pods".into(), "default".into(), "zk-server-1-0".into()));
+    });
+    let text = advice(&world).await;
+    assert!(
+        text.contains("by changing the namespace's LimitRange"),
+        "{text}"
+    );
+    assert!(text.ends_with("kubectl zk create zk -n default"), "{text}");
+    world.api.store(|store| {
+        store
+            .controllers
+            .set_outcome("zk-server-1", PodOutcome::Runs)
+    });
+    world.zk("create zk").await.succeeded();
+    assert!(shown(&world).await.starts_with("healthy"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_scale_with_a_new_identity_restarts_the_servers_first() {
+    let world = applied("replicas: 5").await;
+    world.servers.members(|it| it.refusals = vec![-102; 9999]);
+    world.zk("scale zk --replicas 3 --yes").await.failed();
+    world.servers.members(|it| it.refusals.clear());
+    change_pod(&world, 5, |pod| {
+        pod["status"]["containerStatuses"][0]["state"] =
+            json!({"running": {"startedAt": "2020-01-01T00:00:00Z"}});
+    });
+    for line in ["restart zk", "scale zk --replicas 3"] {
+        let next = world
+            .zk("status zk -o jsonpath={.nextStep.next.command}")
+            .await;
+        assert_eq!(next.stdout.trim(), format!("kubectl zk {line} -n default"));
+        world.zk(&format!("{line} --yes")).await.succeeded();
+    }
+    assert!(shown(&world).await.starts_with("healthy"));
+}

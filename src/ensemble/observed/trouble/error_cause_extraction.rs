@@ -93,7 +93,11 @@ pub(crate) fn quota_name(message: &str) -> Option<&str> {
 
 /// Whether the message is a `LimitRange` violation:
 /// `maximum memory usage per Container is 256Mi, but limit is 384Mi`.
-pub(super) fn is_limit_range_violation(message: &str) -> bool {
+pub(crate) fn is_limit_range_violation(message: &str) -> bool {
+    // Its default limit can be below the request.
+    if message.contains("resources.requests") && message.contains("must be less than or equal to") {
+        return true;
+    }
     [" usage per ", " ratio per "]
         .iter()
         .any(|it| message.contains(it))

@@ -132,7 +132,9 @@ impl Member {
             ([first, ..], _) if nodes.iter().all(|it| !it.is_ready) => {
                 RootCause::NodeDown(name(first))
             }
-            ([only], _) => RootCause::NoRoom(name(only)),
+            ([only], _) if self.claim.as_ref().is_some_and(|it| it.phase == "Bound") => {
+                RootCause::NoRoom(name(only))
+            }
             _ => RootCause::NoRoom(None),
         }
     }
