@@ -63,7 +63,14 @@ impl Observed {
         let exists =
             |it: &Member| it.workload.is_some() || it.pod.as_ref().is_some_and(|pod| !pod.deleting);
         desired.with_further_servers(|id| {
-            keeps_size && !self.leaving.contains(&id) && self.members.get(&id).is_some_and(exists)
+            let mut later = self
+                .members
+                .range(id..)
+                .filter(|(id, _)| !self.leaving.contains(id));
+            keeps_size
+                && !self.leaving.contains(&id)
+                && self.members.contains_key(&id)
+                && later.any(|(_, it)| exists(it))
         })
     }
 
