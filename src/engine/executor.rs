@@ -308,9 +308,18 @@ async fn delete_disk_and_pod(
     {
         cluster.delete_claim(claim).await?;
     }
-    match &member.pod {
-        Some(pod) => cluster.delete_pod(pod, force.then_some(0)).await,
-        None => Ok(()),
+    let Some(pod) = &member.pod else {
+        return Ok(());
+    };
+    match cluster.delete_pod(pod, force.then_some(0)).await {
+        // The scheduler writes to a pending pod as soon as its claim is deleted.
+        Err(fault) if fault.is_stale() && pod.node.is_none() => {
+            let pods = cluster.pods(&cluster.scope_of(&seen.name)).await?;
+            let mut pods = pods.iter().map(|it| &it.fact.facts);
+            let pending = pods.find(|it| it.uid == pod.uid && it.node.is_none());
+            cluster.delete_pod(pending.ok_or(fault)?, None).await
+        }
+        result => result,
     }
 }
 
