@@ -76,6 +76,7 @@ pub(crate) fn leaves_unfinished(mine: &ChangeGoal, theirs: &ChangeGoal) -> bool 
                     | (UserAction::DropOldPassword, UserAction::NewPassword)
             )
         }
+        _ if (mine.verb, theirs.verb) == (Operation::Restart, Operation::Scale) => true,
         (mine, _) => matches!(mine, ChangeDetail::User(_)),
     }
 }
