@@ -227,7 +227,12 @@ async fn exit_without_waiting(
     lease: &ChangeLease<'_>,
 ) -> Result<Exit, Error> {
     if found.existing.sealed {
-        lease.hand_back().await?;
+        // The announcement keeps a repeated restore from replacing the data again.
+        if lease.change().seeded.is_some() {
+            lease.abandon().await;
+        } else {
+            lease.hand_back().await?;
+        }
         return Ok(Exit::Success);
     }
     lease.abandon().await;

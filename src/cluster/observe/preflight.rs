@@ -55,9 +55,9 @@ pub(crate) struct Preflight {
     pub terminating: Vec<String>,
     /// The existing StatefulSets from which an unfinished update withholds its pod template.
     pub withheld: Vec<String>,
-    /// Whether any of the desired StatefulSets exists.
-    pub has_servers: bool,
-    /// Whether a claim is much younger than its StatefulSet, and so has replaced another.
+    /// Whether a StatefulSet or the budget exists, which `delete` would have removed.
+    pub is_deployed: bool,
+    /// Whether a claim is much younger than its server, and so has replaced another.
     pub has_replaced_disk: bool,
     /// What a restore has left for a new identity.
     pub restored: IdentityRecords,
@@ -153,8 +153,11 @@ impl Cluster {
             withheld: withheld
                 .filter(|it| sets.iter().any(|set| set.name_any() == *it))
                 .collect(),
-            has_servers: 0 < with_desired_names(&sets, &objects.stateful_sets).count(),
-            has_replaced_disk: claims.iter().any(|it| is_replacement(it, &sets, name)),
+            is_deployed: budget.is_some()
+                || 0 < with_desired_names(&sets, &objects.stateful_sets).count(),
+            has_replaced_disk: claims
+                .iter()
+                .any(|it| is_replacement(it, stateful_set_of(it, &sets, name), secret.as_ref())),
             restored: restored_records(&claims),
             ensemble,
             objects,
@@ -203,11 +206,15 @@ fn stateful_set_of<'a>(
 
 fn is_replacement(
     claim: &PersistentVolumeClaim,
-    sets: &[StatefulSet],
-    name: &EnsembleName,
+    set: Option<&StatefulSet>,
+    identity: Option<&Secret>,
 ) -> bool {
-    let set = stateful_set_of(claim, sets, name).and_then(|it| object_facts::created(&it.metadata));
-    set.is_some_and(|it| Some(it + FIRST_CLAIM_SECS) < object_facts::created(&claim.metadata))
+    let first = set
+        .map(|it| &it.metadata)
+        .or(identity.map(|it| &it.metadata));
+    first
+        .and_then(object_facts::created)
+        .is_some_and(|it| Some(it + FIRST_CLAIM_SECS) < object_facts::created(&claim.metadata))
 }
 
 fn restored_records(claims: &[&PersistentVolumeClaim]) -> IdentityRecords {

@@ -11,6 +11,7 @@ use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::change_state::ChangeState;
 use crate::ensemble::observed::change_state::classify_change;
+use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::ensemble::suggestion::scale_command;
 use crate::health::finding::Severity;
@@ -144,6 +145,33 @@ pub(super) const NO_INTENT: Rule = Rule {
     check: without_intent,
 };
 
+/// Returns a `create` with the size and the protection that the servers have.
+fn create_as_observed(seen: &Observed) -> Suggestion {
+    let voters = seen
+        .committed()
+        .map_or(seen.services.len(), |it| it.voters().count());
+    let mut modes = seen
+        .members
+        .values()
+        .filter_map(|it| Some(it.workload.as_ref()?.tls));
+    let security = seen
+        .members
+        .values()
+        .find_map(|it| Some(&it.pod.as_ref()?.security));
+    command!("kubectl zk create {}", seen.name)
+        .flag("--replicas", (0 < voters).then_some(voters))
+        .args(
+            modes
+                .find(|it| it.is_on())
+                .map(|it| format!("--tls={}", it.as_str())),
+        )
+        .arg_if(security.is_some_and(|it| it.has_sasl), "--sasl")
+        .flag(
+            "--require-auth",
+            security.and_then(|it| Some(it.require_auth?.as_str())),
+        )
+}
+
 /// Reports managed StatefulSets without an intent. Either a delete raced with a create, or the
 /// ConfigMap was deleted.
 fn without_intent(seen: &Observed) -> Vec<Case> {
@@ -163,15 +191,11 @@ fn without_intent(seen: &Observed) -> Vec<Case> {
     let is_recorded =
         kept || seen.remembered || !seen.knows_claims() || seen.members.values().any(is_marked);
     let (what, fix) = if lives && !is_recorded {
-        let voters = seen
-            .committed()
-            .map_or(seen.services.len(), |it| it.voters().count());
         (
             format!(
-                "{missing}, and no disk records its settings: add the flags that it was created with, such as those for TLS and logins"
+                "{missing}, and no disk records its settings: add any other flags that it was created with"
             ),
-            command!("kubectl zk create {}", name)
-                .flag("--replicas", (0 < voters).then_some(voters)),
+            create_as_observed(seen),
         )
     } else if lives {
         (missing, command!("kubectl zk create {}", name))

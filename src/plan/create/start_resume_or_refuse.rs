@@ -217,7 +217,7 @@ pub fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
     })
 }
 
-/// Like [`begin`], if StatefulSets exist. If neither an intent nor a marked disk is left, the
+/// Like [`begin`], if the ensemble was not deleted. If neither an intent nor a marked disk is left, the
 /// ensemble continues as it would with its intent. A replaced disk then shows that it may have had
 /// data, so that it must not bootstrap again.
 pub(crate) fn resume(
@@ -231,13 +231,14 @@ pub(crate) fn resume(
     }
     let sealed = found.sealed || has_replaced_disk;
     let continues = match &plan {
-        // An interrupted `create` has not created the last disks yet.
-        Err(Refusal::Unfinished { left, .. }) => {
+        // An interrupted `create` has not created the last disks yet. They must be a minority.
+        Err(Refusal::Unfinished { left, voters }) => {
             sealed
-                || left
-                    .iter()
-                    .zip(1..)
-                    .all(|(id, position)| id.get() == position)
+                || quorum(voters.len()) <= left.len()
+                    && left
+                        .iter()
+                        .zip(1..)
+                        .all(|(id, position)| id.get() == position)
         }
         Ok(_) | Err(Refusal::OtherSize { .. }) => sealed,
         Err(_) => false,

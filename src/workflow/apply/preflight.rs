@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use k8s_openapi::api::core::v1::ConfigMap;
 
 use crate::engine::Context;
-use crate::engine::ensemble_lookup::retained_volume_hints;
 use crate::engine::lease::check_conflict;
+use crate::engine::leftover_hints::retained_volume_hints;
 use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;

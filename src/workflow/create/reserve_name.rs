@@ -108,6 +108,10 @@ pub(crate) async fn reserve<'a>(
                 lease: None,
             });
         }
+        // With an intent, a rerun would no longer conclude from a replaced disk that it must seal.
+        if begin.seal_first && !found.existing.is_bootstrapped() {
+            context.cluster.seal(ensemble, apply_options).await?;
+        }
         let change = announcement_for(
             context,
             &ChangeGoal::of(Operation::Create),
@@ -148,7 +152,7 @@ pub(super) async fn plan_creation(
     context: &Context<'_>,
     found: &Preflight,
 ) -> Result<Begin, Error> {
-    let plan = if found.has_servers {
+    let plan = if found.is_deployed {
         start_resume_or_refuse::resume(&found.ensemble, &found.existing, found.has_replaced_disk)
     } else {
         start_resume_or_refuse::begin(&found.ensemble, &found.existing)

@@ -79,7 +79,7 @@ async fn another_size_is_refused() {
     let world = remains(&[]).await;
     insta::assert_snapshot!(world.zk("create zk --replicas 5").await.failed().stderr, @"
     error: cannot create ensemble zk: the kept disks belong to an ensemble of servers 1, 2 and 3, not of 5
-    hint: reuse them as they are: kubectl zk create zk -n default
+    hint: reuse them as they are: kubectl zk create zk --replicas 3 -n default
     hint: or start over with create --discard-data: all data is lost permanently
     ");
     assert_eq!(world.api.applied_changes(), "");
