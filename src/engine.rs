@@ -15,6 +15,7 @@ pub(crate) mod incident_hints;
 pub(crate) mod invocation;
 pub(crate) mod last_transient_fault;
 pub(crate) mod lease;
+pub(crate) mod leftover_hints;
 pub mod manifest_output;
 pub(crate) mod member_lookup;
 pub(crate) mod observation_for_reports;

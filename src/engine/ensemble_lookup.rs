@@ -1,11 +1,9 @@
 //! Finds the ensemble that a verb targets, with the same errors for all verbs.
 
-use k8s_openapi::api::core::v1::PersistentVolumeClaim;
-use k8s_openapi::api::core::v1::Service;
-
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
+use crate::engine::leftover_hints;
 use crate::engine::member_lookup::ObjectName;
 use crate::engine::unmanaged_error;
 use crate::ensemble::Ensemble;
@@ -14,13 +12,11 @@ use crate::ensemble::Observed;
 use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
-use crate::ensemble::intent::labels;
 use crate::ensemble::permission::listed;
 use crate::ensemble::permission::sorted_unique;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::plan::incident::released_volumes::Remains;
 use crate::plan::refusal::Refusal;
 use crate::plan::run_state::observation_refusal;
 use crate::rights::requirement::Need;
@@ -177,20 +173,10 @@ async fn not_found_with(
         return error.caused_by(object);
     }
     // With fewer rights, the disks may belong to an ensemble that exists.
-    if all == 0 && Box::pin(has_retained_disks(context, name)).await {
-        let create = command!("kubectl zk create {}", name);
-        let create = create.purpose("its disks were kept; to reuse them");
-        return error.hint(context.in_namespace(&create));
-    }
     if all == 0
-        && let Some(hints) = Box::pin(retained_volume_hints(context, name)).await
+        && let Some(hints) = Box::pin(leftover_hints::of(context, name)).await
     {
         return hints.into_iter().fold(error, Error::hint);
-    }
-    if all == 0
-        && let Some(hint) = Box::pin(lost_disks_hint(context, name)).await
-    {
-        return error.hint(hint);
     }
     let names: Vec<&str> = existing.iter().map(|seen| seen.name.as_str()).collect();
     match nearest(name.as_str(), names.iter().copied()) {
@@ -202,60 +188,6 @@ async fn not_found_with(
         ),
         None => error.hint(format!("existing ensembles: {}", names.join(", "))),
     }
-}
-
-/// Returns the next step towards an ensemble of which only volumes are left, if they can be listed.
-pub(crate) async fn retained_volume_hints(
-    context: &Context<'_>,
-    name: &EnsembleName,
-) -> Option<Vec<String>> {
-    let (cluster, namespace) = (context.cluster, &context.cluster.namespace);
-    let volumes = cluster.server_volumes(namespace, name).await;
-    let remains = Remains::of(&volumes)?;
-    Some(
-        remains
-            .next_step(name, namespace, cluster.is_namespace_missing().await)
-            .hints(),
-    )
-}
-
-/// Returns the way back for an ensemble whose Services have outlived its intent and its disks.
-async fn lost_disks_hint(context: &Context<'_>, name: &EnsembleName) -> Option<String> {
-    let cluster = context.cluster;
-    cluster.list_own::<Service>(name).await.ok()?.first()?;
-    let claims = cluster.list_own::<PersistentVolumeClaim>(name).await.ok()?;
-    if claims
-        .iter()
-        .any(|it| it.metadata.deletion_timestamp.is_none())
-    {
-        return None;
-    }
-    let helper = command!("kubectl delete pod {} --interactive", name.restore_pod());
-    let commands = [
-        cluster.has_helper_pod(name).await.then_some(helper),
-        Some(command!("kubectl zk delete {} --delete-data", name)),
-        Some(command!("kubectl zk create {} --from FILE", name)),
-    ];
-    let commands: Vec<String> = commands
-        .iter()
-        .flatten()
-        .map(|it| context.in_namespace(it))
-        .collect();
-    Some(format!(
-        "its disks were deleted; if you have a backup, delete what is left, including any CAs and \
-         passwords, which only an encrypted backup restores: {}",
-        commands.join(" && ")
-    ))
-}
-
-/// The disk of an unfinished restore or bootstrap does not count.
-async fn has_retained_disks(context: &Context<'_>, name: &EnsembleName) -> bool {
-    let claims = context.cluster.list_own::<PersistentVolumeClaim>(name);
-    claims.await.unwrap_or_default().iter().any(|claim| {
-        let annotations = claim.metadata.annotations.as_ref();
-        claim.metadata.deletion_timestamp.is_none()
-            && annotations.is_some_and(|it| it.contains_key(labels::FOUNDED))
-    })
 }
 
 pub(crate) fn missing_permissions_hint(rights: Vec<Permission>) -> String {

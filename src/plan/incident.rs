@@ -14,7 +14,7 @@ mod objects;
 pub(crate) mod released_volumes;
 pub(crate) mod secrets;
 mod servers;
-mod volume_commands;
+pub(crate) mod volume_commands;
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -51,12 +51,13 @@ const FAULTS: &[Rule] = &[
     servers::out_of_memory,
     servers::full_disk,
     servers::node_down,
-    lost_quorum::unknown_node,
+    |seen| servers::unknown_node(seen, lost_quorum::recover),
     lost_quorum::recover,
 ];
 
 const OTHERS: &[Rule] = &[
     secrets::unfinished,
+    changes::curing_update,
     changes::outdated_password,
     changes::blocking_scale,
     servers::rejected,

@@ -126,15 +126,7 @@ fn two_of_three() {
     let _volumes = Volumes(&namespace);
     paste(&zk, "kubectl patch pv ");
     paste(&zk, " replace zk ");
-    let mut found = Vec::new();
-    // On a busy machine some probes may time out.
-    await_until("the others are known to have the data", || {
-        found = going(&zk);
-        found.len() == 1 && found.iter().all(|(_, fix)| fix.contains(" replace "))
-    });
-    for (_, fix) in found {
-        typed(&fix).ok();
-    }
+    assert!(going(&zk).is_empty());
     zk.assert_members(3, 0);
     println!("{}", zk.verify(&written));
 }

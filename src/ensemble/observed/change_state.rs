@@ -200,7 +200,7 @@ mod tests {
             mark: None,
             ..Workload::default()
         });
-        assert_eq!(classify_change(&replace, &seen), ChangeState::Settling);
+        assert_eq!(classify_change(&replace, &seen), ChangeState::Left);
         seen.members.get_mut(&id).unwrap().pod = None;
         seen.members.get_mut(&id).unwrap().probe = Probe::NotAsked;
         assert_eq!(classify_change(&replace, &seen), ChangeState::Settling);

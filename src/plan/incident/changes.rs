@@ -52,7 +52,7 @@ fn broken_by_update(seen: &Observed) -> Option<&Member> {
         && seen
             .members
             .values()
-            .any(|it| it.root_cause(seen).is_some());
+            .any(|it| it.root_cause(seen).is_some() || it.has_bad_disk(seen));
     // Going back cannot cure a server that was down with the earlier settings too.
     let was_down = |it: &Member| {
         seen.update_progress()
@@ -90,6 +90,21 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
         Some(back) => step.otherwise("go back", in_namespace(seen, &back)),
         None => step,
     })
+}
+
+/// Another fault has stopped the update that gives a server more memory.
+pub(super) fn curing_update(seen: &Observed) -> Option<NextStep> {
+    let mut waiting = seen
+        .members
+        .values()
+        .filter(|it| seen.updating && seen.lacks_update(it));
+    let member = waiting.find(|it| it.root_cause(seen) == Some(RootCause::OutOfMemory))?;
+    let step = servers::step(
+        seen,
+        member,
+        "finish the update, which has not reached it yet",
+    );
+    Some(step.command(in_namespace(seen, &seen.continue_update_command())))
 }
 
 /// A server needs no cure if the unfinished scale removes it.

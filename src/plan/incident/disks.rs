@@ -49,7 +49,9 @@ pub(super) fn terminating_claims(seen: &Observed) -> Option<NextStep> {
     }
     if seen.leader().is_none() {
         let kept = retain(seen).or_else(|| reattach(seen));
-        return kept.or_else(|| salvage(seen).filter(|_| !quorum_can_return(seen)));
+        return kept
+            .or_else(|| salvage(seen).filter(|_| !quorum_can_return(seen)))
+            .or_else(|| crashed_server(seen));
     }
     let steps: [fn(&Observed) -> Option<NextStep>; _] = [
         retain,
@@ -184,6 +186,22 @@ fn reattach(seen: &Observed) -> Option<NextStep> {
         return None;
     };
     (!volumes.is_empty()).then(|| step.command(volume_commands::reattach(seen, &volumes)))
+}
+
+/// The claim of a crashed server cannot be copied, and a quorum repair would delete it unread.
+fn crashed_server(seen: &Observed) -> Option<NextStep> {
+    let is_at_risk = |it: &Member| {
+        it.root_cause(seen) == Some(RootCause::LostDisk)
+            && it
+                .claim
+                .as_ref()
+                .is_some_and(|claim| claim.phase == "Bound")
+            && seen.bound_volume(it.id).is_none()
+    };
+    seen.members
+        .values()
+        .any(is_at_risk)
+        .then(|| step(seen, ASK_FOR_RETAIN))
 }
 
 fn copy_name(seen: &Observed, of: &str) -> String {

@@ -7,6 +7,7 @@ use crate::ensemble::announcement::NO_USABLE_DISK;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::change_state::revert_suggestion;
+use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::health::finding::in_namespace;
 use crate::plan::incident::commands;
 use crate::plan::incident::next_step::NextStep;
@@ -25,6 +26,16 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
         change.describe(seen.now)
     );
     let finish = in_namespace(seen, &change.aim.suggestion(&seen.name)?);
+    if verb == Operation::Quorum
+        && change.seeded.is_none()
+        && let Some(member) =
+            blocked(seen).find(|it| matches!(it.root_cause(seen), Some(RootCause::NodeGone(_))))
+        && let Some(repair) =
+            commands::repair_quorum(seen, &change.aim.servers | &[member.id].into())
+    {
+        let action = "if the node is gone for good, finish the quorum repair without that disk";
+        return Some(servers::step(seen, member, action).command(repair));
+    }
     let back = revert_suggestion(&change.aim, seen).filter(|_| match verb {
         Operation::Quorum => is_blocked(seen),
         Operation::Restore => seen.ensemble().is_none_or(|it| {
@@ -78,9 +89,10 @@ fn obstacle(seen: &Observed) -> Option<NextStep> {
         members: blocked(seen).map(|it| (it.id, it.clone())).collect(),
         ..seen.clone()
     };
-    let rules = [
+    let rules: [fn(&Observed) -> Option<NextStep>; _] = [
         servers::cordoned,
         servers::no_room,
+        |seen: &Observed| servers::unknown_node(seen, servers::stranded_claim),
         servers::stranded_claim,
         servers::node_down,
     ];

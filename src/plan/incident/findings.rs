@@ -96,11 +96,7 @@ fn diagnosis(found: Finding) -> Option<NextStep> {
     let fix = found.fix?;
     // Where a file manages the ensemble, the fix may be an edit.
     let step = if fix.starts_with("kubectl ") {
-        NextStep::new(
-            found.what,
-            "this command corrects it, or shows more about it",
-        )
-        .command(fix)
+        NextStep::new(found.what, "run this command").command(fix)
     } else {
         NextStep::new(found.what, fix)
     };

@@ -67,24 +67,35 @@ fn lost_disks(seen: &Observed) -> Option<BTreeMap<ServerId, Disk>> {
     let change = seen.change.as_ref();
     let is_resizing = change.is_some_and(|it| it.involves_scale() || it.seeded.is_some());
     lists.extend(is_resizing.then(|| seen.recorded_voters()));
+    // The retained disk of a removed server may be much older than a backup.
+    let is_retired = |id| {
+        !ensemble.roles().contains_key(&id)
+            && !seen.recorded_voters().contains(&id)
+            && disk(seen, id) == Disk::Intact
+    };
     let ids = lists
         .iter()
         .flatten()
         .chain(seen.members.keys())
-        .chain(&seen.disks);
+        .chain(seen.disks.iter().filter(|id| !is_retired(**id)));
     let disks: BTreeMap<ServerId, Disk> = ids.map(|id| (*id, disk(seen, *id))).collect();
     let lacks = |list: &BTreeSet<ServerId>, usable: &[Disk]| {
         list.iter().filter(|id| usable.contains(&disks[id])).count() < quorum(list.len())
     };
     let lacks_objects = objects::missing_servers(seen).is_some();
     // A change fills new disks before it marks them.
-    let usable = [
-        Disk::Intact,
-        change.map_or(Disk::Intact, |_| Disk::Uncertain),
-    ];
+    let usable: &[Disk] = if change.is_some() || !seen.may_be_bootstrapped() {
+        &[Disk::Intact, Disk::Uncertain]
+    } else {
+        &[Disk::Intact]
+    };
     let is_certain =
-        lists.iter().all(|it| lacks(it, &usable)) || lacks_objects && !commands::can_create(seen);
-    let is_possible = seen.members.values().any(|it| is_displaced(it, seen))
+        lists.iter().all(|it| lacks(it, usable)) || lacks_objects && !commands::can_create(seen);
+    let has_failed = |it: &Member| matches!(disks[&it.id], Disk::Gone | Disk::Damaged);
+    let is_possible = seen
+        .members
+        .values()
+        .any(|it| has_failed(it) || is_displaced(it, seen))
         || lists.iter().any(|it| lacks(it, &[Disk::Intact]))
         || lists[1..]
             .iter()
@@ -168,11 +179,4 @@ pub(super) fn recover(seen: &Observed) -> Option<NextStep> {
     let command = commands::restore(seen).filter(|_| seen.mismatched_disks().is_empty())?;
     let action = format!("unless the old disks can come back, {restore}");
     servers::stranded_claim(seen).or_else(|| Some(step(&action).command(command)))
-}
-
-/// A user who may not read nodes must find out whether one is gone.
-pub(super) fn unknown_node(seen: &Observed) -> Option<NextStep> {
-    let mut step = servers::unknown_node(seen)?;
-    step.alternative = recover(seen).map(|it| it.action);
-    Some(step)
 }

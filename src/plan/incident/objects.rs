@@ -1,6 +1,7 @@
 //! The steps for an ensemble's deleted or edited objects.
 
 use crate::ensemble::Observed;
+use crate::ensemble::announcement::Announcement;
 use crate::health::finding::recreate_command;
 use crate::plan::incident::commands;
 use crate::plan::incident::findings;
@@ -68,7 +69,12 @@ pub(super) fn missing_servers(seen: &Observed) -> Option<String> {
         ids.retain(|id| list.servers.contains_key(id));
     } else {
         let voters = seen.recorded_voters();
-        if seen.change.as_ref().is_some_and(|it| it.involves_scale()) && seen.leaving.is_empty() {
+        if seen
+            .change
+            .as_ref()
+            .is_some_and(Announcement::involves_scale)
+            && seen.leaving.is_empty()
+        {
             let may_vote =
                 |id| voters.contains(&id) && seen.claim_of(id).is_some_and(|it| it.marked);
             ids = ensemble

@@ -20,6 +20,9 @@ use crate::plan::incident::next_step::NextStep;
 
 const ASK: &str = "ask the cluster's administrator to";
 
+/// A StatefulSet retries a rejected pod only after up to 17 minutes.
+const RETRY: &str = "if that is done, retry the pod now";
+
 /// Returns the servers that are down for a known cause.
 fn causes(seen: &Observed) -> impl Iterator<Item = (&Member, RootCause)> {
     let members = seen.members.values();
@@ -133,7 +136,6 @@ pub(super) fn quota(seen: &Observed) -> Option<NextStep> {
     })
 }
 
-/// A StatefulSet retries a rejected pod only after up to 17 minutes.
 pub(super) fn rejected(seen: &Observed) -> Option<NextStep> {
     seen.members.values().find_map(|member| {
         let why = member.workload.as_ref()?.failed_create.as_ref()?;
@@ -141,6 +143,13 @@ pub(super) fn rejected(seen: &Observed) -> Option<NextStep> {
         // Otherwise the diagnosis has a cure of its own.
         if !fix.starts_with("kubectl describe ") {
             return None;
+        }
+        if why.contains("is being deleted") {
+            let step = step(seen, member, "that claim is gone by now, so retry the pod");
+            return member
+                .claim
+                .is_none()
+                .then(|| step.command(recreate_command(seen)));
         }
         let rule = if is_limit_range_violation(why) {
             "the namespace's LimitRange"
@@ -152,7 +161,7 @@ pub(super) fn rejected(seen: &Observed) -> Option<NextStep> {
             member,
             format!("{ASK} admit the pod, by changing {rule}"),
         );
-        Some(step.otherwise("if that is done, retry the pod now", recreate_command(seen)))
+        Some(step.otherwise(RETRY, recreate_command(seen)))
     })
 }
 
@@ -188,6 +197,9 @@ fn lack_of_room(seen: &Observed, member: &Member, request: &str) -> NextStep {
         )
         .command(command)
         .otherwise(request, None),
+        None if member.pod.is_none() && seen.may_be_bootstrapped() => {
+            step(seen, member, request).otherwise(RETRY, recreate_command(seen))
+        }
         None => step(seen, member, request),
     }
 }
@@ -212,22 +224,22 @@ pub(super) fn replaceable(seen: &Observed) -> Option<NextStep> {
     })
 }
 
-/// An unfinished change blocks `restart`. The quorum does not count on a hung server, so its pod
-/// can be deleted instead.
+/// The quorum does not count on a hung server, so its pod can be deleted where `restart` is refused.
 pub(super) fn hung(seen: &Observed) -> Option<NextStep> {
     seen.members.values().find_map(|member| {
         let (_, mut restart) = member.hang_evidence(seen)?;
         let pod = member.pod.as_ref().filter(|it| it.exception.is_none())?;
-        if seen.change.is_some() || seen.updating || seen.is_scaling() {
+        let can_roll = seen.leader().is_some() && seen.losing_disks().is_empty();
+        if !can_roll || seen.change.is_some() || seen.updating || seen.is_scaling() {
             // An update restarts a hung follower by itself.
-            let is_covered = seen.updating && seen.leader().is_some();
+            let is_covered = seen.updating && can_roll;
             member
                 .claim
                 .as_ref()
                 .filter(|it| it.lasts() && !is_covered)?;
-            restart = command!("kubectl delete pod {}", pod.name);
+            restart = command!("kubectl delete pod {} --now", pod.name);
         }
-        let step = step(seen, member, "restart it, which keeps its data");
+        let step = step(seen, member, "restart it");
         Some(
             step.command(in_namespace(seen, &restart))
                 .explains(&["server-down"])
@@ -341,11 +353,17 @@ pub(super) fn out_of_memory(seen: &Observed) -> Option<NextStep> {
     )
 }
 
-pub(super) fn unknown_node(seen: &Observed) -> Option<NextStep> {
-    causes(seen).find_map(|(member, cause)| match cause {
+/// A user who may not read nodes must find out whether one is gone.
+pub(super) fn unknown_node(
+    seen: &Observed,
+    if_gone: fn(&Observed) -> Option<NextStep>,
+) -> Option<NextStep> {
+    let mut step = causes(seen).find_map(|(member, cause)| match cause {
         RootCause::NodeUnknown(name) => Some(step(seen, member, bring_back(name.as_ref()))),
         _ => None,
-    })
+    })?;
+    step.alternative = if_gone(seen).map(|it| it.action);
+    Some(step)
 }
 
 /// Without a majority of other servers, the node may hold the only copy of some writes.

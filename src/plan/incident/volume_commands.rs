@@ -19,7 +19,7 @@ pub(super) fn retain(volumes: &VolumesByServer<'_>) -> String {
     retain_named(volumes.values().map(|it| it.name.as_str()))
 }
 
-fn retain_named<'a>(names: impl Iterator<Item = &'a str>) -> String {
+pub(crate) fn retain_named<'a>(names: impl Iterator<Item = &'a str>) -> String {
     patch(
         names,
         &json!({"spec": {"persistentVolumeReclaimPolicy": "Retain"}}),

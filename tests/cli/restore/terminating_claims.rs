@@ -55,18 +55,17 @@ async fn retained_volumes_let_the_servers_be_replaced_in_turn() {
         let said = world.zk("status zk").await;
         assert!(!said.stdout.contains("its data is gone"), "{said}");
         world.zk("restart zk --yes").await.failed();
-        for id in 2..=voters / 2 + 2 {
-            let replace = format!("kubectl zk backup zk && kubectl zk replace zk --id {id}");
-            assert_eq!(paste(&world).await, replace);
-            if id == 2 {
-                // It has the only disk that lasts.
-                world.zk("replace zk --id 2 --yes").await.failed();
-            }
-        }
-        for id in (voters / 2 + 3..=voters).chain([1]) {
-            let replace = format!("replace zk --id {id} --yes");
-            world.zk(&replace).await.succeeded();
-        }
+        world.zk("replace zk --id 2 --yes").await.succeeded();
+        // It has the only disk that lasts.
+        world.zk("replace zk --id 2 --yes").await.failed();
+        let rest = (3..=voters)
+            .chain([1])
+            .map(|id| format!("kubectl zk replace zk --id {id}"));
+        let rest = rest.collect::<Vec<_>>().join(" && ");
+        assert_eq!(
+            paste(&world).await,
+            format!("kubectl zk backup zk && {rest}")
+        );
         assert_lasting(&world).await;
     }
 }

@@ -203,12 +203,12 @@ async fn a_timeout_names_the_cause() {
 async fn a_limit_range_that_rejects_a_pod_is_named() {
     let world = applied("").await;
     let denied = PodOutcome::Denied(
-        "Pod \"zk-server-1-0\" is invalid: spec.containers[0].resources.requests: Invalid value: \
+        "Pod \"zk-server-3-0\" is invalid: spec.containers[0].resources.requests: Invalid value: \
          \"250m\": must be less than or equal to cpu limit of 200m",
     );
     world.api.store(|store| {
-        store.controllers.set_outcome("zk-server-1", denied);
-        store.remove_pod(&("pods".into(), "default".into(), "zk-server-1-0".into()));
+        store.controllers.set_outcome("zk-server-3", denied);
+        store.remove_pod(&("pods".into(), "default".into(), "zk-server-3-0".into()));
     });
     let text = advice(&world).await;
     assert!(
@@ -219,8 +219,9 @@ async fn a_limit_range_that_rejects_a_pod_is_named() {
     world.api.store(|store| {
         store
             .controllers
-            .set_outcome("zk-server-1", PodOutcome::Runs)
+            .set_outcome("zk-server-3", PodOutcome::Runs);
     });
+    world.servers.set_behaviour(3, Behaviour::Serves);
     world.zk("create zk").await.succeeded();
     assert!(shown(&world).await.starts_with("healthy"));
 }

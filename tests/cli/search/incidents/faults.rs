@@ -90,7 +90,7 @@ pub(super) const FAULTS: [Row; 29] = [
     ("disk-damaged",          &[Cause::Damage]),
     ("claim-terminating",     &[CLAIM]),
     ("claims-terminating",    &[ALL_CLAIMS]),
-    ("claims-no-spare-node",  &[ALL_CLAIMS, Cause::NoSpareNode]),
+    ("claims-no-spare-node",  &[Cause::NoSpareNode, ALL_CLAIMS]),
     ("server-hung",           &[Cause::Hang]),
     ("heap-full",             &[Cause::FullHeap]),
     ("quota-full",            &[Cause::Quota, POD]),

@@ -46,7 +46,7 @@ pub(super) fn run(scene: &mut Scene, folder: &Path, command: &str) -> Ended {
 fn with_files(scene: &mut Scene, folder: &Path, words: &[&str]) -> Option<Vec<String>> {
     let has = |flags: &[&str]| flags.iter().any(|it| words.contains(it));
     let more: &[&str] = match words[0] {
-        "backup" if !has(&["-o", "--file", ".", "FOLDER"]) => &["-o", "FILE"],
+        "backup" if !has(&["-o", "--file", ".", "FOLDER", "verify"]) => &["-o", "FILE"],
         "restore" | "repair"
             if has(&["--from", "--quorum", "--data"]) && !has(&["--save-to", "--no-backup"]) =>
         {
@@ -58,7 +58,7 @@ fn with_files(scene: &mut Scene, folder: &Path, words: &[&str]) -> Option<Vec<St
     for pair in [words, more].concat().windows(2) {
         let word = match (pair[0], pair[1]) {
             ("-f", _) => scene.file.clone()?,
-            ("--from", "FILE") => scene.backup.clone()?,
+            ("--from" | "verify", "FILE") => scene.backup.clone()?,
             (_, "." | "FOLDER") => folder.to_owned(),
             ("--from" | "--save-to", name) => folder.join(name),
             ("-o" | "--file", name) if words[0] == "backup" => {

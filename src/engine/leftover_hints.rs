@@ -1,0 +1,107 @@
+//! The way back for an ensemble that has lost its intent and its servers, from what is left of it.
+
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Secret;
+use k8s_openapi::api::policy::v1::PodDisruptionBudget;
+
+use crate::cluster::observe::preflight::known_identity;
+use crate::engine::Context;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::intent::labels;
+use crate::ensemble::suggestion::command;
+use crate::manifest::identity_secret;
+use crate::plan::incident::released_volumes::Remains;
+use crate::plan::incident::volume_commands;
+
+pub(super) async fn of(context: &Context<'_>, name: &EnsembleName) -> Option<Vec<String>> {
+    let cluster = context.cluster;
+    let claims = cluster.list_own::<PersistentVolumeClaim>(name).await.ok()?;
+    let (terminating, lasting): (Vec<_>, Vec<_>) = claims
+        .iter()
+        .partition(|it| it.metadata.deletion_timestamp.is_some());
+    let has = |mark| {
+        lasting.iter().any(|it| {
+            it.metadata
+                .annotations
+                .as_ref()
+                .is_some_and(|all| all.contains_key(mark))
+        })
+    };
+    let mut commands = release_commands(context, name, &terminating).await;
+    let create = command!("kubectl zk create {}", name);
+    let text = if has(labels::FOUNDED) {
+        commands.push(context.in_namespace(&create));
+        "its disks were kept; to reuse them"
+    } else if let Some(hints) = retained_volume_hints(context, name).await {
+        return Some(hints);
+    } else if has(labels::RESTORING)
+        || cluster
+            .list_own::<PodDisruptionBudget>(name)
+            .await
+            .ok()?
+            .is_empty()
+    {
+        // It is being restored, or was deleted on purpose.
+        return None;
+    } else if lasting.is_empty() {
+        commands.insert(
+            0,
+            context.in_namespace(&command!("kubectl zk backup verify FILE")),
+        );
+        commands.push(context.in_namespace(&command!("kubectl zk delete {} --delete-data", name)));
+        commands.push(context.in_namespace(&create.args(["--from", "FILE"])));
+        "its claims were deleted; unless the cluster's administrator finds their volumes, start again \
+         from a backup; only an encrypted one restores the CAs and passwords that this deletes"
+    } else {
+        let identity = cluster.get::<Secret>(&name.identity()).await.ok().flatten();
+        let may_be_secured = identity
+            .as_ref()
+            .is_none_or(|it| !identity_secret::registered(it).is_empty());
+        let size = identity.and_then(|it| known_identity(&it).founders.pop_last());
+        commands.push(
+            context.in_namespace(
+                &create
+                    .flag("--replicas", size)
+                    .arg_if(may_be_secured, "FLAGS"),
+            ),
+        );
+        "its creation was not finished, and its settings are lost; add its flags, such as those for \
+         TLS and logins, to this command"
+    };
+    Some(vec![format!("{text}: {}", commands.join(" && "))])
+}
+
+/// Returns the commands that let go of a claim which the pod of a restore holds, and keep its volume.
+async fn release_commands(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    claims: &[&PersistentVolumeClaim],
+) -> Vec<String> {
+    let volumes: Vec<&str> = claims
+        .iter()
+        .filter_map(|it| it.spec.as_ref()?.volume_name.as_deref())
+        .collect();
+    if volumes.is_empty() || !context.cluster.has_helper_pod(name).await {
+        return Vec::new();
+    }
+    let delete = command!("kubectl delete pod {}", name.restore_pod());
+    vec![
+        volume_commands::retain_named(volumes.into_iter()),
+        context.in_namespace(&delete),
+    ]
+}
+
+/// Returns the next step towards an ensemble of which only volumes are left, if they can be listed.
+pub(crate) async fn retained_volume_hints(
+    context: &Context<'_>,
+    name: &EnsembleName,
+) -> Option<Vec<String>> {
+    let (cluster, namespace) = (context.cluster, &context.cluster.namespace);
+    let volumes = cluster.server_volumes(namespace, name).await;
+    let remains = Remains::of(&volumes)?;
+    Some(
+        remains
+            .next_step(name, namespace, cluster.is_namespace_missing().await)
+            .hints(),
+    )
+}
