@@ -3,6 +3,7 @@
 
 pub mod backup_schedule;
 pub mod change_state;
+mod claim;
 pub(crate) mod data_comparison;
 pub(crate) mod disks_and_rescue_hints;
 pub mod drift;
@@ -50,7 +51,7 @@ use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::LastBackup;
-pub(crate) use crate::ensemble::observed::disks_and_rescue_hints::Claim;
+pub(crate) use crate::ensemble::observed::claim::Claim;
 pub use crate::ensemble::observed::drift::EditScope;
 pub(crate) use crate::ensemble::observed::drift::ExternalEdit;
 pub(crate) use crate::ensemble::observed::drift::Relabelled;

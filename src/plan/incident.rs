@@ -130,7 +130,7 @@ pub(crate) fn waits_in_vain<'a>(seen: &'a Observed, reason: &Reason) -> Option<&
 
 /// Whether a restore waits for a pod whose node will not come back by itself.
 pub(crate) fn restores_in_vain(seen: &Observed) -> bool {
-    exclusive_changes::blocked(seen).any(|it| needs_intervention(it, seen))
+    exclusive_changes::blocked(seen).any(|it| needs_intervention(&it, seen))
 }
 
 /// An autoscaler or the end of a maintenance can still bring a pending pod its node.

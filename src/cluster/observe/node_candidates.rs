@@ -23,7 +23,9 @@ const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 impl Cluster {
     pub(crate) async fn add_node_candidates(&self, seen: &mut Observed) {
         let helper = self.restore_helper(seen).await;
-        seen.extension_mut().restore_helper.clone_from(&helper);
+        seen.extension_mut().restore_helper = helper
+            .clone()
+            .and_then(|it| Some((it.id, it.pod?, it.claim)));
         let pending = seen
             .members
             .values()

@@ -5,11 +5,9 @@ use std::collections::BTreeSet;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::claim::Claim;
 use crate::ensemble::observed::live_objects::persistent_volumes::ServerVolume;
 use crate::ensemble::suggestion::command;
-
-/// A synthetic phase, which Kubernetes does not have.
-const GONE: &str = "Gone";
 
 /// The seconds within which a StatefulSet creates its first claim.
 pub(crate) const FIRST_CLAIM_SECS: i64 = 60;
@@ -22,54 +20,6 @@ pub(crate) const READ_ONLY: &str = "Read-only file system";
 
 /// The text of `EACCES`.
 pub(crate) const PERMISSION_DENIED: &str = "Permission denied";
-
-/// A server's disk.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Claim {
-    /// The PersistentVolumeClaim's name.
-    pub name: String,
-    /// The UID, which distinguishes claims of the same name.
-    pub uid: String,
-    /// The `resourceVersion`. A change that relies on the disk fences it by writing to the claim
-    /// first.
-    pub version: String,
-    /// Whether the claim is terminating. It is then deleted as soon as its pod is.
-    pub deleting: bool,
-    /// Whether the claim has the bootstrap annotation. A claim created later lacks it until the
-    /// ensemble is healthy again.
-    pub marked: bool,
-    /// The ensemble UUID in the bootstrap annotation.
-    pub uuid: Option<String>,
-    /// `Pending`, `Bound`, `Lost`; `Gone` if it was deleted under a running pod.
-    pub phase: String,
-    /// The reason why the claim is not bound, from its newest event.
-    pub reason: Option<String>,
-    /// The capacity, or else the requested size, as a Kubernetes quantity.
-    pub size: String,
-}
-
-impl Claim {
-    /// Returns a placeholder for a claim that was deleted under a running pod because its
-    /// protection finalizer was removed.
-    pub(crate) fn deleted(name: String) -> Self {
-        Self {
-            name,
-            deleting: true,
-            phase: GONE.to_owned(),
-            ..Self::default()
-        }
-    }
-
-    pub(crate) fn is_deleted(&self) -> bool {
-        self.phase == GONE
-    }
-
-    /// Whether the data will outlive the pod: the claim is not terminating and has not lost its
-    /// volume.
-    pub fn lasts(&self) -> bool {
-        !self.deleting && self.phase != "Lost"
-    }
-}
 
 impl Member {
     /// Whether the start script has found its disk empty, and no other server to join.

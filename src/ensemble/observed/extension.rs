@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 use serde::Deserialize;
 use serde::Serialize;
 
-use crate::ensemble::Member;
 use crate::ensemble::ServerId;
 use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::declaration::AppliedRecord;
@@ -16,6 +15,7 @@ use crate::ensemble::intent::Ensemble;
 use crate::ensemble::intent::pod_template::references::Lookup;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
+use crate::ensemble::observed::claim::Claim;
 use crate::ensemble::observed::data_comparison::Comparison;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
 use crate::ensemble::observed::helper_trials::HelperTrials;
@@ -27,6 +27,7 @@ use crate::ensemble::observed::launch::Launches;
 use crate::ensemble::observed::live_objects::LiveObjects;
 use crate::ensemble::observed::live_objects::persistent_volumes::ServerVolume;
 use crate::ensemble::observed::node_candidates::NodeCandidates;
+use crate::ensemble::observed::pod::Pod;
 use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::security_state::SecurityState;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
@@ -60,8 +61,8 @@ pub struct ObservedExtension {
     /// The room for moving servers, or the reason why it is unknown. Observed only if the servers of
     /// a healthy ensemble share a node, or a zone that the quorum needs.
     pub(crate) room: Option<Result<Room, String>>,
-    /// The helper pod of a restore, as the server whose disk it mounts. Only reports have this.
-    pub(crate) restore_helper: Option<Member>,
+    /// The helper pod of a restore, with the disk that it mounts. Only reports have this.
+    pub(crate) restore_helper: Option<(ServerId, Pod, Option<Claim>)>,
     /// The nodes that each unschedulable server could use.
     pub(crate) node_candidates: BTreeMap<ServerId, NodeCandidates>,
     /// How the tree of each serving follower and observer compares with the leader's.

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::labels::MANAGER;
-use crate::ensemble::observed::disks_and_rescue_hints::Claim;
+use crate::ensemble::observed::claim::Claim;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 

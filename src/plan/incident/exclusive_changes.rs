@@ -34,7 +34,7 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
             commands::repair_quorum(seen, &change.aim.servers | &[member.id].into())
     {
         let action = "if the node is gone for good, finish the quorum repair without that disk";
-        return Some(servers::step(seen, member, action).command(repair));
+        return Some(servers::step(seen, &member, action).command(repair));
     }
     let back = revert_suggestion(&change.aim, seen).filter(|_| match verb {
         Operation::Quorum => is_blocked(seen),
@@ -67,16 +67,25 @@ fn may_have_data(seen: &Observed, id: ServerId, has_data: fn(&Claim) -> bool) ->
 }
 
 /// Returns the helper pod and the servers that cannot start or stop because of a node.
-pub(super) fn blocked(seen: &Observed) -> impl Iterator<Item = &Member> {
-    let helper = seen.extension().and_then(|it| it.restore_helper.as_ref());
-    let is_waiting = |it: &&Member| it.scheduler_message(seen).is_some() && it.claim.is_some();
-    let all = seen.members.values().chain(helper);
-    all.filter(|it| {
+pub(super) fn blocked(seen: &Observed) -> impl Iterator<Item = Member> {
+    let has_failed = |it: &Member| {
         it.pod
             .as_ref()
             .is_some_and(|pod| pod.is_on_failed_node(seen.now))
-    })
-    .chain(helper.filter(is_waiting))
+    };
+    let is_pending = |it: &Member| it.scheduler_message(seen).is_some() && it.claim.is_some();
+    let helper = seen.extension().and_then(|it| it.restore_helper.clone());
+    let helper = helper.map(|(id, pod, claim)| Member {
+        pod: Some(pod),
+        claim,
+        ..Member::new(id)
+    });
+    let helper = helper.filter(|it| has_failed(it) || is_pending(it));
+    seen.members
+        .values()
+        .filter(move |it| has_failed(it))
+        .cloned()
+        .chain(helper)
 }
 
 pub(crate) fn is_blocked(seen: &Observed) -> bool {
@@ -86,7 +95,7 @@ pub(crate) fn is_blocked(seen: &Observed) -> bool {
 /// Returns the step for a node that keeps a server from stopping, or the helper pod from running.
 fn obstacle(seen: &Observed) -> Option<NextStep> {
     let seen = Observed {
-        members: blocked(seen).map(|it| (it.id, it.clone())).collect(),
+        members: blocked(seen).map(|it| (it.id, it)).collect(),
         ..seen.clone()
     };
     let rules: [fn(&Observed) -> Option<NextStep>; _] = [
