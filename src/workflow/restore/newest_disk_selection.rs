@@ -12,6 +12,7 @@ use crate::backup::incomplete_data::Flaw;
 use crate::backup::input_source::BackupSource;
 use crate::backup::read_error::ReadError;
 use crate::backup::reader::Dataset;
+use crate::cluster::change::restore_disk::in_place_objects::RestoreObjects;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
@@ -67,6 +68,7 @@ impl Survivor {
 /// `FastLeaderElection.totalOrderPredicate`).
 pub(super) async fn newest_survivor(
     helper: &DiskHelper<'_>,
+    found: &RestoreObjects,
     ids: &BTreeSet<ServerId>,
     folder: &Path,
 ) -> Result<Survivor, Error> {
@@ -114,6 +116,15 @@ pub(super) async fn newest_survivor(
         let partial = "for a copy that may lack data, restore needs --allow-inexact";
         let error = manual_choice_error(helper.context, &helper.ensemble.name, &text);
         return Err(helper.give_up(with_ways_on(error.hint(partial), id)).await);
+    }
+    if !helper.ensemble.roles().contains_key(&newest.id) && found.is_marked_as_non_voter(newest.id)
+    {
+        let text = format!(
+            "the newest data is that of server {}, which a scale has removed, so a backup may be newer",
+            newest.id
+        );
+        let error = manual_choice_error(helper.context, &helper.ensemble.name, &text);
+        return Err(helper.give_up(error).await);
     }
     let (context, profile) = (helper.context, &newest.data.profile);
     settings_for_data::require_settings(context, profile, helper.ensemble, Severity::Fatal)

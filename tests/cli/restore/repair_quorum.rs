@@ -6,6 +6,7 @@ use crate::fake::World;
 use crate::fake::ensemble::Behaviour;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
+use crate::fake::members::Members;
 use crate::restore::in_place::changes;
 use crate::sample::sample;
 
@@ -132,4 +133,41 @@ async fn a_running_server_in_lost_leads_to_a_repair_without_it() {
     let hint = "leave server 2 out of --lost\n";
     assert!(refused.failed().stderr.contains(hint), "{refused}");
     world.zk(&line(&folder)).await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_disk_of_a_removed_server_is_only_copied() {
+    let (world, folder) = (World::with_zk().await, tempfile::tempdir().unwrap());
+    world.servers.set_members(Members::new(3, 0, 1));
+    world.zk("scale zk --replicas 1 --yes").await.succeeded();
+    let old = packed(&files("version-2", 1, 2).await);
+    world
+        .servers
+        .helper_pod(|it| it.disks = [(1, packed(&[])), (2, old), (3, packed(&[]))].into());
+    world
+        .servers
+        .set_behaviour(1, Behaviour::Electing(usize::MAX));
+    let said = world.zk(&line(&folder)).await;
+    assert!(
+        said.failed()
+            .stderr
+            .contains("server 2, which a scale has removed"),
+        "{said}"
+    );
+    assert_eq!(restored(&world), 0);
+    let copy = folder
+        .path()
+        .read_dir()
+        .unwrap()
+        .next()
+        .unwrap()
+        .unwrap()
+        .path();
+    let restore = format!(
+        "restore zk --from {} --confirm zk --save-to {}",
+        copy.display(),
+        folder.path().display()
+    );
+    world.zk(&restore).await.succeeded();
+    assert_eq!(restored(&world), 2);
 }

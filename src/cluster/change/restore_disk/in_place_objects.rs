@@ -27,6 +27,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::manifest::identity_secret;
 use crate::manifest::restore_pods_and_claims::empty_claim;
+use crate::observation::object_facts;
 use crate::plan::restore::Disk;
 use crate::plan::restore::RestoreState;
 
@@ -56,6 +57,15 @@ impl RestoreObjects {
             disks: self.claims.iter().map(|(id, it)| (*id, disk(it))).collect(),
             identity: self.secret.as_ref().map(|it| known_identity(it).uuid),
         }
+    }
+
+    /// Whether the server's claim records voters, and the server is none of them.
+    pub(crate) fn is_marked_as_non_voter(&self, id: ServerId) -> bool {
+        let voters = self
+            .claims
+            .get(&id)
+            .map(|it| object_facts::ids(&it.metadata, labels::VOTERS));
+        voters.is_some_and(|it| !it.is_empty() && !it.contains(&id))
     }
 
     /// The disks of these servers.
