@@ -316,7 +316,7 @@ async fn delete_disk_and_pod(
         Err(fault) if fault.is_stale() && pod.node.is_none() => {
             let pods = cluster.pods(&cluster.scope_of(&seen.name)).await?;
             let mut pods = pods.iter().map(|it| &it.fact.facts);
-            let pending = pods.find(|it| it.uid == pod.uid && it.node.is_none());
+            let pending = pods.find(|it| it.uid == pod.uid && !it.running);
             cluster.delete_pod(pending.ok_or(fault)?, None).await
         }
         result => result,
