@@ -55,7 +55,7 @@ pub(crate) struct Preflight {
     pub terminating: Vec<String>,
     /// The existing StatefulSets from which an unfinished update withholds its pod template.
     pub withheld: Vec<String>,
-    /// Whether a StatefulSet or the budget exists, which `delete` would have removed.
+    /// Whether a StatefulSet, a Service or the budget exists, which `delete` would have removed.
     pub is_deployed: bool,
     /// Whether a claim is much younger than its server, and so has replaced another.
     pub has_replaced_disk: bool,
@@ -153,7 +153,8 @@ impl Cluster {
             withheld: withheld
                 .filter(|it| sets.iter().any(|set| set.name_any() == *it))
                 .collect(),
-            is_deployed: budget.is_some()
+            is_deployed: objects.wanted_budget().and(budget).is_some()
+                || 0 < with_desired_names(&all_services, &objects.services).count()
                 || 0 < with_desired_names(&sets, &objects.stateful_sets).count(),
             has_replaced_disk: claims
                 .iter()

@@ -217,8 +217,8 @@ pub fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
     })
 }
 
-/// Like [`begin`], if the ensemble was not deleted. If neither an intent nor a marked disk is left, the
-/// ensemble continues as it would with its intent. A replaced disk then shows that it may have had
+/// Like [`begin`], if the ensemble was not deleted. If its intent is lost and too few disks are marked,
+/// it continues as it would with its intent. A marked or replaced disk then shows that it may have had
 /// data, so that it must not bootstrap again.
 pub(crate) fn resume(
     desired: &Ensemble,
@@ -226,10 +226,11 @@ pub(crate) fn resume(
     has_replaced_disk: bool,
 ) -> Result<Begin, Refusal> {
     let plan = begin(desired, found);
-    if found.intent != Intent::Absent || found.claims.values().any(|it| it.founded.is_some()) {
+    if found.intent != Intent::Absent {
         return plan;
     }
-    let sealed = found.sealed || has_replaced_disk;
+    let is_marked = found.claims.values().any(|it| it.founded.is_some());
+    let sealed = found.sealed || is_marked || has_replaced_disk;
     let continues = match &plan {
         // An interrupted `create` has not created the last disks yet. They must be a minority.
         Err(Refusal::Unfinished { left, voters }) => {
@@ -240,7 +241,9 @@ pub(crate) fn resume(
                         .zip(1..)
                         .all(|(id, position)| id.get() == position)
         }
-        Ok(_) | Err(Refusal::OtherSize { .. }) => sealed,
+        // Servers may have filled their new disks before any command could mark them.
+        Err(Refusal::DisksGone { voters, .. }) => voters.iter().copied().eq(desired.replicas.ids()),
+        Ok(_) | Err(Refusal::OtherSize { .. }) => sealed && !is_marked,
         Err(_) => false,
     };
     if !continues {
