@@ -87,9 +87,13 @@ impl Member {
         let is_looking = |it: &Self| matches!(it.probe, Probe::NotServing);
         let lacks_quorum = seen.members.len() == 1
             || seen.serving().next().is_none() && seen.members.values().any(is_looking);
+        let is_unlisted = seen
+            .leader()
+            .and(seen.committed())
+            .is_some_and(|it| !it.servers.contains_key(&self.id));
         let fix = if observers.any(|(id, _)| id == self.id) && seen.leader().is_some() {
             restart
-        } else if lacks_quorum && self.claim.as_ref().is_some_and(Claim::lasts) {
+        } else if (lacks_quorum || is_unlisted) && self.claim.as_ref().is_some_and(Claim::lasts) {
             command!("kubectl delete pod {}", pod.name)
         } else {
             return None;
