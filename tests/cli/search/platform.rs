@@ -30,12 +30,12 @@ pub(crate) const CLAIMS: &str = "persistentvolumeclaims";
 /// What keeps a server from working.
 #[derive(Clone, Debug)]
 pub(crate) enum Defect {
-    /// The claim with this uid is full for as long as it has this capacity.
-    Full(String, Value),
-    /// The claim with this uid is unreadable for as long as it has this generation of the data.
-    Damaged(String, u32),
-    /// The claim with this uid is mounted read-only.
-    ReadOnly(String),
+    /// The volume with this name is full for as long as it has this capacity.
+    Full(Value, Value),
+    /// The volume with this name is unreadable for as long as it has this generation of the data.
+    Damaged(Value, u32),
+    /// The volume with this name is mounted read-only.
+    ReadOnly(Value),
     /// The server in the pod with this uid has hung.
     Hang(String),
     /// The data needs a heap of more than this many mebibytes.
@@ -159,14 +159,13 @@ impl Platform {
         }
         let claim = volumes::claim_of(store, pod).unwrap_or(&Value::Null);
         let (before, disk) = (&self.pods[&uid(pod)], disks.claims.get(&uid(claim)));
+        let volume = &claim["spec"]["volumeName"];
         let defect = self.defects.iter().find(|(defect, _)| match defect {
-            Defect::Full(of, capacity) => {
-                *of == uid(claim) && *capacity == claim["status"]["capacity"]
-            }
+            Defect::Full(of, capacity) => of == volume && *capacity == claim["status"]["capacity"],
             Defect::Damaged(of, generation) => {
-                *of == uid(claim) && disk.is_some_and(|it| it.generation == *generation)
+                of == volume && disk.is_some_and(|it| it.generation == *generation)
             }
-            Defect::ReadOnly(of) => *of == uid(claim),
+            Defect::ReadOnly(of) => of == volume,
             Defect::Hang(of) => *of == uid(pod),
             Defect::Heap(too_small) => heap(pod) <= Some(*too_small),
         });

@@ -1,5 +1,7 @@
 //! The table of faults: how each begins, and what the cluster's administrator can do about it.
 
+use serde_json::Value;
+
 use crate::search::incidents::kubectl;
 use crate::search::model_sync::one;
 use crate::search::model_sync::uid;
@@ -113,7 +115,7 @@ pub(super) struct Fault {
     pub(super) cause: Cause,
     pub(super) node: String,
     id: u8,
-    claim: serde_json::Value,
+    claim: Value,
 }
 
 impl Fault {
@@ -130,11 +132,15 @@ impl Fault {
         })
     }
 
+    fn volume(&self) -> Value {
+        self.claim["spec"]["volumeName"].clone()
+    }
+
     /// Returns `None` if what it would strike does not exist.
     pub(super) fn begin(&self, world: &mut World) -> Option<()> {
         let (store, platform) = (&mut world.store, world.platform.as_mut()?);
         let old: Vec<String> = store.of(CLAIMS).map(uid).collect();
-        let full = Defect::Full(uid(&self.claim), self.claim["status"]["capacity"].clone());
+        let full = Defect::Full(self.volume(), self.claim["status"]["capacity"].clone());
         let exits = |code, message: &str| PodState::Crashing(code, message.to_owned());
         match self.cause {
             Cause::Kubectl(line) => {
@@ -164,7 +170,7 @@ impl Fault {
             Cause::FullDiskAtStart => platform.defects.push((full, exits(78, NO_SPACE_TO_START))),
             Cause::ReadOnlyDisk => platform
                 .defects
-                .push((Defect::ReadOnly(uid(&self.claim)), exits(78, READ_ONLY))),
+                .push((Defect::ReadOnly(self.volume()), exits(78, READ_ONLY))),
             Cause::Hang => {
                 let pod = uid(one(store, "pods", &format!("zk-server-{}-0", self.id))?);
                 world.disks.servers.get(&pod).filter(|it| it.synced)?;
@@ -174,7 +180,7 @@ impl Fault {
             Cause::Damage => {
                 let disk = world.disks.claims.get_mut(&uid(&self.claim))?;
                 disk.last = disk.last.checked_sub(1)?;
-                let defect = Defect::Damaged(uid(&self.claim), disk.generation);
+                let defect = Defect::Damaged(self.volume(), disk.generation);
                 platform.defects.push((defect, exits(1, BAD_CHECKSUM)));
             }
             Cause::FullHeap => {
@@ -214,7 +220,7 @@ impl Fault {
             Cause::FullDisk | Cause::FullDiskAtStart | Cause::ReadOnlyDisk if has_disk => {
                 let defects = &mut world.platform.as_mut().unwrap().defects;
                 defects.retain(
-                    |(it, _)| !matches!(it, Defect::Full(of, _) | Defect::ReadOnly(of) if *of == uid(&self.claim)),
+                    |(it, _)| !matches!(it, Defect::Full(of, _) | Defect::ReadOnly(of) if *of == self.volume()),
                 );
             }
             Cause::Quota if mentions(request, quota::NAME) => quota::limit(store, 100),
