@@ -2,6 +2,8 @@
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Secret;
+use k8s_openapi::api::core::v1::Service;
+use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 
 use crate::cluster::observe::preflight::known_identity;
@@ -10,6 +12,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::suggestion::command;
 use crate::manifest::identity_secret;
+use crate::manifest::network_policy::restricts_clients;
 use crate::plan::incident::released_volumes::Remains;
 use crate::plan::incident::volume_commands;
 
@@ -28,19 +31,18 @@ pub(super) async fn of(context: &Context<'_>, name: &EnsembleName) -> Option<Vec
         })
     };
     let mut commands = release_commands(context, name, &terminating).await;
+    let rights = if commands.is_empty() {
+        ""
+    } else {
+        " (if you may not patch volumes, ask the cluster's administrator to run this)"
+    };
     let create = command!("kubectl zk create {}", name);
     let text = if has(labels::FOUNDED) {
         commands.push(context.in_namespace(&create));
         "its disks were kept; to reuse them"
     } else if let Some(hints) = retained_volume_hints(context, name).await {
         return Some(hints);
-    } else if has(labels::RESTORING)
-        || cluster
-            .list_own::<PodDisruptionBudget>(name)
-            .await
-            .ok()?
-            .is_empty()
-    {
+    } else if has(labels::RESTORING) || !is_deployed(context, name).await? {
         // It is being restored, or was deleted on purpose.
         return None;
     } else if lasting.is_empty() {
@@ -54,9 +56,14 @@ pub(super) async fn of(context: &Context<'_>, name: &EnsembleName) -> Option<Vec
          from a backup; only an encrypted one restores the CAs and passwords that this deletes"
     } else {
         let identity = cluster.get::<Secret>(&name.identity()).await.ok().flatten();
-        let may_be_secured = identity
-            .as_ref()
-            .is_none_or(|it| !identity_secret::registered(it).is_empty());
+        let policies = cluster
+            .list_own::<NetworkPolicy>(name)
+            .await
+            .unwrap_or_default();
+        let may_be_secured = policies.iter().any(|it| restricts_clients(it, name))
+            || identity
+                .as_ref()
+                .is_none_or(|it| !identity_secret::registered(it).is_empty());
         let size = identity.and_then(|it| known_identity(&it).founders.pop_last());
         commands.push(
             context.in_namespace(
@@ -66,9 +73,17 @@ pub(super) async fn of(context: &Context<'_>, name: &EnsembleName) -> Option<Vec
             ),
         );
         "its creation was not finished, and its settings are lost; add its flags, such as those for \
-         TLS and logins, to this command"
+         TLS, logins and admitted clients, to this command"
     };
-    Some(vec![format!("{text}: {}", commands.join(" && "))])
+    Some(vec![format!("{text}{rights}: {}", commands.join(" && "))])
+}
+
+/// Whether objects are left that `delete` would have removed.
+async fn is_deployed(context: &Context<'_>, name: &EnsembleName) -> Option<bool> {
+    let budgets = context.cluster.list_own::<PodDisruptionBudget>(name);
+    let services = context.cluster.list_own::<Service>(name);
+    let (budgets, services) = futures::try_join!(budgets, services).ok()?;
+    Some(!budgets.is_empty() || !services.is_empty())
 }
 
 /// Returns the commands that let go of a claim which the pod of a restore holds, and keep its volume.

@@ -17,7 +17,7 @@ mod manual_ensemble;
 pub(super) mod membership;
 mod passed_rule_values;
 mod peer_discovery;
-mod pending_changes;
+pub(crate) mod pending_changes;
 mod pod_references;
 pub(crate) mod quotas;
 mod refused_pod;

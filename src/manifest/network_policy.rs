@@ -13,6 +13,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
 use crate::ensemble::intent::network_policy::ClientSource;
@@ -114,6 +115,17 @@ fn rules(ensemble: &Ensemble, servers: &[StatefulSet]) -> Vec<NetworkPolicyIngre
         rules.push(rule(Some(vec![kubelet]), [tcp(CLIENT.1)]));
     }
     rules
+}
+
+/// Whether this is the ensemble's policy, and was built to admit only some clients.
+pub(crate) fn restricts_clients(policy: &NetworkPolicy, name: &EnsembleName) -> bool {
+    let kubelet = peer(&ClientSource::Cidr(MESH_PROBE_SOURCE.to_owned()));
+    let mut rules = policy
+        .spec
+        .iter()
+        .flat_map(|it| it.ingress.iter().flatten());
+    policy.metadata.name == Some(name.intent())
+        && rules.any(|it| it.from.as_ref().is_some_and(|it| it.contains(&kubelet)))
 }
 
 /// Lists every port but the restricted TCP ports, in at most `limit` entries. A range starts at as

@@ -132,8 +132,10 @@ pub(crate) fn assemble_ensemble(
         seen.intent = Intent::Unreadable("it cannot be seen".to_owned());
     }
     add_objects(&mut seen, listed, &of_it);
-    if seen.is_managed() {
+    if seen.is_managed() || seen.has_lost_intent() {
         seen.extension_mut().objects = live_objects::collect(listed, &wanted, &is_labelled);
+    }
+    if seen.is_managed() {
         add_launches(&mut seen, listed, &of_it);
         let retired = named(seen.name.intent()).flatten().map(retired_services);
         seen.extension_mut().retired_services = retired.unwrap_or_default();

@@ -56,6 +56,10 @@ pub struct ObservedExtension {
     pub(crate) persistent_volumes: Vec<ServerVolume>,
     /// Whether enough new servers fit to outvote those that are losing their disks.
     pub(crate) rescue_scale_fits: bool,
+    /// The ResourceQuota that has no room for the helper pod of an unfinished restore.
+    pub(crate) restore_quota: Option<String>,
+    /// Whether the ensemble's NetworkPolicy admits only some clients. Observed only without an intent.
+    pub(crate) policy_restricts_clients: bool,
     /// The names of the pods whose server requests no CPU.
     pub(crate) pods_without_cpu: BTreeSet<String>,
     /// The room for moving servers, or the reason why it is unknown. Observed only if the servers of

@@ -9,6 +9,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::labels::MANAGER;
 use crate::ensemble::observed::claim::Claim;
+use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 
@@ -63,6 +64,9 @@ pub(crate) struct SetSpec {
     /// Where the next pod keeps its data.
     pub(crate) mount: DataMount,
     pub(crate) pod_labels: Labels,
+    pub(crate) security: ServerSecurity,
+    /// The number of servers in the bootstrap member list.
+    pub(crate) founders: usize,
 }
 
 /// What a server's container mounts at `/data`.

@@ -6,6 +6,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
@@ -145,31 +146,35 @@ pub(super) const NO_INTENT: Rule = Rule {
     check: without_intent,
 };
 
-/// Returns a `create` with the size and the protection that the servers have.
-fn create_as_observed(seen: &Observed) -> Suggestion {
-    let voters = seen
-        .committed()
-        .map_or(seen.services.len(), |it| it.voters().count());
-    let mut modes = seen
-        .members
-        .values()
-        .filter_map(|it| Some(it.workload.as_ref()?.tls));
-    let security = seen
-        .members
-        .values()
-        .find_map(|it| Some(&it.pod.as_ref()?.security));
+/// Returns a `create` with the size and the protection that the servers have. `FLAGS` stands for the
+/// admitted clients and the certificate's Secret, so that pasting cannot drop them.
+pub(crate) fn create_as_observed(seen: &Observed) -> Suggestion {
+    let template = seen.live_objects().and_then(|it| it.sets.values().next());
+    let voters = match (seen.ensemble(), seen.committed()) {
+        (Some(it), _) => it.replicas.get().into(),
+        (_, Some(list)) => list.voters().count(),
+        _ => seen
+            .services
+            .len()
+            .max(template.map_or(0, |it| it.founders)),
+    };
+    let security = template.map(|it| it.security.clone()).unwrap_or_default();
+    let has_tls = security.tls.is_on();
+    let is_restricted = seen
+        .extension()
+        .is_some_and(|it| it.policy_restricts_clients)
+        || seen
+            .ensemble()
+            .is_some_and(|it| it.security.needs_secrets() || !it.allow_from.is_empty());
     command!("kubectl zk create {}", seen.name)
         .flag("--replicas", (0 < voters).then_some(voters))
-        .args(
-            modes
-                .find(|it| it.is_on())
-                .map(|it| format!("--tls={}", it.as_str())),
-        )
-        .arg_if(security.is_some_and(|it| it.has_sasl), "--sasl")
+        .args(has_tls.then(|| format!("--tls={}", security.tls.as_str())))
+        .arg_if(security.has_sasl, "--sasl")
         .flag(
             "--require-auth",
-            security.and_then(|it| Some(it.require_auth?.as_str())),
+            security.require_auth.map(AuthScheme::as_str),
         )
+        .arg_if(has_tls || is_restricted, "FLAGS")
 }
 
 /// Reports managed StatefulSets without an intent. Either a delete raced with a create, or the
@@ -187,9 +192,8 @@ fn without_intent(seen: &Observed) -> Vec<Case> {
     let lives =
         kept || may_have_run || seen.may_be_bootstrapped() || seen.members.values().any(may_serve);
     let missing = format!("ConfigMap {name} (the intent) is missing, but its StatefulSets exist");
-    let is_marked = |it: &Member| it.claim.as_ref().is_some_and(|claim| claim.marked);
-    let is_recorded =
-        kept || seen.remembered || !seen.knows_claims() || seen.members.values().any(is_marked);
+    let is_marked = |id: &ServerId| seen.claim_of(*id).is_none_or(|it| it.marked);
+    let is_recorded = seen.remembered || !seen.knows_claims() || seen.disks.iter().any(is_marked);
     let (what, fix) = if lives && !is_recorded {
         (
             format!(

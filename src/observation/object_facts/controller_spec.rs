@@ -7,6 +7,7 @@ use crate::ensemble::object_fields::object_name;
 use crate::ensemble::observed::live_objects::DataMount;
 use crate::ensemble::observed::live_objects::SetSpec;
 use crate::observation::object_facts::container_ports_and_failures::server;
+use crate::observation::object_facts::server_detection::security;
 
 pub(crate) fn set_spec(set: &StatefulSet) -> Option<SetSpec> {
     let spec = set.spec.as_ref()?;
@@ -22,6 +23,9 @@ pub(crate) fn set_spec(set: &StatefulSet) -> Option<SetSpec> {
             .any(|it| object_name(&it.metadata) == volume)
             .then(|| format!("{volume}-{}-0", object_name(&set.metadata)))
     };
+    let container = server(spec.template.spec.as_ref()?);
+    let founders =
+        container.and_then(|it| it.env.as_ref()?.iter().find(|it| it.name == "ZK_SERVERS"));
     Some(SetSpec {
         rolling_partition: strategy.map(|it| {
             it.rolling_update
@@ -34,6 +38,10 @@ pub(crate) fn set_spec(set: &StatefulSet) -> Option<SetSpec> {
         deletes_claim: retention.is_some_and(|it| it.when_deleted.as_deref() == Some("Delete")),
         mount: data_mount(spec.template.spec.as_ref()?, from_template),
         pod_labels: spec.template.metadata.as_ref()?.labels.clone()?,
+        security: container.map(security).unwrap_or_default(),
+        founders: founders
+            .and_then(|it| it.value.as_ref())
+            .map_or(0, |it| it.split(' ').count()),
     })
 }
 

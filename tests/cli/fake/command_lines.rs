@@ -146,7 +146,8 @@ fn problem(mut words: Vec<String>, may_be_partial: bool) -> Option<String> {
         | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => may_be_partial,
         ErrorKind::InvalidValue => may_be_partial && context(ContextKind::InvalidValue).is_empty(),
         // Where no value fits, a placeholder stands for further flags.
-        ErrorKind::UnknownArgument if argument.contains(['{', '$', '…']) => {
+        ErrorKind::UnknownArgument if argument == "FLAGS" || argument.contains(['{', '$', '…']) =>
+        {
             let at = words.iter().rposition(|it| it.starts_with(&argument))?;
             words[at].truncate(argument.find(['{', '$', '…'])?);
             if words[at].trim_matches('-').is_empty() {

@@ -16,6 +16,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::observed::Fact;
 use crate::manifest::Objects;
+use crate::manifest::network_policy::restricts_clients;
 use crate::observation::network_policies::blocking_names;
 use crate::observation::network_policies::effect;
 use crate::observation::network_policies::pod_labels;
@@ -67,10 +68,12 @@ impl Cluster {
         }
         let apis = OnceCell::new();
         for seen in all {
+            let policies = by_namespace.entry(seen.namespace.clone()).or_default();
             let Some(ensemble) = seen.ensemble() else {
+                seen.extension_mut().policy_restricts_clients =
+                    policies.iter().any(|it| restricts_clients(it, &seen.name));
                 continue;
             };
-            let policies = by_namespace.entry(seen.namespace.clone()).or_default();
             let (blocking, mut ingress) = effect(policies, ensemble);
             if ingress.blocks_clients {
                 let apis = apis.get_or_init(|| self.other_policy_apis()).await;
