@@ -45,6 +45,7 @@ const FAULTS: &[Rule] = &[
     changes::leaving_server,
     disks::read_only,
     servers::hung,
+    servers::outdated_pod,
     objects::unsealed,
     servers::no_room,
     servers::terminating_disk,
@@ -56,6 +57,7 @@ const FAULTS: &[Rule] = &[
 ];
 
 const OTHERS: &[Rule] = &[
+    objects::blocked_peers,
     secrets::unfinished,
     changes::curing_update,
     changes::outdated_password,

@@ -15,8 +15,10 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::node_candidates::NodeCandidates;
 use crate::ensemble::observed::node_candidates::NodeState;
+use crate::manifest::restore_pods_and_claims::swap_pod;
 use crate::observation::object_facts;
 use crate::observation::object_facts::scheduling;
+use crate::plan::quota_room;
 
 const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 
@@ -26,6 +28,8 @@ impl Cluster {
         seen.extension_mut().restore_helper = helper
             .clone()
             .and_then(|it| Some((it.id, it.pod?, it.claim)));
+        seen.extension_mut().restore_quota =
+            self.quota_against_helper(seen, helper.is_some()).await;
         let pending = seen
             .members
             .values()
@@ -53,6 +57,26 @@ impl Cluster {
             let all = &mut seen.extension_mut().node_candidates;
             all.insert(id, NodeCandidates { selected, nodes });
         }
+    }
+
+    /// Returns a quota that has no room for the next helper pod, although the servers have stopped.
+    async fn quota_against_helper(&self, seen: &Observed, has_helper: bool) -> Option<String> {
+        seen.change.as_ref().filter(|it| {
+            it.aim.verb.reseeds_data() && it.seeded.is_none() && seen.members.is_empty()
+        })?;
+        let new = quota_room::pod_usage(&swap_pod(seen.ensemble()?, "")?);
+        let old = [if has_helper {
+            new.clone()
+        } else {
+            quota_room::Usage::new()
+        }];
+        let limits = quota_room::limits(self.list_all().await.ok()?);
+        Some(
+            limits
+                .into_iter()
+                .find(|it| it.shortfall(&old, &new).is_some())?
+                .quota,
+        )
     }
 
     async fn restore_helper(&self, seen: &Observed) -> Option<Member> {

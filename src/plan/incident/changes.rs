@@ -1,5 +1,6 @@
 //! The steps that finish an interrupted change, or go back from it.
 
+use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::Operation;
@@ -58,6 +59,12 @@ fn broken_by_update(seen: &Observed) -> Option<&Member> {
         seen.update_progress()
             .is_some_and(|all| all.down_before.contains(&it.id))
     };
+    // The scheduler and quotas do not read `zoo.cfg`.
+    let may_need_room = *now
+        != Ensemble {
+            config: now.config.clone(),
+            ..before.clone()
+        };
     let mut down = seen.updated_members().filter(|it| !it.serves_clients());
     down.find(|member| match member.root_cause(seen) {
         Some(RootCause::OutOfMemory) => {
@@ -65,7 +72,7 @@ fn broken_by_update(seen: &Observed) -> Option<&Member> {
                 || now.effective_heap_mebibytes() < before.effective_heap_mebibytes()
         }
         Some(RootCause::NoRoom(_) | RootCause::Quota(_) | RootCause::NodeUnknown(_)) => {
-            is_unproven && !was_down(member)
+            is_unproven && !was_down(member) && may_need_room
         }
         Some(_) => false,
         None if member.has_bad_disk(seen) => false,

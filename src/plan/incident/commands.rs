@@ -14,6 +14,7 @@ use crate::ensemble::observed::change_state::scale_back_command;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::suggestion::command;
+use crate::health::checks::pending_changes::create_as_observed;
 use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_suggestion;
 use crate::plan::conflict;
@@ -78,6 +79,19 @@ pub(super) fn has_other_fault(seen: &Observed) -> bool {
 pub(super) fn create(seen: &Observed) -> String {
     let create = recreate_suggestion(seen).arg_if(has_other_fault(seen), "--no-wait");
     in_namespace(seen, &create)
+}
+
+/// Gives up the data. `delete` asks first.
+pub(super) fn start_over(seen: &Observed) -> String {
+    let export = seen
+        .ensemble()
+        .map(|_| command!("kubectl zk export {}", seen.name));
+    let delete = command!("kubectl zk delete {} --delete-data", seen.name);
+    let commands = export.into_iter().chain([delete, create_as_observed(seen)]);
+    commands
+        .map(|it| in_namespace(seen, &it))
+        .collect::<Vec<_>>()
+        .join(" && ")
 }
 
 pub(super) fn restart(seen: &Observed) -> Option<String> {

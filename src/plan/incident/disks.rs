@@ -7,6 +7,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
+use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::disks_and_rescue_hints::PERMISSION_DENIED;
 use crate::ensemble::observed::disks_and_rescue_hints::READ_ONLY;
@@ -48,7 +49,9 @@ pub(super) fn terminating_claims(seen: &Observed) -> Option<NextStep> {
         return retain(seen);
     }
     if seen.leader().is_none() {
-        let kept = retain(seen).or_else(|| reattach(seen));
+        let kept = retain(seen)
+            .or_else(|| seal(seen))
+            .or_else(|| reattach(seen));
         return kept
             .or_else(|| salvage(seen).filter(|_| !quorum_can_return(seen)))
             .or_else(|| crashed_server(seen));
@@ -57,6 +60,10 @@ pub(super) fn terminating_claims(seen: &Observed) -> Option<NextStep> {
         retain,
         prepare,
         replace,
+        // A scale that found no room has left its disks, and would find none again.
+        |seen| {
+            reattach(seen).filter(|_| seen.disks.iter().any(|id| !seen.members.contains_key(id)))
+        },
         grow,
         // A pending server could take the node of one that restarts.
         |seen| abandon_scale(seen).filter(|_| has_pending_joiner(seen)),
@@ -107,6 +114,37 @@ fn retain(seen: &Observed) -> Option<NextStep> {
     (!volumes.is_empty()).then(|| step(seen, action).command(volume_commands::retain(&volumes)))
 }
 
+/// A sole server has a quorum whenever it runs, but `create` seals only a quorum that it can see.
+fn seal(seen: &Observed) -> Option<NextStep> {
+    let pod = seen.members.get(&ServerId::any(1))?.pod.as_ref()?;
+    if seen.may_be_bootstrapped()
+        || seen.ensemble()?.replicas.get() != 1
+        || !pod.deleting
+        || pod.never_ran()
+    {
+        return None;
+    }
+    let name = seen.name.seal();
+    let patch = serde_json::json!({"metadata": {"labels": labels::common(&seen.name)}}).to_string();
+    let commands = [
+        command!(
+            "kubectl create configmap {} --from-literal=founded=true",
+            name
+        ),
+        command!("kubectl patch configmap {} -p {}", name, patch),
+    ];
+    let step = step(
+        seen,
+        "create the seal, so that the next pod does not start an empty ensemble",
+    );
+    Some(
+        commands
+            .iter()
+            .map(|it| it.in_namespace(&seen.namespace))
+            .fold(step, NextStep::command),
+    )
+}
+
 /// A replacement needs the ensemble's objects, and room for its new pod. These steps stop no server.
 fn prepare(seen: &Observed) -> Option<NextStep> {
     let is_pending = |it: &Member| it.pod.as_ref().is_none_or(|pod| pod.node.is_none());
@@ -149,7 +187,9 @@ fn replace(seen: &Observed) -> Option<NextStep> {
 }
 
 fn grow(seen: &Observed) -> Option<NextStep> {
-    if !seen.extension()?.rescue_scale_fits || seen.members.values().any(|it| it.is_stuck(seen)) {
+    let is_faulty =
+        |it: &Member| it.is_stuck(seen) || it.root_cause(seen) == Some(RootCause::FullDisk);
+    if !seen.extension()?.rescue_scale_fits || seen.members.values().any(is_faulty) {
         return None;
     }
     let observers = seen.ensemble()?.observers.into();

@@ -10,6 +10,7 @@ use crate::ensemble::observed::change_state::revert_suggestion;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::health::finding::in_namespace;
 use crate::plan::incident::commands;
+use crate::plan::incident::lost_quorum;
 use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::servers;
 
@@ -56,8 +57,14 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
         || change.seeded.is_some() && !may_have_data(seen, ServerId::any(1), Claim::lasts);
     if verb == Operation::Quorum && has_failed {
         let cause = "a quorum repair has no disk with which it can safely continue";
-        let action = "restore the newest readable copy that it has saved, or else a backup";
-        return Some(NextStep::new(cause, action).command(commands::restore(seen)));
+        let action = "restore a readable copy that it has saved, or a backup, whichever is newest";
+        let step = NextStep::new(cause, action).command(commands::restore(seen));
+        return Some(lost_quorum::or_start_over(step, seen));
+    }
+    if let Some(quota) = seen.extension().and_then(|it| it.restore_quota.as_ref()) {
+        let cause = format!("{cause}, and ResourceQuota {quota} has no room for its pod");
+        let action = format!("ask the cluster's administrator to raise ResourceQuota {quota}");
+        return Some(NextStep::new(cause, action));
     }
     obstacle(seen).or_else(|| Some(NextStep::new(cause, "finish that change").command(finish)))
 }

@@ -97,7 +97,9 @@ fn lost_disks(seen: &Observed) -> Option<BTreeMap<ServerId, Disk>> {
         .values()
         .any(|it| has_failed(it) || is_displaced(it, seen))
         || lists.iter().any(|it| lacks(it, &[Disk::Intact]))
-        || lists[1..]
+        // A scale whose record is lost may have given its new servers a vote.
+|| disks.iter().any(|(id, it)| !ensemble.roles().contains_key(id) && *it == Disk::Uncertain)
+|| lists[1..]
             .iter()
             .flatten()
             .any(|id| disks[id] != Disk::Intact);
@@ -107,8 +109,10 @@ fn lost_disks(seen: &Observed) -> Option<BTreeMap<ServerId, Disk>> {
             || is_displaced(it, seen)
             || disks[&it.id] != Disk::Intact && it.is_stuck(seen)
     };
-    let is_shown =
-        is_possible && objects::missing(seen).is_none() && seen.members.values().all(has_tried);
+    let is_shown = is_possible
+        && objects::missing(seen).is_none()
+        && objects::blocked_peers(seen).is_none()
+        && seen.members.values().all(has_tried);
     (is_certain || is_shown).then_some(disks)
 }
 
@@ -178,5 +182,17 @@ pub(super) fn recover(seen: &Observed) -> Option<NextStep> {
     }
     let command = commands::restore(seen).filter(|_| seen.mismatched_disks().is_empty())?;
     let action = format!("unless the old disks can come back, {restore}");
-    servers::stranded_claim(seen).or_else(|| Some(step(&action).command(command)))
+    let step = or_start_over(step(&action).command(command), seen);
+    servers::stranded_claim(seen).or(Some(step))
+}
+
+/// Adds the way out for a user without a backup, unless a disk is known to have had data.
+pub(super) fn or_start_over(step: NextStep, seen: &Observed) -> NextStep {
+    let is_new = |id: &ServerId| seen.claim_of(*id).is_some_and(|it| !it.marked);
+    if !seen.knows_claims() || !seen.disks.iter().all(is_new) {
+        return step;
+    }
+    let action = "if no disk has data and there is no backup, print the settings, delete the ensemble \
+                  with its CAs and passwords, and create an empty one; add its flags";
+    step.otherwise(action, commands::start_over(seen))
 }

@@ -1,7 +1,10 @@
 //! The steps for an ensemble's deleted or edited objects.
 
+use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::Announcement;
+use crate::ensemble::intent::voter_count::quorum;
+use crate::ensemble::observed::known_or_hidden::Fact;
 use crate::health::finding::recreate_command;
 use crate::plan::incident::commands;
 use crate::plan::incident::findings;
@@ -11,13 +14,40 @@ const RECREATE: &str = "create the missing objects again, which keeps all data";
 
 /// Every other command needs the intent, and finds the objects by their labels.
 pub(super) fn unusable_intent(seen: &Observed) -> Option<NextStep> {
-    findings::step(seen, &["relabelled"], "restore the labels").or_else(|| {
-        let action = "correct that first, because no other command works";
-        let mut step = findings::step(seen, &["no-intent", "bad-intent"], action)?;
-        if step.action.command == Some(recreate_command(seen)) {
-            step.action.command = Some(commands::create(seen));
-        }
-        Some(step)
+    findings::step(seen, &["relabelled"], "restore the labels")
+        .or_else(|| start_over(seen))
+        .or_else(|| {
+            let action = "correct that first, because no other command works";
+            let mut step = findings::step(seen, &["no-intent", "bad-intent"], action)?;
+            if step.action.command == Some(recreate_command(seen)) {
+                step.action.command = Some(commands::create(seen));
+            }
+            Some(step)
+        })
+}
+
+/// `create` cannot tell a majority of disks that was never created from one that was deleted.
+fn start_over(seen: &Observed) -> Option<NextStep> {
+    let is_unfinished = seen.has_lost_intent()
+        && !seen.may_be_bootstrapped()
+        && !seen.remembered
+        && seen
+            .members
+            .values()
+            .all(|it| it.answer().is_none() && !it.is_state_unknown())
+        && seen.disks.iter().all(|id| seen.members.contains_key(id))
+        && matches!(seen.identity, Fact::Known(Some(_)))
+        && (1..quorum(seen.services.len())).contains(&seen.disks.len());
+    let cause = "the intent and most disks are missing, and no quorum was ever recorded";
+    let action = "if no client has written to the ensemble yet, delete it, and create it again with all its flags";
+    is_unfinished.then(|| {
+        NextStep::new(cause, action)
+            .command(commands::start_over(seen))
+            .otherwise(
+                "ask the cluster's administrator to bring the other disks back",
+                None,
+            )
+            .explains(&["no-intent"])
     })
 }
 
@@ -46,6 +76,22 @@ pub(super) fn missing(seen: &Observed) -> Option<NextStep> {
     Some(step.command(command.or(found.fix)?).explains(&ids))
 }
 
+/// Connections outlive a new NetworkPolicy, so it is the cause only once an election fails.
+pub(super) fn blocked_peers(seen: &Observed) -> Option<NextStep> {
+    let is_cut_off = |it: &Member| it.has_looked_long(seen.now);
+    let has_failed = seen.is_majority(is_cut_off)
+        || seen.leader().is_some() && seen.members.values().any(is_cut_off);
+    let found = findings::first(seen, &["blocked-peers"]).filter(|_| has_failed)?;
+    let is_deleted = seen.ensemble()?.network_policy
+        && matches!(&seen.ingress, Fact::Known(it) if !it.has_own_policy && !it.is_name_taken);
+    Some(if is_deleted && commands::can_create(seen) {
+        NextStep::new(found.what, RECREATE).command(commands::create(seen))
+    } else {
+        let action = "ask the cluster's administrator for a NetworkPolicy that allows this traffic";
+        NextStep::new(found.what, action)
+    })
+}
+
 /// Before the seal, a new server and one on a replaced disk would outvote a server that has data
 /// and is down.
 fn may_bootstrap_again(seen: &Observed) -> bool {
@@ -58,6 +104,7 @@ fn may_bootstrap_again(seen: &Observed) -> bool {
 /// `create` waits for all servers. The commands that cure one of them also create the seal.
 pub(super) fn unsealed(seen: &Observed) -> Option<NextStep> {
     findings::step(seen, &["unsealed"], RECREATE)
+        .filter(|_| commands::replace_losing_disks(seen).0.is_empty())
 }
 
 /// Describes the missing StatefulSets. A scale creates the servers that it adds, and needs those

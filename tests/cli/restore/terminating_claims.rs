@@ -174,3 +174,17 @@ async fn a_restore_without_a_safety_backup_spares_the_only_copies() {
     assert!(paste(&world).await.contains("Retain"));
     world.zk(restore).await.succeeded();
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_single_server_keeps_its_volume_after_a_scale_that_found_no_room() {
+    let world = deleted(1, "").await;
+    paste(&world).await;
+    for set in ["zk-server-2", "zk-server-3"] {
+        let full = PodOutcome::Unschedulable("0/1 nodes are available: 1 Insufficient memory.");
+        world.api.store(|it| it.controllers.set_outcome(set, full));
+    }
+    world.zk("scale zk --replicas 3 --yes --timeout 20s").await;
+    assert!(paste(&world).await.contains("--replicas 1"));
+    assert!(paste(&world).await.contains("claimRef"));
+    assert_lasting(&world).await;
+}

@@ -13,6 +13,8 @@ use crate::fake::World;
 use crate::fake::controllers::PodOutcome;
 use crate::fake::controllers::status;
 use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::status::unhealthy::shown;
 
 /// Returns the lines between the verdict and the table.
@@ -237,11 +239,144 @@ async fn a_scale_with_a_new_identity_restarts_the_servers_first() {
             json!({"running": {"startedAt": "2020-01-01T00:00:00Z"}});
     });
     for line in ["restart zk", "scale zk --replicas 3"] {
-        let next = world
-            .zk("status zk -o jsonpath={.nextStep.next.command}")
-            .await;
-        assert_eq!(next.stdout.trim(), format!("kubectl zk {line} -n default"));
+        assert_eq!(next_command(&world).await, format!("kubectl zk {line}"));
         world.zk(&format!("{line} --yes")).await.succeeded();
     }
     assert!(shown(&world).await.starts_with("healthy"));
+}
+
+async fn next_command(world: &World) -> String {
+    let status = world.zk("status zk -o jsonpath={.nextStep.next.command}");
+    status.await.stdout.trim().replace(" -n default", "")
+}
+
+fn delete_intent(world: &World) {
+    world
+        .api
+        .store(|store| store.kubectl(&["delete", "configmap", "zk"]));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_lost_intent_keeps_the_logins_of_servers_without_a_pod() {
+    let world = World::default();
+    world.api.store(|store| {
+        store
+            .controllers
+            .set_outcome("zk-server-1", PodOutcome::Denied("denied by a policy"));
+    });
+    let create = "create zk --replicas 1 --sasl --require-auth sasl";
+    world.zk(&format!("{create} --no-wait")).await.succeeded();
+    delete_intent(&world);
+    let next = next_command(&world).await;
+    assert!(next.contains(create), "{next}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_creation_that_loses_its_intent_before_it_has_most_disks_starts_again() {
+    let world = World::default();
+    world
+        .servers
+        .set_behaviour(1, Behaviour::Electing(usize::MAX));
+    for set in [
+        "patch statefulsets/zk-server-2",
+        "patch statefulsets/zk-server-3",
+    ] {
+        world.api.fault(Trigger::Always(set), ApiFault::Drop);
+    }
+    world.zk("create zk").await.failed();
+    world.api.reset();
+    delete_intent(&world);
+    let next = next_command(&world).await.replace("kubectl zk ", "");
+    world.servers.set_behaviour(1, Behaviour::Serves);
+    for line in next.split(" && ") {
+        world.zk_answering("y\n", line).await.succeeded();
+    }
+    assert!(shown(&world).await.starts_with("healthy"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_pending_pod_is_replaced_although_the_scheduler_writes_to_it() {
+    let world = applied("").await;
+    change_pod(&world, 3, |pod| {
+        pod["spec"]["nodeName"] = Value::Null;
+        pod["status"] = status(
+            &Value::Null,
+            &PodOutcome::Unschedulable("3 Insufficient cpu."),
+        );
+    });
+    world.servers.set_behaviour(3, Behaviour::Refuses);
+    let conflict = ApiFault::Status(409, "Conflict");
+    world.api.reset();
+    world
+        .api
+        .fault(Trigger::Once("delete pods/zk-server-3-0"), conflict);
+    let said = world.zk("replace zk --id 3 --yes").await;
+    assert!(
+        said.succeeded().stderr.contains("server 3 replaced"),
+        "{said}"
+    );
+    assert_eq!(
+        world.api.applied_changes().matches("delete pods/").count(),
+        2
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_lost_intent_does_not_open_the_network_policy() {
+    let world = World::default();
+    world
+        .zk("create zk --allow-from app=kafka --no-wait")
+        .await
+        .succeeded();
+    delete_intent(&world);
+    assert!(next_command(&world).await.ends_with(" FLAGS"));
+    let delete = [
+        "delete",
+        "statefulset",
+        "zk-server-1",
+        "zk-server-2",
+        "zk-server-3",
+    ];
+    world.api.store(|store| {
+        store.kubectl(&delete);
+        store.kubectl(&["delete", "poddisruptionbudget", "zk"]);
+    });
+    let said = world.zk("status zk").await;
+    assert!(said.stderr.contains("--replicas 3 FLAGS"), "{said}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_network_policy_that_blocks_the_election_comes_before_a_quorum_repair() {
+    let world = applied("").await;
+    let deny = json!({"metadata": {"name": "deny"}, "spec": {"podSelector": {}, "policyTypes": ["Ingress"]}});
+    world.api.store(|store| {
+        store.put("networkpolicies", "default", deny);
+        store.kubectl(&["delete", "networkpolicy", "zk"]);
+    });
+    let since = "2020-01-01T00:00:00Z";
+    for id in 1..=3 {
+        world
+            .servers
+            .set_behaviour(id, Behaviour::Electing(usize::MAX));
+        change_pod(&world, id, |pod| {
+            pod["status"]["conditions"] =
+                json!([{"type": "Ready", "status": "False", "lastTransitionTime": since}]);
+            pod["status"]["containerStatuses"][0]["state"] =
+                json!({"running": {"startedAt": since}});
+        });
+    }
+    let damage = PodOutcome::Ended(
+        1,
+        "\tat QuorumPeer.loadDataBase(QuorumPeer.java:1204)\nCaused by: java.io.IOException: CRC check failed",
+    );
+    change_pod(&world, 3, |pod| {
+        pod["status"] = status(&Value::Null, &damage)
+    });
+    assert!(
+        next_command(&world)
+            .await
+            .starts_with("kubectl zk create zk")
+    );
+    world.zk("create zk --no-wait").await.succeeded();
+    assert!(world.api.object("networkpolicies", "zk").is_some());
 }

@@ -49,6 +49,12 @@ pub(super) fn run(store: &mut Store, words: &[&str]) -> Result<(), String> {
                 Ok(())
             };
         }
+        "create" if operands[0] == "configmap" => {
+            let (key, value) = flags["--from-literal"].split_once('=').unwrap();
+            let map = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": operands[1]}, "data": {key: value}});
+            store.put("configmaps", "default", map);
+            return Ok(());
+        }
         "get" | "describe" | "logs" | "exec" | "wait" => return Ok(()),
         "cordon" | "uncordon" => {
             operands.insert(0, "node");

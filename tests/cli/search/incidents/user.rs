@@ -105,7 +105,9 @@ impl User {
             let mut ended = self.ask_administrator(&advice);
             let alternative = Advice::read(&text, "otherwise: ");
             let needs_help = advice.command.is_none() || advice.next.contains("administrator");
-            if needs_help && ended.is_empty() && !alternative.next.is_empty() {
+            let lacks_backup =
+                self.scene.backup.is_none() && alternative.next.contains("no backup");
+            if lacks_backup || needs_help && ended.is_empty() && !alternative.next.is_empty() {
                 advice = alternative;
                 ended = self.ask_administrator(&advice);
             }
