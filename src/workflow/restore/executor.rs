@@ -178,7 +178,7 @@ impl Reconciler for RestoreReconciler<'_> {
     }
 
     async fn perform(&mut self, next: Next, objects: RestoreObjects) -> Result<StepOutcome, Error> {
-        self.step(&next, &objects).await?;
+        Box::pin(self.step(&next, &objects)).await?;
         if !matches!(next, Next::Wait(_)) {
             self.helper.blocked.take();
         }
