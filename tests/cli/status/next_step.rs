@@ -370,7 +370,7 @@ async fn a_network_policy_that_blocks_the_election_comes_before_a_quorum_repair(
         "\tat QuorumPeer.loadDataBase(QuorumPeer.java:1204)\nCaused by: java.io.IOException: CRC check failed",
     );
     change_pod(&world, 3, |pod| {
-        pod["status"] = status(&Value::Null, &damage)
+        pod["status"] = status(&Value::Null, &damage);
     });
     assert!(
         next_command(&world)

@@ -11,6 +11,7 @@ use crate::search::platform::edit;
 use crate::search::platform::key;
 use crate::search::platform::names;
 use crate::search::platform::nodes::HOSTNAME;
+use crate::search::platform::pod_state::minutes_ago;
 
 pub(crate) const VOLUMES: &str = "persistentvolumes";
 
@@ -114,6 +115,7 @@ pub(crate) fn reconcile(store: &mut Store) {
         } else if volume["status"]["phase"] == "Bound" {
             edit(store, VOLUMES, &name, |it| {
                 it["status"]["phase"] = "Released".into();
+                it["status"]["lastPhaseTransitionTime"] = minutes_ago(0);
             });
         }
     }
