@@ -125,8 +125,8 @@ pub(crate) async fn perform(
         Step::Apply { objects, .. } => {
             let desired = &seen.with_surplus_servers(desired);
             match cluster.apply_changed(desired, objects, apply_options).await {
-                Ok(UpdateOutcome::Deleting(sets)) => {
-                    let why = format!("{} is deleted first, and then recreated", sets.join(", "));
+                Ok(UpdateOutcome::Deleting(set)) => {
+                    let why = format!("{set} is deleted first, and then recreated");
                     Ok(StepOutcome::Unconfirmed(why))
                 }
                 applied => outcome_of(applied.map(drop)),

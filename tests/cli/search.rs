@@ -292,6 +292,12 @@ fn all_moves() {
 }
 
 #[test]
+fn a_stalled_move_leaves_a_majority_its_stateful_sets() {
+    let (schedule, run) = stalled_before("5; move; restart;; hour", "delete statefulsets/");
+    assert!(run.faults.is_empty(), "{}", format_run(&schedule, &run));
+}
+
+#[test]
 fn a_stalled_move_deletes_no_second_disk() {
     let pairs = ["3; move; move", "3; move; replace-1"];
     let deletion = "delete persistentvolumeclaims";

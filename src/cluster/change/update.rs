@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::ConfigMap;
@@ -34,7 +35,12 @@ use crate::manifest::config_maps;
 use crate::observation::object_facts;
 use crate::observation::object_facts::qualified_name;
 
+/// How often and at what interval to check that the garbage collector has released a StatefulSet.
+const DELETION_CHECKS: u32 = 25;
+const DELETION_INTERVAL: Duration = Duration::from_millis(200);
+
 /// Whether a StatefulSet can be applied.
+#[derive(PartialEq)]
 enum SetState {
     Present,
     /// The old StatefulSet is being deleted.
@@ -47,8 +53,8 @@ enum SetState {
 pub(crate) enum UpdateOutcome {
     /// All objects are as desired.
     All,
-    /// These objects are still being deleted, and must then be recreated.
-    Deleting(Vec<String>),
+    /// This object is still being deleted, and must then be recreated.
+    Deleting(String),
 }
 
 impl Cluster {
@@ -98,20 +104,15 @@ impl Cluster {
         changed
             .stateful_sets
             .retain(|set| wanted(qualified_name(set)));
-        let (mut going, mut gone) = (Vec::new(), BTreeSet::new());
+        // Each is recreated before the next is deleted, so that an interruption leaves at most one
+        // pod without its StatefulSet.
         for set in &changed.stateful_sets {
-            match self.prepare_stateful_set(set, apply_options).await? {
-                SetState::Present => {}
-                SetState::Deleting => going.push(qualified_name(set)),
-                SetState::Absent => gone.extend(object_facts::server_id(&set.metadata)),
+            let state = self.prepare_stateful_set(set, apply_options).await?;
+            if state == SetState::Deleting {
+                return Ok(UpdateOutcome::Deleting(qualified_name(set)));
             }
-        }
-        if !going.is_empty() {
-            return Ok(UpdateOutcome::Deleting(going));
-        }
-        for set in &changed.stateful_sets {
             self.apply_to_live_version(set, apply_options).await?;
-            let id = object_facts::server_id(&set.metadata).filter(|id| gone.contains(id));
+            let id = object_facts::server_id(&set.metadata).filter(|_| state == SetState::Absent);
             self.preserve_restart_marks(&desired.name, &id.into_iter().collect())
                 .await?;
         }
@@ -274,10 +275,18 @@ impl Cluster {
             ..DeleteParams::orphan()
         };
         let deleted = self.api::<StatefulSet>().delete(&name, &params).await;
-        match deleted.map_err(Fault::from) {
-            Err(fault) if !fault.is_not_found() => Err(fault),
-            _ => Ok(SetState::Deleting),
+        if let Err(fault) = deleted.map_err(Fault::from)
+            && !fault.is_not_found()
+        {
+            return Err(fault);
         }
+        for _ in 0..DELETION_CHECKS {
+            if self.get::<StatefulSet>(&name).await?.is_none() {
+                return Ok(SetState::Absent);
+            }
+            tokio::time::sleep(DELETION_INTERVAL).await;
+        }
+        Ok(SetState::Deleting)
     }
 
     pub(super) async fn grow(

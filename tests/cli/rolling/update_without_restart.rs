@@ -71,7 +71,6 @@ async fn larger_disks() {
     (1 of 3) save the settings: storage: 8Gi -> 16Gi
     (2 of 3) grow the disks of servers 1, 2 and 3 to 16Gi
     (3 of 3) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3
-      looking again: statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3 is deleted first, and then recreated
     ensemble/zk updated
     ");
     insta::assert_snapshot!(done(&world), @r"
@@ -84,11 +83,11 @@ async fn larger_disks() {
     patch persistentvolumeclaims/data-zk-server-2-0
     patch persistentvolumeclaims/data-zk-server-3-0
     delete statefulsets/zk-server-1 uid=statefulsets/zk-server-1#1 propagationPolicy=Orphan
-    delete statefulsets/zk-server-2 uid=statefulsets/zk-server-2#1 propagationPolicy=Orphan
-    delete statefulsets/zk-server-3 uid=statefulsets/zk-server-3#1 propagationPolicy=Orphan
     patch statefulsets/zk-server-1 fieldManager=kubectl-zk fieldValidation=Strict
+    delete statefulsets/zk-server-2 uid=statefulsets/zk-server-2#1 propagationPolicy=Orphan
     patch statefulsets/zk-server-2 fieldManager=kubectl-zk fieldValidation=Strict
     patch statefulsets/zk-server-2 fieldManager=kubectl-zk
+    delete statefulsets/zk-server-3 uid=statefulsets/zk-server-3#1 propagationPolicy=Orphan
     patch statefulsets/zk-server-3 fieldManager=kubectl-zk fieldValidation=Strict
     patch configmaps/zk fieldManager=kubectl-zk
     patch persistentvolumeclaims/data-zk-server-1-0
