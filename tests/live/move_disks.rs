@@ -32,11 +32,11 @@ fn killed_at_every_step() {
         ("POST", "/pods?&fieldManager"),
         ("GET", "/persistentvolumes/"),
         ("DELETE", "/statefulsets/zk-server-1"),
-        ("DELETE", "/statefulsets/zk-server-3"),
         (
             "PATCH",
             "/statefulsets/zk-server-2?&fieldManager=kubectl-zk&fieldV",
         ),
+        ("DELETE", "/statefulsets/zk-server-3"),
         ("DELETE", "/persistentvolumeclaims/"),
     ];
     // After the deletion of the claim, and after that of the pod.

@@ -35,8 +35,9 @@ use crate::manifest::config_maps;
 use crate::observation::object_facts;
 use crate::observation::object_facts::qualified_name;
 
-/// How often and at what interval to check that the garbage collector has released a StatefulSet.
-const DELETION_CHECKS: u32 = 25;
+/// How often and at what interval one step waits for the garbage collector to release StatefulSets.
+/// The lease is not renewed meanwhile.
+const DELETION_WAITS: u32 = 40;
 const DELETION_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Whether a StatefulSet can be applied.
@@ -104,15 +105,21 @@ impl Cluster {
         changed
             .stateful_sets
             .retain(|set| wanted(qualified_name(set)));
+        let mut waits = 0..DELETION_WAITS;
         // Each is recreated before the next is deleted, so that an interruption leaves at most one
         // pod without its StatefulSet.
         for set in &changed.stateful_sets {
             let state = self.prepare_stateful_set(set, apply_options).await?;
-            if state == SetState::Deleting {
-                return Ok(UpdateOutcome::Deleting(qualified_name(set)));
+            while state == SetState::Deleting
+                && self.get::<StatefulSet>(&set.name_any()).await?.is_some()
+            {
+                if waits.next().is_none() {
+                    return Ok(UpdateOutcome::Deleting(qualified_name(set)));
+                }
+                tokio::time::sleep(DELETION_INTERVAL).await;
             }
             self.apply_to_live_version(set, apply_options).await?;
-            let id = object_facts::server_id(&set.metadata).filter(|_| state == SetState::Absent);
+            let id = object_facts::server_id(&set.metadata).filter(|_| state != SetState::Present);
             self.preserve_restart_marks(&desired.name, &id.into_iter().collect())
                 .await?;
         }
@@ -275,18 +282,10 @@ impl Cluster {
             ..DeleteParams::orphan()
         };
         let deleted = self.api::<StatefulSet>().delete(&name, &params).await;
-        if let Err(fault) = deleted.map_err(Fault::from)
-            && !fault.is_not_found()
-        {
-            return Err(fault);
+        match deleted.map_err(Fault::from) {
+            Err(fault) if !fault.is_not_found() => Err(fault),
+            _ => Ok(SetState::Deleting),
         }
-        for _ in 0..DELETION_CHECKS {
-            if self.get::<StatefulSet>(&name).await?.is_none() {
-                return Ok(SetState::Absent);
-            }
-            tokio::time::sleep(DELETION_INTERVAL).await;
-        }
-        Ok(SetState::Deleting)
     }
 
     pub(super) async fn grow(
