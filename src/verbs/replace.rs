@@ -112,7 +112,7 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
     let goal = |seen: &Observed| Goal {
         id,
         may_empty: may_empty.get(),
-        made_since: is_disk_replaced(seen, id, &aim),
+        made_since: replace::is_disk_replaced(seen, id),
     };
     let drive = Drive {
         context,
@@ -169,15 +169,6 @@ async fn grown_size(
     let own = sizes.remove(&id);
     sizes.retain(|other, _| seen.voters_in_sync().contains(other));
     Ok(own.max(sizes.into_values().min()).filter(is_larger))
-}
-
-/// Whether this change has already deleted the disk that existed when it was announced.
-fn is_disk_replaced(seen: &Observed, id: ServerId, goal: &ChangeGoal) -> bool {
-    let change = seen.change.as_ref().filter(|change| change.aim == *goal);
-    let member = seen.members.get(&id);
-    let claim = member.and_then(|member| member.claim.as_ref());
-    let disk = change.and_then(|change| change.disk.as_ref());
-    matches!((disk, claim), (Some(disk), Some(claim)) if *disk != claim.uid)
 }
 
 /// Prints the server's state and the planned steps, then prompts for confirmation.

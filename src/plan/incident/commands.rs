@@ -33,7 +33,7 @@ pub(super) fn replace(seen: &Observed, id: ServerId) -> Option<String> {
     let goal = replace::Goal {
         id,
         may_empty: true,
-        made_since: false,
+        made_since: replace::is_disk_replaced(seen, id),
     };
     begins(&replace::next(goal, seen, &Run::default()))?;
     of_servers(seen, Operation::Replace, [id].into()).map(|(_, command)| command)

@@ -40,6 +40,17 @@ pub struct Goal {
     pub made_since: bool,
 }
 
+/// Whether an announced replacement of this server has already deleted the disk that it found.
+pub(crate) fn is_disk_replaced(seen: &Observed, id: ServerId) -> bool {
+    let change = seen
+        .change
+        .as_ref()
+        .filter(|it| it.aim.verb == Operation::Replace && it.aim.servers.contains(&id));
+    let disk = change.and_then(|it| it.disk.as_ref());
+    let claim = seen.members.get(&id).and_then(|it| it.claim.as_ref());
+    matches!((disk, claim), (Some(disk), Some(claim)) if *disk != claim.uid)
+}
+
 /// Decides the next step.
 pub fn next(goal: Goal, seen: &Observed, run: &Run) -> Next {
     let id = goal.id;
