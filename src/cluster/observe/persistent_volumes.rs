@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use k8s_openapi::api::core::v1::Namespace;
+use k8s_openapi::api::core::v1::Node;
 use k8s_openapi::api::core::v1::PersistentVolume;
 use kube::Api;
 use kube::ResourceExt as _;
@@ -30,6 +31,7 @@ use crate::ensemble::observed::live_objects::persistent_volumes::ServerVolume;
 use crate::manifest;
 use crate::manifest::predicted_pod_and_claim;
 use crate::observation::object_facts;
+use crate::observation::object_facts::scheduling::can_mount;
 use crate::plan::create::scheduling::node_problem;
 use crate::plan::durable_majority_checks::rescue_size;
 use crate::plan::quota_room;
@@ -80,8 +82,29 @@ impl Cluster {
         );
         let all = timeout(DEADLINE, Box::pin(list(&api, &params))).await;
         let all = all.ok().and_then(Result::ok).unwrap_or_default();
-        all.iter()
-            .filter_map(|it| server_volume(it, namespace, name))
+        let own: Vec<_> = all
+            .iter()
+            .filter_map(|it| Some((it, server_volume(it, namespace, name)?)))
+            .collect();
+        let mut nodes = None;
+        if own.iter().any(|(_, it)| it.binding != Binding::Bound) {
+            let api = Api::<Node>::all(self.client.clone());
+            nodes = timeout(DEADLINE, Box::pin(list(&api, &params)))
+                .await
+                .ok()
+                .and_then(Result::ok);
+        }
+        own.into_iter()
+            .map(|(volume, facts)| ServerVolume {
+                is_stranded: volume
+                    .spec
+                    .as_ref()
+                    .is_some_and(|it| it.node_affinity.is_some())
+                    && nodes
+                        .as_ref()
+                        .is_some_and(|all| !all.iter().any(|it| can_mount(volume, it))),
+                ..facts
+            })
             .collect()
     }
 
@@ -188,6 +211,7 @@ fn server_volume(
         },
         is_retained: spec.persistent_volume_reclaim_policy.as_deref() == Some("Retain"),
         is_reattached: volume.annotations().contains_key(REATTACHED),
+        is_stranded: false,
         created: object_facts::created(&volume.metadata),
         changed: status.last_phase_transition_time.map(|it| it.0.as_second()),
         size: spec

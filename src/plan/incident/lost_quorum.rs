@@ -6,8 +6,10 @@ use std::collections::BTreeSet;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting;
 use crate::ensemble::intent::voter_count::quorum;
+use crate::ensemble::observed::live_objects::persistent_volumes::unclaimed;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::plan::incident::commands;
 use crate::plan::incident::findings;
@@ -27,7 +29,9 @@ enum Disk {
 }
 
 fn disk(seen: &Observed, id: ServerId) -> Disk {
-    let cause = seen.members.get(&id).and_then(|it| it.root_cause(seen));
+    let member = seen.members.get(&id);
+    let cause = member.and_then(|it| it.root_cause(seen));
+    let lacks_list = member.is_some_and(|it| it.lacks_member_list(seen.now));
     match (cause, seen.claim_of(id)) {
         (Some(RootCause::NodeGone(_) | RootCause::NodeUnknown(_) | RootCause::LostDisk), _) => {
             Disk::Gone
@@ -38,12 +42,10 @@ fn disk(seen: &Observed, id: ServerId) -> Disk {
         _ if !seen.may_be_bootstrapped() => Disk::Intact,
         (_, None) => Disk::Gone,
         (_, Some(claim)) if claim.phase == "Lost" => Disk::Gone,
+        (_, Some(claim)) if claim.marked && lacks_list => Disk::Uncertain,
         (_, Some(claim)) if claim.marked => Disk::Intact,
         (_, Some(claim)) if claim.phase == "Pending" => Disk::Empty,
-        _ if seen.members.get(&id).is_some_and(|it| {
-            has_never_served(it, seen) == Some(true) || it.lacks_member_list(seen.now)
-        }) =>
-        {
+        _ if lacks_list || member.and_then(|it| has_never_served(it, seen)) == Some(true) => {
             Disk::Empty
         }
         _ => Disk::Uncertain,
@@ -92,17 +94,20 @@ fn lost_disks(seen: &Observed) -> Option<BTreeMap<ServerId, Disk>> {
     let is_certain =
         lists.iter().all(|it| lacks(it, usable)) || lacks_objects && !commands::can_create(seen);
     let has_failed = |it: &Member| matches!(disks[&it.id], Disk::Gone | Disk::Damaged);
+    // Any disk may be needed if the member list is not the intended one. `create` follows the loss
+    // of a scale's record.
+    let is_list_unknown = is_resizing
+        || change.is_some_and(|it| it.aim.verb == Operation::Create) && seen.may_be_bootstrapped()
+        || disks
+            .iter()
+            .any(|(id, it)| !ensemble.roles().contains_key(id) && *it == Disk::Uncertain);
     let is_possible = seen
         .members
         .values()
         .any(|it| has_failed(it) || is_displaced(it, seen))
         || lists.iter().any(|it| lacks(it, &[Disk::Intact]))
-        // A scale whose record is lost may have given its new servers a vote.
-|| disks.iter().any(|(id, it)| !ensemble.roles().contains_key(id) && *it == Disk::Uncertain)
-|| lists[1..]
-            .iter()
-            .flatten()
-            .any(|id| disks[id] != Disk::Intact);
+        || !reattached(seen).is_empty()
+        || is_list_unknown && disks.values().any(|it| *it != Disk::Intact);
     // Then only an election that does not end shows that the quorum needs a lost disk.
     let has_tried = |it: &Member| {
         it.has_looked_long(seen.now)
@@ -114,6 +119,21 @@ fn lost_disks(seen: &Observed) -> Option<BTreeMap<ServerId, Disk>> {
         && objects::blocked_peers(seen).is_none()
         && seen.members.values().all(has_tried);
     (is_certain || is_shown).then_some(disks)
+}
+
+/// Returns the servers whose claims count as marked only because their volumes were reattached.
+/// Such a volume may have been empty.
+fn reattached(seen: &Observed) -> BTreeSet<ServerId> {
+    let is_assumed = |member: &&Member| {
+        let claim = member.claim.as_ref().filter(|it| it.marked);
+        let live = claim.and_then(|it| seen.live_objects()?.claims.get(&it.name));
+        live.is_some_and(|it| !it.facts.marked)
+    };
+    seen.members
+        .values()
+        .filter(is_assumed)
+        .map(|it| it.id)
+        .collect()
 }
 
 /// Whether another server has taken the node of this one's disk. A repair stops that server.
@@ -160,8 +180,8 @@ pub(super) fn recover(seen: &Observed) -> Option<NextStep> {
         } else if let Some(member) = members.find(|it| it.pod.is_some()) {
             servers::step(seen, member, action)
         } else {
-            let who =
-                formatting::servers(with(&[Disk::Gone, Disk::Empty, Disk::Uncertain]).into_iter());
+            let new = &with(&[Disk::Gone, Disk::Empty, Disk::Uncertain]) | &reattached(seen);
+            let who = formatting::servers(new.into_iter());
             NextStep::new(
                 format!("no quorum forms, and the disks of {who} are new or missing"),
                 action,
@@ -181,7 +201,18 @@ pub(super) fn recover(seen: &Observed) -> Option<NextStep> {
         );
     }
     let command = commands::restore(seen).filter(|_| seen.mismatched_disks().is_empty())?;
-    let action = format!("unless the old disks can come back, {restore}");
+    let stranded = unclaimed(seen.persistent_volumes())
+        .into_values()
+        .filter(|it| it.is_stranded);
+    let names: Vec<&str> = stranded.map(|it| it.name.as_str()).collect();
+    let action = if names.is_empty() {
+        format!("unless the old disks can come back, {restore}")
+    } else {
+        format!(
+            "unless a node comes back that can mount PersistentVolume {}, {restore}",
+            names.join(", ")
+        )
+    };
     let step = or_start_over(step(&action).command(command), seen);
     servers::stranded_claim(seen).or(Some(step))
 }
@@ -192,7 +223,7 @@ pub(super) fn or_start_over(step: NextStep, seen: &Observed) -> NextStep {
     if !seen.knows_claims() || !seen.disks.iter().all(is_new) {
         return step;
     }
-    let action = "if no disk has data and there is no backup, print the settings, delete the ensemble \
-                  with its CAs and passwords, and create an empty one; add its flags";
+    let action = "if there is no backup and you give up whatever the disks may hold, delete the ensemble \
+                  with its CAs and passwords, and create an empty one; add its flags before you run this";
     step.otherwise(action, commands::start_over(seen))
 }

@@ -39,7 +39,8 @@ fn start_over(seen: &Observed) -> Option<NextStep> {
         && matches!(seen.identity, Fact::Known(Some(_)))
         && (1..quorum(seen.services.len())).contains(&seen.disks.len());
     let cause = "the intent and most disks are missing, and no quorum was ever recorded";
-    let action = "if no client has written to the ensemble yet, delete it, and create it again with all its flags";
+    let action = "if no client has written to the ensemble yet, delete it, and create it again; \
+                  add its flags before you run this";
     is_unfinished.then(|| {
         NextStep::new(cause, action)
             .command(commands::start_over(seen))

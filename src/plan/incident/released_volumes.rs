@@ -183,6 +183,7 @@ pub(super) fn lost_claims(seen: &Observed) -> Option<NextStep> {
         let is_binding = volume.binding == Binding::Reserved && seen.disks.contains(id);
         let times = empty_since(seen, *id).zip(volume.changed);
         !is_binding
+            && !volume.is_stranded
             && times.is_some_and(|(empty, released)| empty <= released + RELEASE_WINDOW_SECS)
     });
     if volumes.is_empty() || is_intended || !seen.missing_rights.is_empty() {
