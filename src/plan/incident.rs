@@ -38,6 +38,7 @@ const FAULTS: &[Rule] = &[
     secrets::lost,
     lost_quorum::unless_curable,
     objects::missing,
+    changes::before_going_back,
     changes::failed_update,
     servers::quota,
     disks::denied_writes,

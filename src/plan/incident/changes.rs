@@ -8,7 +8,9 @@ use crate::ensemble::observed::change_state::revert_suggestion;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::suggestion::Suggestion;
 use crate::health::finding::in_namespace;
+use crate::plan::durable_majority_checks::affected_voters;
 use crate::plan::incident::commands;
+use crate::plan::incident::disks;
 use crate::plan::incident::findings;
 use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::servers;
@@ -16,6 +18,30 @@ use crate::plan::rolling::unresponsive::is_loading;
 
 /// Seconds within which a server with working settings joins, unless it is loading its data.
 const JOIN_SECS: i64 = 120;
+
+/// Going back is refused while a voter's disk is being deleted, or while a server hangs that the
+/// update has not reached.
+pub(super) fn before_going_back(seen: &Observed) -> Option<NextStep> {
+    broken_by_update(seen)?;
+    if affected_voters(seen).is_empty() {
+        let mut old = seen.members.values().filter(|it| seen.lacks_update(it));
+        return old.find_map(|it| servers::restart_if_hung(seen, it));
+    }
+    let with_warning = |mut step: NextStep| {
+        step.action.description += "; the new pod gets the settings of a failed update, and may stay down until \
+                             you run status again and go back";
+        step
+    };
+    let outage = disks::last_resort(seen).map(with_warning);
+    let restart = servers::hung(seen).map(|mut step| {
+        step.alternative = outage.clone().map(|it| it.action);
+        step
+    });
+    servers::terminating_disk(seen)
+        .map(with_warning)
+        .or(restart)
+        .or(outage)
+}
 
 pub(super) fn failed_update(seen: &Observed) -> Option<NextStep> {
     let member = broken_by_update(seen)?;
@@ -85,6 +111,14 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
         seen,
         &["unfinished-scale", "change-left", "unfinished-update"],
     )?;
+    let is_replacing = seen
+        .change
+        .as_ref()
+        .is_some_and(|it| it.aim.verb == Operation::Replace);
+    let may_sync = is_replacing || seen.members.values().any(|it| is_loading(it, seen.now));
+    if !may_sync && let Some(step) = disks::last_resort(seen) {
+        return Some(step);
+    }
     let back = match found.id {
         "unfinished-update" => Some(seen.continue_update_command().args(["--undo"])),
         _ => seen

@@ -19,6 +19,7 @@ use crate::plan::durable_majority_checks::has_durable_majority;
 use crate::plan::durable_majority_checks::rescue_size;
 use crate::plan::durable_majority_checks::retention_refusal;
 use crate::plan::incident::commands;
+use crate::plan::incident::findings;
 use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::objects;
 use crate::plan::incident::servers;
@@ -135,7 +136,7 @@ fn seal(seen: &Observed) -> Option<NextStep> {
     ];
     let step = step(
         seen,
-        "create the seal, so that the next pod does not start an empty ensemble",
+        "if the server has ever served, create the seal, so that the next pod does not start an empty ensemble",
     );
     Some(
         commands
@@ -187,8 +188,13 @@ fn replace(seen: &Observed) -> Option<NextStep> {
 }
 
 fn grow(seen: &Observed) -> Option<NextStep> {
-    let is_faulty =
-        |it: &Member| it.is_stuck(seen) || it.root_cause(seen) == Some(RootCause::FullDisk);
+    let is_faulty = |it: &Member| {
+        it.is_stuck(seen)
+            || matches!(
+                it.root_cause(seen),
+                Some(RootCause::FullDisk | RootCause::NodeDown(_))
+            )
+    };
     if !seen.extension()?.rescue_scale_fits || seen.members.values().any(is_faulty) {
         return None;
     }
@@ -208,6 +214,20 @@ fn abandon_scale(seen: &Observed) -> Option<NextStep> {
 
 /// Restarts servers on their own volumes, if there is no quorum or too few voters to replace one.
 fn reattach(seen: &Observed) -> Option<NextStep> {
+    let is_needed = seen.serving().next().is_none() || seen.committed()?.voters().count() < 3;
+    is_needed.then(|| restart_on_retained(seen))?
+}
+
+/// An outage is the way out if the Terminating claims block the change that a voter needs.
+pub(super) fn last_resort(seen: &Observed) -> Option<NextStep> {
+    let is_needed = seen.leader().is_some()
+        && !affected_voters(seen).is_empty()
+        && !has_durable_majority(seen)
+        && findings::starting_server(seen).is_none();
+    is_needed.then(|| restart_on_retained(seen))?
+}
+
+fn restart_on_retained(seen: &Observed) -> Option<NextStep> {
     let can_restart = |it: &Member| {
         it.workload.is_some()
             && (!it.probe.is_inconclusive() || it.pod.as_ref().is_some_and(|pod| pod.fails_probe))
@@ -220,10 +240,8 @@ fn reattach(seen: &Observed) -> Option<NextStep> {
     let action = format!("restart {who} with the retained data on a new claim");
     let step = if seen.serving().next().is_none() {
         step(seen, action)
-    } else if seen.committed()?.voters().count() < 3 {
-        after_backup(seen, &format!("{action}; clients wait meanwhile"))
     } else {
-        return None;
+        after_backup(seen, &format!("{action}; clients wait meanwhile"))
     };
     (!volumes.is_empty()).then(|| step.command(volume_commands::reattach(seen, &volumes)))
 }

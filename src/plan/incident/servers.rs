@@ -226,27 +226,31 @@ pub(super) fn replaceable(seen: &Observed) -> Option<NextStep> {
 
 /// The quorum does not count on a hung server, so its pod can be deleted where `restart` is refused.
 pub(super) fn hung(seen: &Observed) -> Option<NextStep> {
-    seen.members.values().find_map(|member| {
-        let (_, mut restart) = member.hang_evidence(seen)?;
-        let pod = member.pod.as_ref().filter(|it| it.exception.is_none())?;
-        let can_roll = seen.leader().is_some() && seen.losing_disks().is_empty();
-        if !can_roll || seen.change.is_some() || seen.updating || seen.is_scaling() {
-            // An update restarts a hung follower by itself.
-            let is_covered = seen.updating && can_roll;
-            member
-                .claim
-                .as_ref()
-                .filter(|it| it.lasts() && !is_covered)?;
-            restart = command!("kubectl delete pod {} --now", pod.name);
-        }
-        let step = step(seen, member, "restart it");
-        Some(
-            step.command(in_namespace(seen, &restart))
-                .explains(&["server-down"])
-                .about([member.id])
-                .unconfirmed(),
-        )
-    })
+    seen.members
+        .values()
+        .find_map(|it| restart_if_hung(seen, it))
+}
+
+pub(super) fn restart_if_hung(seen: &Observed, member: &Member) -> Option<NextStep> {
+    let (_, mut restart) = member.hang_evidence(seen)?;
+    let pod = member.pod.as_ref().filter(|it| it.exception.is_none())?;
+    let can_roll = seen.leader().is_some() && seen.losing_disks().is_empty();
+    if !can_roll || seen.change.is_some() || seen.updating || seen.is_scaling() {
+        // An update restarts a hung follower by itself.
+        let is_covered = seen.updating && can_roll;
+        member
+            .claim
+            .as_ref()
+            .filter(|it| it.lasts() && !is_covered)?;
+        restart = command!("kubectl delete pod {} --now", pod.name);
+    }
+    let step = step(seen, member, "restart it");
+    Some(
+        step.command(in_namespace(seen, &restart))
+            .explains(&["server-down"])
+            .about([member.id])
+            .unconfirmed(),
+    )
 }
 
 /// A pod that has not started may wait for the deleted configuration of an earlier template.
