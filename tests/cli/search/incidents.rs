@@ -49,6 +49,9 @@ const FEW: [&str; 6] = [
     "file 1 none: deleted-all@1",
 ];
 
+/// The pairs that guard a rule which no single fault needs, one name per line.
+const REGRESSIONS: &str = include_str!("incidents/regressions.txt");
+
 const TRANSCRIPTS: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/incidents");
 
 struct Case {
@@ -174,7 +177,7 @@ fn matching(pattern: &str) -> Vec<Case> {
     cases
 }
 
-/// All single faults among the cases, and a seeded sample of `INCIDENT_PAIRS` pairs.
+/// All single faults and regressions among the cases, and a seeded sample of `INCIDENT_PAIRS` pairs.
 fn selected() -> Vec<Case> {
     let mut cases: Vec<Case> = match env::var("INCIDENT") {
         Ok(patterns) => patterns.split('|').flat_map(matching).collect(),
@@ -182,7 +185,10 @@ fn selected() -> Vec<Case> {
         Err(_) => FEW.into_iter().flat_map(matching).collect(),
     };
     let count = env::var("INCIDENT_PAIRS").map_or(200, |it| it.parse().unwrap());
-    let mut pairs: Vec<Case> = cases.extract_if(.., |it| 1 < it.faults.len()).collect();
+    let regressions: BTreeSet<&str> = REGRESSIONS.lines().collect();
+    let is_sampled =
+        |it: &mut Case| 1 < it.faults.len() && !regressions.contains(it.to_string().as_str());
+    let mut pairs: Vec<Case> = cases.extract_if(.., is_sampled).collect();
     fastrand::Rng::with_seed(seed()).shuffle(&mut pairs);
     cases.extend(pairs.into_iter().take(count));
     cases

@@ -143,7 +143,7 @@ pub(crate) fn variable<'a>(pod: &'a Value, name: &str) -> Option<&'a str> {
 }
 
 /// The bootstrap members from `ZK_SERVERS`.
-fn founders(pod: &Value) -> Vec<u8> {
+pub(crate) fn founders(pod: &Value) -> Vec<u8> {
     let ids = variable(pod, "ZK_SERVERS").unwrap_or_default().split(' ');
     ids.filter_map(|id| id.parse().ok()).collect()
 }

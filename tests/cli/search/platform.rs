@@ -20,6 +20,7 @@ use crate::fake::objects::Store;
 use crate::search::ensemble_model::EnsembleModel;
 use crate::search::model_sync::HELPER;
 use crate::search::model_sync::all;
+use crate::search::model_sync::founders;
 use crate::search::model_sync::one;
 use crate::search::model_sync::uid;
 use crate::search::model_sync::variable;
@@ -178,8 +179,10 @@ impl Platform {
             return PodState::Waiting("ContainerCreating", "");
         }
         let failure = identity_failure(store, pod, disk.and_then(|it| it.owner.as_deref()));
+        let has_list = disk.is_some_and(|it| it.list.is_some() || !it.empty);
         failure
             .or(symptom)
+            .or_else(|| join_failure(store, pod).filter(|_| !has_list))
             .unwrap_or(PodState::Running { is_ready: false })
     }
 
@@ -242,4 +245,12 @@ fn identity_failure(store: &Store, pod: &Value, owner: Option<&str>) -> Option<P
         .map(|it| String::from_utf8(STANDARD.decode(it).unwrap()).unwrap());
     let message = format!("this disk belongs to '{found} {id}', not to '{wanted} {id}'");
     (found != wanted).then_some(PodState::Crashing(78, message))
+}
+
+/// After the seal, the start script refuses an empty disk of the only server.
+fn join_failure(store: &Store, pod: &Value) -> Option<PodState> {
+    let is_alone = founders(pod).len() == 1 && one(store, "services", "zk-peer-2").is_none();
+    let message = "server 1 has no membership on its disk and there is no other server to join";
+    (is_alone && one(store, "configmaps", "zk-founded").is_some())
+        .then(|| PodState::Crashing(78, message.to_owned()))
 }
