@@ -96,10 +96,7 @@ impl Cluster {
         }
         own.into_iter()
             .map(|(volume, facts)| ServerVolume {
-                is_stranded: volume
-                    .spec
-                    .as_ref()
-                    .is_some_and(|it| it.node_affinity.is_some())
+                is_stranded: is_local(volume)
                     && nodes
                         .as_ref()
                         .is_some_and(|all| !all.iter().any(|it| can_mount(volume, it))),
@@ -182,6 +179,21 @@ impl Cluster {
             }
         }
     }
+}
+
+/// Whether a volume is tied to a node. An autoscaler can give an empty zone a new one.
+fn is_local(volume: &PersistentVolume) -> bool {
+    let spec = volume.spec.as_ref();
+    let required = spec.and_then(|it| it.node_affinity.as_ref()?.required.as_ref());
+    required
+        .into_iter()
+        .flat_map(|it| &it.node_selector_terms)
+        .flat_map(|it| it.match_expressions.iter().flatten())
+        .any(|it| {
+            ["/hostname", "/node", "/nodename"]
+                .iter()
+                .any(|end| it.key.ends_with(end))
+        })
 }
 
 fn server_volume(

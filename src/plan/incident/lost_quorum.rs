@@ -191,30 +191,36 @@ pub(super) fn recover(seen: &Observed) -> Option<NextStep> {
     let restore = "restore a backup, which loses the writes after it";
     // A disk that survives is newer than any backup, whatever keeps the repair from reading it.
     if !with(&[Disk::Intact, Disk::Uncertain, Disk::Damaged]).is_empty() {
-        let action = "unless the lost data can come back, save the remaining disks and continue with the \
-                      newest of them, which may lack the last writes";
+        let action = format!(
+            "{}, save the remaining disks and continue with the newest of them, which may lack the \
+             last writes",
+            unless_back(seen, "the lost data")
+        );
         let repair = commands::repair_quorum(seen, &with(&[Disk::Gone]) & &seen.disks)?;
         return Some(
-            step(action)
+            step(&action)
                 .command(repair)
                 .otherwise(restore, commands::restore(seen)),
         );
     }
     let command = commands::restore(seen).filter(|_| seen.mismatched_disks().is_empty())?;
-    let stranded = unclaimed(seen.persistent_volumes())
-        .into_values()
-        .filter(|it| it.is_stranded);
-    let names: Vec<&str> = stranded.map(|it| it.name.as_str()).collect();
-    let action = if names.is_empty() {
-        format!("unless the old disks can come back, {restore}")
-    } else {
-        format!(
-            "unless a node comes back that can mount PersistentVolume {}, {restore}",
-            names.join(", ")
-        )
-    };
+    let action = format!("{}, {restore}", unless_back(seen, "the old disks"));
     let step = or_start_over(step(&action).command(command), seen);
     servers::stranded_claim(seen).or(Some(step))
+}
+
+/// Returns the condition of a step that gives up data.
+fn unless_back(seen: &Observed, lost: &str) -> String {
+    let volumes = unclaimed(seen.persistent_volumes()).into_values();
+    let names: Vec<&str> = volumes
+        .filter(|it| it.is_stranded)
+        .map(|it| it.name.as_str())
+        .collect();
+    if names.is_empty() {
+        return format!("unless {lost} can come back");
+    }
+    let names = names.join(", ");
+    format!("unless the node of PersistentVolume {names} can come back")
 }
 
 /// Adds the way out for a user without a backup, unless a disk is known to have had data.

@@ -30,7 +30,7 @@ pub(crate) struct ServerVolume {
     /// Whether its reclaim policy is `Retain`.
     pub(crate) is_retained: bool,
     pub(crate) is_reattached: bool,
-    /// Whether it is known that no node can mount it.
+    /// Whether it is known to be tied to a node that no longer exists.
     pub(crate) is_stranded: bool,
     pub(crate) created: Option<i64>,
     /// The time of its last change of phase.
