@@ -33,13 +33,18 @@ pub(super) fn before_going_back(seen: &Observed) -> Option<NextStep> {
         step
     };
     let outage = disks::last_resort(seen).map(with_warning);
-    let restart = servers::hung(seen).map(|mut step| {
-        step.alternative = outage.clone().map(|it| it.action);
-        step
+    let restart = servers::hung(seen).map(|step| match outage.clone() {
+        Some(it) => step.otherwise(
+            format!("if it hangs again, {}", it.action.description),
+            it.action.command,
+        ),
+        None => step,
     });
+    let harmless = [servers::replaceable, servers::full_disk, servers::node_down];
     servers::terminating_disk(seen)
         .map(with_warning)
         .or(restart)
+        .or_else(|| harmless.iter().find_map(|rule| rule(seen)))
         .or(outage)
 }
 
@@ -115,8 +120,7 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
         .change
         .as_ref()
         .is_some_and(|it| it.aim.verb == Operation::Replace);
-    let may_sync = is_replacing || seen.members.values().any(|it| is_loading(it, seen.now));
-    if !may_sync && let Some(step) = disks::last_resort(seen) {
+    if !is_replacing && let Some(step) = disks::last_resort(seen) {
         return Some(step);
     }
     let back = match found.id {

@@ -26,6 +26,7 @@ use crate::plan::incident::servers;
 use crate::plan::incident::volume_commands;
 use crate::plan::members::unfinished::has_pending_joiner;
 use crate::plan::restore;
+use crate::plan::rolling::unresponsive::is_loading;
 
 const ASK_FOR_RETAIN: &str = "ask the cluster's administrator to run status and follow its steps, \
     which need the rights to get and patch PersistentVolumes";
@@ -223,6 +224,7 @@ pub(super) fn last_resort(seen: &Observed) -> Option<NextStep> {
     let is_needed = seen.leader().is_some()
         && !affected_voters(seen).is_empty()
         && !has_durable_majority(seen)
+        && !seen.members.values().any(|it| is_loading(it, seen.now))
         && findings::starting_server(seen).is_none();
     is_needed.then(|| restart_on_retained(seen))?
 }
