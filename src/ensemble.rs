@@ -17,6 +17,7 @@ pub(crate) mod declaration;
 pub mod diff;
 mod disk_move;
 pub(crate) mod file_defaults;
+pub(crate) mod forecast;
 pub mod formatting;
 pub mod intent;
 pub(crate) mod java_properties;

@@ -31,6 +31,7 @@ pub mod server_stage;
 pub mod service_routing;
 pub mod third_party;
 pub mod tls_client_credentials;
+mod tree_size;
 pub mod trouble;
 mod update_progress;
 pub(crate) mod user_logins;

@@ -5,6 +5,7 @@
 //! instead of resetting counters.
 
 use crate::ensemble::certificate::RENEWAL_SECONDS;
+use crate::ensemble::forecast::ZNODE_OVERHEAD;
 use crate::ensemble::load_sample::RENAMED_GAUGES;
 use crate::health::checks::admin_server::CROWDED_ADDRESS;
 use crate::health::checks::apply_runs::FAILED_APPLY;
@@ -15,7 +16,6 @@ use crate::health::checks::heap::BYTES_PER_SUMMARY;
 use crate::health::checks::heap::GROWING_METRICS;
 use crate::health::checks::load::FILLING_HEAP;
 use crate::health::checks::load::SLOW_DISK;
-use crate::health::checks::load::ZNODE_OVERHEAD;
 use crate::health::checks::membership::TWO_LEADERS;
 use crate::health::checks::quotas::FILLING_QUOTA;
 use crate::health::checks::saturation::MAX_OUTSTANDING;

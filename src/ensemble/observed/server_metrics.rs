@@ -1,5 +1,9 @@
 //! The figures that need all of a server's metrics. A probe stops reading them early.
 
+use std::time::Duration;
+
+use crate::ensemble::forecast::Timing;
+use crate::ensemble::forecast::Timings;
 use crate::ensemble::load_sample::HEAP_MAX;
 use crate::ensemble::load_sample::LoadSample;
 
@@ -15,6 +19,7 @@ pub(crate) struct ServerMetrics {
     /// The latencies from the built-in provider, which has no recent quantiles.
     pub(crate) write_latency: Option<Latency>,
     pub(crate) sync_latency: Option<Latency>,
+    pub(crate) timings: Timings,
 }
 
 /// A number of observations and their sum.
@@ -60,8 +65,26 @@ impl ServerMetrics {
             },
             write_latency: later.and_then(|it| Latency::between(sample, it, "updatelatency")),
             sync_latency: later.and_then(|it| Latency::between(sample, it, "fsynctime")),
+            timings: Timings {
+                snapshot: timing(sample, "snapshottime"),
+                start: timing(sample, "dbinittime"),
+            },
         }
     }
+}
+
+/// Only the Prometheus provider has a median, which covers the last ten minutes.
+fn timing(sample: &LoadSample, name: &str) -> Option<Timing> {
+    let mean = |sum: String, count: String| sample.count(&sum)?.checked_div(sample.count(&count)?);
+    let median = sample.count(&format!(r#"{name}{{quantile="0.5"}}"#));
+    let recent = median.filter(|millis| 0 < *millis);
+    let millis = recent
+        .or_else(|| mean(format!("{name}_sum"), format!("{name}_count")))
+        .or_else(|| mean(format!("sum_{name}"), format!("cnt_{name}")))?;
+    Some(Timing {
+        took: Duration::from_millis(millis),
+        is_recent: recent.is_some(),
+    })
 }
 
 impl Latency {
@@ -108,6 +131,22 @@ mod tests {
         }
     }
 
+    fn timings(snapshot: u64, start: u64, is_recent: bool) -> Timings {
+        let [snapshot, start] = [snapshot, start].map(|millis| {
+            let took = Duration::from_millis(millis);
+            Some(Timing { took, is_recent })
+        });
+        Timings { snapshot, start }
+    }
+
+    #[test]
+    fn timings_older_than_ten_minutes_have_only_a_mean() {
+        let mntr = "zk_snapshottime{quantile=\"0.5\"}\tNaN\nzk_snapshottime_count\t2.0\n\
+                    zk_snapshottime_sum\t3.0E4\nzk_dbinittime_count\t1.0\nzk_dbinittime_sum\t32.0";
+        let metrics = ServerMetrics::new(&sample(mntr), None);
+        assert_eq!(metrics.timings, timings(15_000, 32, false));
+    }
+
     #[test]
     fn the_prometheus_provider() {
         let mntr = include_str!("../../../tests/wire/3.9.5/mntr-prometheus-leader.bin");
@@ -115,6 +154,7 @@ mod tests {
             written_names: 1,
             heap: Some(129_761_280),
             writes: Total { count: 3, sum: 589 },
+            timings: timings(5, 32, true),
             ..ServerMetrics::default()
         };
         assert_eq!(ServerMetrics::new(&sample(mntr), None), expected);
@@ -126,6 +166,7 @@ mod tests {
         let after = sample("zk_cnt_fsynctime\t9\nzk_sum_fsynctime\t502");
         let expected = ServerMetrics {
             writes: Total { count: 4, sum: 404 },
+            timings: timings(3, 20, false),
             sync_latency: Some(Latency {
                 since_start: Total { count: 9, sum: 502 },
                 current: Total { count: 5, sum: 500 },

@@ -5,6 +5,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::data_profile::DataProfile;
+use crate::ensemble::forecast::TreeSize;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::LargestSession;
@@ -35,16 +36,9 @@ pub(crate) const FILLING_HEAP: Rule = Rule {
     check: filling_heap,
 };
 
-/// The approximate heap overhead of a znode beyond its path and data, in bytes.
-pub(crate) const ZNODE_OVERHEAD: u64 = 250;
-
 /// Estimates the size of the data in memory.
 pub(crate) fn heap_bytes(seen: &Observed) -> Option<u64> {
-    let sizes = seen.serving().filter_map(|(_, it)| {
-        let data = it.monitor.as_ref()?.data_size?;
-        Some(data.saturating_add(it.znodes.saturating_mul(ZNODE_OVERHEAD)))
-    });
-    sizes.max()
+    seen.tree_size().map(TreeSize::heap_bytes)
 }
 
 /// The estimated size of the data in memory, and the smallest heap, in mebibytes.
