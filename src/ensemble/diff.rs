@@ -7,6 +7,7 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::redact;
 use crate::ensemble::redact::REDACTED;
@@ -14,6 +15,7 @@ use crate::ensemble::setting_change::entry;
 use crate::ensemble::settings;
 use crate::ensemble::settings::access::TLS;
 use crate::ensemble::settings::definition::Secrecy;
+use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::settings::servers::CPU;
 
 /// The names by which a difference refers to fields.
@@ -63,6 +65,9 @@ impl Ensemble {
             fields.insert(CPU.field(), format!("{default} (default)").into());
         }
         let mut fields = Value::from(fields);
+        if let (None, Some(ticks)) = (self.config.get(INIT_LIMIT), self.recorded_init_limit()) {
+            fields[CONFIG.field()][INIT_LIMIT] = format!("{ticks} (default)").into();
+        }
         if let Some(goal) = self.security.tls_goal {
             fields[TLS.field()] =
                 format!("{} (towards {})", self.security.tls.as_str(), goal.as_str()).into();

@@ -134,6 +134,7 @@ impl Ensemble {
             current.scaled(self.replicas, self.observers).founders
         };
         self.adoption.clone_from(&current.adoption);
+        self.inherit_init_limit(current);
         if self.security.has_sasl() && current.security.has_sasl() {
             self.security
                 .sasl_users

@@ -5,6 +5,7 @@ pub(crate) mod extension;
 pub(crate) mod harmful_settings;
 pub mod heap;
 pub mod image;
+pub(crate) mod init_limit;
 pub(crate) mod jvm_flags;
 pub mod labels;
 pub mod name;

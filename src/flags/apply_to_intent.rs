@@ -109,6 +109,7 @@ impl UpdateFlags {
         if heap {
             desired.check_jvm_heap().map_err(usage_error)?;
         }
+        desired.inherit_init_limit(&before);
         Ok(desired)
     }
 
@@ -236,11 +237,13 @@ pub(crate) fn apply_update(
         .disk_size()
         .filter(|_| !disks.replace_disks)
         .cloned();
+    let before = current.clone();
     disks.apply(&mut current)?;
     for flag in unset {
         (flag.reset)(&mut current);
     }
-    let desired = change.over(current)?;
+    let mut desired = change.over(current)?;
+    desired.inherit_init_limit(&before);
     match (size, desired.disk_size()) {
         (Some(before), Some(after)) if *after < before => Err(Error::new(
             Kind::Usage,

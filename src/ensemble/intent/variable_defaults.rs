@@ -65,6 +65,7 @@ impl OmittedFlags {
     ) -> Ensemble {
         let mut kept = desired.clone();
         kept.defaults_mut().clone_from(existing.defaults());
+        kept.inherit_init_limit(existing);
         if !self.cpu || existing.cpu.is_some() {
             kept.defaults_mut().cpu.clone_from(&desired.defaults().cpu);
         }

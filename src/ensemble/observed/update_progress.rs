@@ -65,6 +65,16 @@ impl Observed {
                     && (desired.storage == before.storage || !self.is_moving_disks()))
     }
 
+    /// Takes back the default `initLimit` of an unfinished update whose heap `desired` gives up, so
+    /// that the earlier flags or the earlier file are a way back.
+    pub(crate) fn take_back_init_limit(&self, desired: &mut Ensemble) {
+        if let Some((before, current)) = self.intent_before_update().zip(self.ensemble())
+            && current.needs_longer_init_limit(desired)
+        {
+            desired.inherit_init_limit(before);
+        }
+    }
+
     /// Whether an update to these settings is unfinished.
     pub(crate) fn is_updating_to(&self, desired: &Ensemble) -> bool {
         self.updating

@@ -15,6 +15,7 @@ use crate::ensemble::adoption::server_config::ServerConfig;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::harmful_settings;
 use crate::ensemble::intent::heap;
+use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Toleration;
@@ -266,6 +267,9 @@ impl SourceDefaults {
         let (mut dropped, mut ignored) = (Vec::new(), Vec::new());
         let mut settings = config.settings();
         settings.entry("tickTime").or_insert(DEFAULT_TICK_TIME);
+        // The source's value is only the least that the new servers get.
+        let init_limit = settings.remove(INIT_LIMIT).and_then(|it| it.parse().ok());
+        self.ensemble.record_init_limit(init_limit.unwrap_or(0));
         for (key, value) in settings {
             let is_taken_as_flag = self.ensemble.security.require_auth.is_some()
                 && has_prefix(key, &["enforce.auth.", "sessionRequire"]);

@@ -66,7 +66,8 @@ pub(crate) async fn desired_ensemble(
             ));
         }
     }
-    let desired = apply_update(base, change, &args.unset, &args.disks)?;
+    let mut desired = apply_update(base, change, &args.unset, &args.disks)?;
+    seen.take_back_init_limit(&mut desired);
     let desired = with_current_users(context, &current, desired).await?;
     with_updated_policy_mode(context, desired, detection).await
 }

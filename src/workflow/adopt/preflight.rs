@@ -313,6 +313,7 @@ async fn new_ensemble(
         .map(|it| format!("{} {it}", defaults.jvm_flags).trim().to_owned());
     let mut omitted = flags.omitted();
     let mut ensemble = flags.over(defaults.clone())?;
+    ensemble.size_init_limit();
     if let Some(flag) = preconditions::harmful_flag(&defaults, &ensemble) {
         let error = Error::new(
             Kind::Usage,

@@ -65,6 +65,17 @@ fn only_portable_settings_are_taken() {
 }
 
 #[test]
+fn the_init_limit_of_the_source_is_only_a_lower_bound() {
+    for (source, memory, expected) in [(5, "1Gi", 10), (5, "6Gi", 56), (300, "6Gi", 300)] {
+        let entries = format!("tickTime=2000\ninitLimit={source}");
+        let mut ensemble = defaults(&Inspection::chart(3).with_entries(&entries)).ensemble;
+        (ensemble.memory, ensemble.heap) = (memory.parse().unwrap(), None);
+        ensemble.size_init_limit();
+        assert_eq!(ensemble.init_limit(), expected, "{source} {memory}");
+    }
+}
+
+#[test]
 fn settings_of_client_sockets_are_taken() {
     let mut found = Inspection::pulsar()
         .with_entries("clientPort=2181\nclientPortAddress=::\nclientPortListenBacklog=512");
