@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use crate::ensemble::formatting::count;
 
@@ -18,6 +19,8 @@ pub(crate) struct DataProfile {
     /// Known only for data that came with its logs.
     pub(crate) largest_transaction: u64,
     pub(crate) snapshot_bytes: u64,
+    /// The forecast time to write a snapshot.
+    pub(crate) snapshot_time: Duration,
     /// A lower bound of the heap that the tree takes.
     pub(crate) heap_bytes: u64,
     /// The heap that the G1 collector loses in addition, as it gives large arrays whole regions.

@@ -12,11 +12,19 @@ pub(crate) const ZNODE_OVERHEAD: u64 = 250;
 pub(crate) const NANOS_PER_ZNODE: u64 = 3_000;
 pub(crate) const NANOS_PER_BYTE: u64 = 5;
 
+/// A timing does not say which tree it is of. One below the estimate divided by the first number is
+/// taken to be of a smaller tree, and an old one above the estimate times the second of a larger one.
+pub(crate) const MIN_TIMING_DIVISOR: u32 = 2;
+pub(crate) const MAX_OLD_TIMING: u32 = 8;
+
 /// Loading a tree takes as long as writing it this many times.
 const SNAPSHOTS_PER_START: u32 = 2;
 
 /// A full sync loads the leader's tree and then writes it. `initLimit` must allow for that.
 pub(crate) const SNAPSHOTS_PER_SYNC: u32 = SNAPSHOTS_PER_START + 1;
+
+/// A pause of the writes up to this long is not worth a warning.
+pub(crate) const BRIEF_PAUSE: Duration = Duration::from_secs(3);
 
 /// The share of the heap that a tree can take. The garbage collector needs the rest.
 const TREE_PERCENT: u64 = 80;
@@ -60,10 +68,9 @@ impl TreeSize {
 }
 
 impl Timing {
-    /// A timing does not say which tree it is of. One below half of the estimate is taken to be of a
-    /// smaller tree, and an old one far above the estimate of a larger tree.
     fn is_current(self, estimate: Duration) -> bool {
-        estimate / 2 <= self.took && (self.is_recent || self.took <= estimate.saturating_mul(8))
+        estimate / MIN_TIMING_DIVISOR <= self.took
+            && (self.is_recent || self.took <= estimate.saturating_mul(MAX_OLD_TIMING))
     }
 }
 

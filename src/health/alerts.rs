@@ -4,7 +4,14 @@
 //! serves, and `leader_uptime` that it leads. Every series has its pod's UID, so a rolling restart starts new series
 //! instead of resetting counters.
 
+use std::time::Duration;
+
 use crate::ensemble::certificate::RENEWAL_SECONDS;
+use crate::ensemble::forecast::MAX_OLD_TIMING;
+use crate::ensemble::forecast::MIN_TIMING_DIVISOR;
+use crate::ensemble::forecast::NANOS_PER_BYTE;
+use crate::ensemble::forecast::NANOS_PER_ZNODE;
+use crate::ensemble::forecast::SNAPSHOTS_PER_SYNC;
 use crate::ensemble::forecast::ZNODE_OVERHEAD;
 use crate::ensemble::load_sample::RENAMED_GAUGES;
 use crate::health::checks::admin_server::CROWDED_ADDRESS;
@@ -14,6 +21,7 @@ use crate::health::checks::backups::LATE_BACKUP;
 use crate::health::checks::backups::MAX_BACKUP_SECONDS;
 use crate::health::checks::heap::BYTES_PER_SUMMARY;
 use crate::health::checks::heap::GROWING_METRICS;
+use crate::health::checks::init_limit::SHORT_INIT_LIMIT;
 use crate::health::checks::load::FILLING_HEAP;
 use crate::health::checks::load::SLOW_DISK;
 use crate::health::checks::membership::TWO_LEADERS;
@@ -75,6 +83,8 @@ pub(crate) struct AlertTarget<'a> {
     pub(crate) namespace: &'a str,
     pub(crate) name: &'a str,
     pub(crate) max_buffer: u32,
+    /// The product of `initLimit` and `tickTime`.
+    pub(crate) init_timeout: Duration,
     /// The earliest expiry of the certificates that the plugin issued, in Unix seconds.
     pub(crate) certificate_expiry: Option<i64>,
 }
@@ -104,6 +114,7 @@ impl AlertTarget<'_> {
             .replace("@NAMESPACE", self.namespace)
             .replace("@NAME", self.name)
             .replace("@MAX_BUFFER", &self.max_buffer.to_string())
+            .replace("@INIT_MILLIS", &self.init_timeout.as_millis().to_string())
             .replace("@EXPIRY", &self.certificate_expiry.unwrap_or(0).to_string())
     }
 
@@ -300,6 +311,20 @@ const ALERTS: &[Alert] = &[
         summary: "Server {{ $labels.server }} uses {{ $value | humanize }} % of its heap despite garbage collections",
         command: "check @NAME",
     },
+    Alert {
+        name: "ZooKeeperInitLimitShort",
+        finding: &SHORT_INIT_LIMIT,
+        severity: Severity::Warning,
+        minutes: 5,
+        condition: || {
+            format!(
+                "100 * ({}) / @INIT_MILLIS > 100 / {SNAPSHOTS_PER_SYNC} and count(up@OWN) > 1",
+                snapshot_millis()
+            )
+        },
+        summary: "A snapshot takes about {{ $value | humanize }} % of initLimit, so an election can time out; apply these alert rules again after you raise it",
+        command: "check @NAME",
+    },
     // The scrape configuration keeps only the sum of each summary.
     Alert {
         name: "ZooKeeperMetricsGrowing",
@@ -433,6 +458,16 @@ const ALERTS: &[Alert] = &[
         command: "tls rotate @NAME",
     },
 ];
+
+/// The query for `Forecast::snapshot`, in milliseconds.
+fn snapshot_millis() -> String {
+    let estimate = format!(
+        "max({NANOS_PER_ZNODE} * znode_count@OWN + {NANOS_PER_BYTE} * approximate_data_size@OWN) / 1e6"
+    );
+    format!(
+        "max((snapshottime@MEDIAN > 0 or on (pod_uid) snapshottime_sum@OWN / snapshottime_count@OWN <= scalar({estimate}) * {MAX_OLD_TIMING}) >= scalar({estimate}) / {MIN_TIMING_DIVISOR}) or {estimate}"
+    )
+}
 
 /// The last Job of CronJob `NAME-SUFFIX` has not succeeded, or the next is overdue.
 fn is_late(suffix: &str, seconds: i64) -> String {

@@ -12,6 +12,7 @@ pub(crate) mod diverged_data;
 pub(crate) mod drift;
 pub(super) mod heap;
 mod identity;
+pub(crate) mod init_limit;
 pub(crate) mod load;
 mod manual_ensemble;
 pub(super) mod membership;
@@ -235,6 +236,9 @@ registry! {
         check(&load::FILLING_HEAP, Limit(&[danger::filling_heap]), Harmless, Any)
             .when(&heap::PRECONDITIONS)
             .measured(passed_rule_values::heap),
+        check(&init_limit::SHORT_INIT_LIMIT, Limit(&[danger::slow_snapshot]), Checked, Any)
+            .when(&init_limit::PRECONDITIONS)
+            .measured(init_limit::measurement),
         check(&heap::GROWING_METRICS, Limit(&[danger::growing_metrics]), Harmless, Any)
             .when(&heap::PRECONDITIONS)
             .measured(heap::metrics_measurement),

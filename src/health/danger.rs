@@ -1,10 +1,15 @@
 //! The dangers that follow from settings, data and clients together, and their thresholds. `check`
 //! applies them to the settings that run, and the guard and a restore to those that are wanted.
 
+use std::time::Duration;
+
 use crate::ensemble::Ensemble;
 use crate::ensemble::data_profile::DataProfile;
+use crate::ensemble::forecast::SNAPSHOTS_PER_SYNC;
+use crate::ensemble::forecast::about;
 use crate::ensemble::formatting::count;
 use crate::ensemble::intent::Storage;
+use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::intent::jvm_flags::is_options_file;
 use crate::ensemble::max_buffer_errors;
 
@@ -51,6 +56,7 @@ pub(crate) enum Setting {
     OldTtl,
     MaxClientCnxns,
     MaxCnxns,
+    InitLimit,
 }
 
 impl Setting {
@@ -63,6 +69,7 @@ impl Setting {
             Self::OldTtl => OLD_TTL,
             Self::MaxClientCnxns => "maxClientCnxns",
             Self::MaxCnxns => "maxCnxns",
+            Self::InitLimit => INIT_LIMIT,
         }
     }
 
@@ -284,6 +291,28 @@ fn crowded(open: u64, what: &str, setting: Setting, ensemble: &Ensemble) -> Opti
     high_usage_percent(open.into(), limit.into())?;
     let problem = format!("{what}, and {} admits {limit}", setting.name());
     Some(Mismatch::new(setting, Severity::Near, problem).doubtful_if(open <= limit))
+}
+
+/// A new leader accepts no follower until it has written a snapshot (`Leader.lead`). A leader that
+/// its followers have given up on still raises its accepted epoch, and may then reject the next.
+pub(crate) fn short_init_limit(snapshot: Duration, ensemble: &Ensemble) -> Option<String> {
+    let limit = ensemble.init_timeout();
+    (limit < snapshot.saturating_mul(SNAPSHOTS_PER_SYNC)).then(|| {
+        format!(
+            "a new leader needs {} for its snapshot, but initLimit={} lets its followers wait only \
+             {} s, and should allow for {SNAPSHOTS_PER_SYNC} snapshots: an election that times out \
+             stops writes for minutes, and can strand a server",
+            about(snapshot),
+            ensemble.init_limit(),
+            limit.as_secs_f64()
+        )
+    })
+}
+
+pub(super) fn slow_snapshot(data: &DataProfile, ensemble: &Ensemble) -> Option<Mismatch> {
+    let problem = short_init_limit(data.snapshot_time, ensemble)?;
+    let is_alone = ensemble.roles().len() == 1;
+    Some(Mismatch::new(Setting::InitLimit, Severity::Tight, problem).doubtful_if(is_alone))
 }
 
 pub(super) fn filling_disk(data: &DataProfile, ensemble: &Ensemble) -> Option<Mismatch> {

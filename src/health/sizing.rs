@@ -8,6 +8,7 @@ use crate::ensemble::Quantity;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::heap;
+use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::inspection::LargestSession;
 use crate::ensemble::setting_change::SettingChange;
@@ -26,6 +27,7 @@ use crate::health::danger::Setting;
 use crate::health::danger::TTL;
 use crate::health::danger::disk_to_run;
 use crate::health::danger::safe_heap;
+use crate::health::danger::short_init_limit;
 use crate::health::declaration::Cause;
 use crate::health::running;
 
@@ -46,6 +48,7 @@ pub(crate) fn profile(seen: &Observed) -> DataProfile {
     let metrics = seen.members.keys().filter_map(|id| seen.metrics_of(*id));
     DataProfile {
         heap_bytes: measured.unwrap_or(0),
+        snapshot_time: seen.forecast().unwrap_or_default().snapshot,
         exhausted_heap: exhausted.max().unwrap_or(0),
         metrics_bytes: metrics.map(metrics_bytes).max().unwrap_or(0),
         largest_session: sessions.max().unwrap_or_default(),
@@ -86,12 +89,8 @@ pub(crate) fn problems(mismatches: &[Mismatch]) -> String {
 }
 
 /// Returns the ensemble with settings that resolve these mismatches.
-pub(crate) fn resolved(
-    data: &DataProfile,
-    ensemble: &Ensemble,
-    mismatches: &[Mismatch],
-) -> Ensemble {
-    let mut ensemble = ensemble.clone();
+pub(crate) fn resolved(data: &DataProfile, before: &Ensemble, mismatches: &[Mismatch]) -> Ensemble {
+    let mut ensemble = before.clone();
     for mismatch in mismatches {
         match mismatch.setting {
             Setting::MaxBuffer => {
@@ -117,6 +116,15 @@ pub(crate) fn resolved(
                 if heap::max_from_flags(&ensemble.jvm_flags).is_some() {
                     ensemble.jvm_flags = heap::without_maximum(&ensemble.jvm_flags);
                 }
+                ensemble.inherit_init_limit(before);
+            }
+            // A larger heap may have raised the default far enough.
+            Setting::InitLimit if short_init_limit(data.snapshot_time, &ensemble).is_none() => {}
+            Setting::InitLimit => {
+                let ticks = ensemble.advised_init_limit(data.snapshot_time);
+                ensemble
+                    .config
+                    .insert(INIT_LIMIT.to_owned(), ticks.to_string());
             }
             Setting::Storage => {
                 if let Storage::Claim { size, .. } = &mut ensemble.storage {
@@ -164,6 +172,7 @@ pub(crate) fn change(data: &DataProfile, old: &Ensemble, mismatches: &[Mismatch]
         config(Setting::OldTtl),
         config(Setting::MaxClientCnxns),
         config(Setting::MaxCnxns),
+        config(Setting::InitLimit),
     ];
     flags.into_iter().flatten().collect()
 }

@@ -34,6 +34,7 @@ pub(super) fn lowered(running: &Ensemble, wanted: &Ensemble) -> Vec<Setting> {
     let all = [
         (drops_file || after.0 < before.0 || after.1 < before.1).then_some(Setting::MaxBuffer),
         has_less_heap.then_some(Setting::Memory),
+        (wanted.init_timeout() < running.init_timeout()).then_some(Setting::InitLimit),
         (had_ttl && !danger::allows_ttl(wanted)).then_some(Setting::Ttl),
         (danger::allows_old_ttl(running) && !danger::allows_old_ttl(wanted))
             .then_some(Setting::OldTtl),

@@ -51,7 +51,7 @@ pub(super) async fn examine(
     transition: &Transition,
 ) -> Examined {
     let mut load = DataProfile::default();
-    if transition.lowers_any(&[Setting::Memory, Setting::MaxBuffer]) {
+    if transition.lowers_any(&[Setting::Memory, Setting::MaxBuffer, Setting::InitLimit]) {
         let detailed = Box::pin(observe_load(context, &seen.name)).await;
         let seen = detailed
             .as_ref()
@@ -74,6 +74,7 @@ pub(super) async fn examine(
             }
             let both = DataProfile {
                 heap_bytes: copy.heap_bytes.max(load.heap_bytes),
+                snapshot_time: copy.snapshot_time.max(load.snapshot_time),
                 watch_bytes: load.watch_bytes,
                 metrics_bytes: load.metrics_bytes,
                 largest_transaction: transaction.unwrap_or(0),
@@ -105,11 +106,12 @@ pub(super) async fn examine_source(
     };
     // Late in an adoption, only the new servers have the data.
     for name in [name, &transition.wanted.name] {
-        if transition.lowers_any(&[Setting::Memory])
+        if transition.lowers_any(&[Setting::Memory, Setting::InitLimit])
             && load.heap_bytes == 0
             && let Ok(Some(seen)) = Box::pin(context.cluster.observe_any(name, probes)).await
         {
-            load.heap_bytes = sizing::profile(&seen).heap_bytes;
+            let served = sizing::profile(&seen);
+            (load.heap_bytes, load.snapshot_time) = (served.heap_bytes, served.snapshot_time);
         }
     }
     (load, unexamined)

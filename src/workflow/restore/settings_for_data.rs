@@ -8,6 +8,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::intent::heap;
+use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::settings::servers::STORAGE;
@@ -38,6 +39,8 @@ pub(super) fn adapt_settings(
     ensemble: &Ensemble,
     flags: &ExplicitSettings,
 ) -> Result<Ensemble, Error> {
+    let ensemble = &mut ensemble.clone();
+    ensemble.size_init_limit();
     let Review {
         mismatches,
         warnings,
@@ -79,10 +82,13 @@ impl ExplicitSettings {
         let has_memory = flags.memory.is_some()
             || flags.heap.is_some()
             || heap::max_from_flags(jvm_flags).is_some();
+        let mut entries = flags.config.iter().filter_map(|it| it.split_once('='));
+        let has_init_limit = entries.any(|(key, _)| key.trim() == INIT_LIMIT);
         let given = [
             max_buffer_errors::from_jvm_flags(jvm_flags).map(|_| Setting::MaxBuffer),
             has_memory.then_some(Setting::Memory),
             flags.storage.as_ref().map(|_| Setting::Storage),
+            has_init_limit.then_some(Setting::InitLimit),
         ];
         Self(given.into_iter().flatten().collect())
     }

@@ -6,6 +6,8 @@ use std::collections::HashMap;
 use crate::ensemble::data_profile::Application;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::data_profile::RestrictedZnodes;
+use crate::ensemble::forecast::Forecast;
+use crate::ensemble::forecast::TreeSize;
 use crate::ensemble::formatting::abridged;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::snapshot::tree_records::Part;
@@ -44,7 +46,12 @@ impl Profiler {
     }
 
     pub(crate) fn finish(self) -> DataProfile {
-        self.profile
+        let znodes = self.profile.znodes;
+        let bytes = self.profile.snapshot_bytes - znodes * SNAPSHOT_PER_ZNODE;
+        DataProfile {
+            snapshot_time: Forecast::new(TreeSize { znodes, bytes }, &[]).snapshot,
+            ..self.profile
+        }
     }
 
     fn add_acl(&mut self, id: i64, acl: &[Acl]) {

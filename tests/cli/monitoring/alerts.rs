@@ -42,6 +42,19 @@ fn heap(data_size: &str) -> Scenario {
         .with("approximate_data_size", data_size)
 }
 
+/// A tree of empty znodes, each million of which is estimated at 3 s. The limit is 20 s.
+fn snapshots(znodes: &str, median: &str, sum: &str) -> Scenario {
+    healthy()
+        .with("znode_count", &format!("{znodes}+0x25"))
+        .with("approximate_data_size", "0+0x25")
+        .with(
+            r#"snapshottime,quantile="0.5""#,
+            &format!("{median} ").repeat(26),
+        )
+        .with("snapshottime_sum", &format!("{sum}+0x25"))
+        .with("snapshottime_count", "2+0x25")
+}
+
 /// Three summaries of 22,000 bytes. The count is a series that another scrape configuration may keep.
 fn top_level_names(heap: &str) -> Scenario {
     healthy()
@@ -202,6 +215,10 @@ fn reached_thresholds() -> Vec<Scenario> {
         volume("20+0x6 6 6 6 5+0x15").fires("VolumeFilling", 5, claim, "The volume of data-zk-server-2-0 is 80 % full")
             .fires("VolumeAlmostFull", 11, claim, "The volume of data-zk-server-2-0 is 95 % full, and a server with a full disk stops"),
         heap("90000+0x25").fires("HeapFilling", 5, "", "The data takes about 34 % of the heap"),
+        short_limit(snapshots("4000000", "15", "30")),
+        short_limit(snapshots("4000000", "NaN", "30")),
+        short_limit(snapshots("100", "12000", "30")),
+        short_limit(snapshots("1000000", "NaN", "24000")),
         healthy().with(MEDIAN_FSYNC, "100+0x25").fires("SlowDisk", 15, "server=1 pod_uid=1-0 quantile=0.5", "The median fsync of server 1 takes 100 ms"),
         healthy().with(P99_WRITE, "1000+0x25").fires("SlowWrites", 15, "server=1 pod_uid=1-0 quantile=0.99", "One in a hundred writes through server 1 takes 1000 ms or longer"),
         healthy().with("outstanding_requests", "500+0x25").fires("RequestsWaiting", 5, FIRST_POD, "Server 1 has 500 requests waiting"),
@@ -220,6 +237,11 @@ used_heap("80+0x25", "0+1x25").fires("HeapAlmostFull", 6, "server=1 pod_uid=1-0 
         // The next run has been due for an hour at minute 0, and never starts.
         late(backups(Some(2), -3600, false), 61),
     ]
+}
+
+fn short_limit(scenario: Scenario) -> Scenario {
+    let summary = "A snapshot takes about 60 % of initLimit, so an election can time out; apply these alert rules again after you raise it";
+    scenario.fires("InitLimitShort", 5, "", summary)
 }
 
 /// The third size reaches the threshold.
@@ -316,6 +338,9 @@ async fn bursts_and_values_below_the_thresholds_fire_nothing() {
         writes("0+0x5 1+0x19", "0+0x6 1+0x18"),
         volume("21+0x25"),
         heap("80000+0x25"),
+        snapshots("2222000", "15", "30"),
+        snapshots("4000000", "6600", "90000"),
+        snapshots("100", "NaN", "24000"),
         top_level_names("264001+0x25"),
         quota(["count", "bytes"], "79+0x25"),
         refused_writes("3+0x25"),
