@@ -103,6 +103,15 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
     seen.extension_mut().metrics = metrics;
 }
 
+/// Adds the metrics from which a forecast takes the servers' timings.
+pub(crate) async fn add_timings(context: &Context<'_>, seen: &mut Observed) {
+    let metrics = query_serving(context, seen, async |server, _| {
+        let sample = LoadSampler::new().sample(server, Breakdown::Path).await;
+        Some(ServerMetrics::new(&sample.ok()?.ok()?, None))
+    });
+    seen.extension_mut().metrics = Box::pin(metrics).await;
+}
+
 /// Without an intent, only the server knows its `jute.maxbuffer`.
 async fn admin_report(
     server: &Access<'_>,

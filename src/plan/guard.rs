@@ -5,6 +5,7 @@
 
 pub(crate) mod crowding;
 pub(crate) mod data;
+pub(crate) mod election;
 pub(crate) mod security;
 
 use std::collections::BTreeMap;
@@ -305,7 +306,9 @@ impl Transition {
             && seen
                 .serving()
                 .any(|(it, _)| seen.metrics_of(it.id).is_none());
+        let tree = self.lowers_any(&[Setting::InitLimit]) && seen.tree_size().is_none();
         let all = [
+            tree.then_some("the tree"),
             watches.then_some("the watched paths"),
             metrics.then_some("the metrics"),
         ];

@@ -2,11 +2,13 @@
 //! clients only if a change takes something away, and the findings only if it touches a server.
 
 mod connected_clients;
+mod election;
 mod findings;
 pub(crate) mod network;
 mod served_data;
 pub(crate) mod verdict;
 
+use std::cell::Cell;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -35,6 +37,7 @@ use crate::plan::guard::Review;
 use crate::plan::guard::Transition;
 use crate::plan::guard::change_of;
 use crate::plan::guard::count_connections;
+use crate::plan::guard::election::Election;
 use crate::plan::guard::restarts;
 use crate::plan::guard::review;
 use crate::plan::run_state::Run;
@@ -58,6 +61,8 @@ pub(crate) struct Guard<'a> {
     warned: RefCell<BTreeSet<String>>,
     /// The damaged certificate Secrets that the command replaces before it starts a pod.
     reissued: RefCell<BTreeSet<String>>,
+    /// Whether an election was forecast. A later forecast would repeat it with other figures.
+    has_forecast: Cell<bool>,
 }
 
 /// Checks the findings for a restore, which recreates all servers from the intent.
@@ -121,6 +126,7 @@ impl<'a> Guard<'a> {
             wanted: None,
             warned: RefCell::default(),
             reissued: RefCell::default(),
+            has_forecast: Cell::default(),
         }
     }
 
@@ -197,7 +203,7 @@ impl<'a> Guard<'a> {
         self.check_findings(seen, steps, goal).await
     }
 
-    /// Refuses the steps that a present finding makes harmful.
+    /// Refuses the steps that a present finding makes harmful, and warns of a long election.
     pub(crate) async fn check_findings(
         &self,
         seen: &Observed,
@@ -206,8 +212,15 @@ impl<'a> Guard<'a> {
     ) -> Result<(), Error> {
         let change = change_of(seen, steps, goal, self.wanted);
         let observed = findings::observe(self.context, seen.clone(), &change, &self.reissued);
-        let seen = Box::pin(observed).await;
-        self.warn(findings::check(seen, &change, self.action, self.route)?);
+        let detailed = Box::pin(observed).await;
+        self.warn(findings::check(detailed, &change, self.action, self.route)?);
+        // A restore stops all servers, and says so itself.
+        if let Some(caused) = Election::of(seen, steps, self.wanted)
+            && !goal.verb.reseeds_data()
+            && !self.has_forecast.replace(true)
+        {
+            self.warn(Box::pin(election::warnings(self.context, seen, &caused)).await);
+        }
         Ok(())
     }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
+use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Pod;
 use kube::Api;
@@ -26,6 +27,8 @@ pub(crate) struct ClientConnection {
     pub(crate) uses_tls_port: bool,
     /// The Unix time of the connection in milliseconds, by the server's clock.
     pub(crate) established: Option<i64>,
+    /// The negotiated session timeout.
+    pub(crate) timeout: Option<Duration>,
 }
 
 const SASL_LOGIN: &str = ": adding SASL authorization";
@@ -127,6 +130,14 @@ impl Cluster {
         Some(format!("{}/{}", pod.namespace?, pod.name?))
     }
 
+    /// Names a client by its pod, if that can be found.
+    pub(crate) async fn describe_client(&self, address: IpAddr) -> String {
+        match self.pod_with_address(address).await {
+            Some(pod) => format!("pod {pod} ({address})"),
+            None => format!("client {address}"),
+        }
+    }
+
     /// Finds the running pod with this address. Fails if it is not in the current namespace, and the
     /// others may not be listed.
     pub(crate) async fn client_pod(&self, address: IpAddr) -> Result<Option<ObjectMeta>, Fault> {
@@ -169,6 +180,10 @@ async fn from_cons(
                 session,
                 uses_tls_port,
                 established: fields.get("est").and_then(|it| it.parse().ok()),
+                timeout: fields
+                    .get("to")
+                    .and_then(|it| it.parse().ok())
+                    .map(Duration::from_millis),
             })
         })
         .collect()
@@ -188,6 +203,7 @@ async fn from_admin_server(server: Access<'_>) -> Option<Vec<ClientConnection>> 
                 session,
                 uses_tls_port,
                 established: entry["established"].as_i64(),
+                timeout: entry["session_timeout"].as_u64().map(Duration::from_millis),
             }));
         }
     }

@@ -4,12 +4,15 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::describe_ids;
+use crate::ensemble::forecast::BRIEF_PAUSE;
+use crate::ensemble::forecast::about;
 use crate::ensemble::formatting::format_member_counts;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::redact;
+use crate::health::danger::short_init_limit;
 use crate::plan::adopt::advice::preconditions::PolicyEffects;
 use crate::plan::adopt::inspection::Inspection;
 use crate::plan::adopt::source_defaults::describe_resources;
@@ -93,8 +96,20 @@ pub(crate) fn warnings(found: &Inspection, ensemble: &Ensemble) -> Vec<String> {
             "the pod names of Service {name} will resolve only in the cluster's primary IP family"
         ));
     }
+    all.extend(short_source_limit(found, ensemble).filter(|_| adoption.method != Method::Copy));
     all.extend(ensemble.warnings());
     all
+}
+
+/// The old servers take part in the elections of an adoption, with their own `initLimit`.
+fn short_source_limit(found: &Inspection, ensemble: &Ensemble) -> Option<String> {
+    let (mut source, snapshot) = (ensemble.clone(), found.forecast.snapshot);
+    source.config.extend(found.leader().config.entries.clone());
+    let problem = short_init_limit(snapshot, &source)?;
+    Some(format!(
+        "on the old servers, {problem}; first give them initLimit={}, and restart their leader last",
+        source.advised_init_limit(snapshot)
+    ))
 }
 
 fn network(ensemble: &Ensemble, policies: &PolicyEffects) -> Vec<String> {
@@ -190,8 +205,21 @@ fn client_effects(found: &Inspection, adoption: &Adoption) -> Vec<String> {
     let effect = match adoption.method {
         Method::Copy => format!(
             "they have no server while the old pod stops (at most {grace}s) and a new pod \
-             attaches the disks and loads the data: expect 10s to 2m; a session survives only if \
-             its timeout is longer than that"
+             attaches the disks and loads the data: expect 10s to 2m{}; a session survives only if \
+             its timeout is longer than that",
+            if BRIEF_PAUSE < found.forecast.snapshot {
+                format!(
+                    ", and {} more for a tree of this size",
+                    about(found.forecast.full_sync())
+                )
+            } else {
+                String::new()
+            }
+        ),
+        Method::Swap | Method::Seats if BRIEF_PAUSE < found.forecast.snapshot => format!(
+            "they reconnect several times; writes pause for {} at each election, and a client \
+             with a shorter session timeout may give up its session",
+            about(found.forecast.snapshot)
         ),
         Method::Swap | Method::Seats => {
             "they reconnect several times and keep their sessions; writes pause for a second or \
@@ -226,6 +254,24 @@ fn client_effects(found: &Inspection, adoption: &Adoption) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_large_tree_pauses_longer_and_needs_a_limit_on_the_source() {
+        let mut found = Inspection::chart(3).with_entries("tickTime=2000\ninitLimit=10");
+        let ensemble = Ensemble::new("zk".parse().unwrap()).with_adoption(found.record());
+        found.forecast.snapshot = std::time::Duration::from_secs(15);
+        let said = lines(
+            &found,
+            &ensemble,
+            &[],
+            &PolicyEffects::default(),
+            Vec::new(),
+        )
+        .concat();
+        assert!(said.contains("writes pause for about 15 s"), "{said}");
+        let said = warnings(&found, &ensemble).concat();
+        assert!(said.contains("first give them initLimit=45"), "{said}");
+    }
 
     #[test]
     fn the_pods_of_a_dual_stack_source_keep_one_family() {

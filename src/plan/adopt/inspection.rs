@@ -8,6 +8,7 @@ use crate::ensemble::Version;
 use crate::ensemble::adoption::server_config::ServerConfig;
 use crate::ensemble::adoption::source::ClaimPath;
 use crate::ensemble::adoption::source::SourceWorkload;
+use crate::ensemble::forecast::Forecast;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed;
 use crate::plan::adopt::namespace_objects::NamespaceObjects;
@@ -21,6 +22,8 @@ pub(crate) struct Inspection {
     /// The leader comes first.
     pub(crate) servers: Vec<InspectedServer>,
     pub(crate) objects: NamespaceObjects,
+    /// It is zero if the servers do not report the size of their tree.
+    pub(crate) forecast: Forecast,
 }
 
 #[derive(Clone, Default)]

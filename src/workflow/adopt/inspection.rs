@@ -88,6 +88,7 @@ pub(super) async fn inspect(
     objects.services = as_before_pinning(objects.services);
     Ok(Inspection {
         name: name.to_string(),
+        forecast: seen.forecast().unwrap_or_default(),
         tool: seen.maker.and_then(|it| it.name),
         servers,
         objects,

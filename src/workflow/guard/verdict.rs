@@ -193,10 +193,7 @@ impl Verdict<'_> {
         let mut cut_off: BTreeSet<IpAddr> = BTreeSet::new();
         for (impact, address) in &review.clients {
             let (Impact::CutOff(why) | Impact::Unknown(why) | Impact::Possible(why)) = impact;
-            let client = match self.context.cluster.pod_with_address(*address).await {
-                Some(pod) => format!("pod {pod} ({address})"),
-                None => format!("client {address}"),
-            };
+            let client = self.context.cluster.describe_client(*address).await;
             self.context.ui.warning(&format!("{client} {why}"));
             cut_off.extend(matches!(impact, Impact::CutOff(_)).then_some(*address));
         }

@@ -1,0 +1,81 @@
+//! Predicts the election that a plan causes, and how long it pauses writes.
+
+use std::time::Duration;
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::forecast::BRIEF_PAUSE;
+use crate::ensemble::forecast::about;
+use crate::ensemble::membership::Role;
+use crate::health::checks::init_limit;
+use crate::health::running;
+use crate::plan::observation_queries::voters;
+use crate::plan::step::Step;
+
+/// An election that a plan will cause.
+pub(crate) struct Election {
+    leader: ServerId,
+    /// Whether it cannot begin before a restarted voter is back, as with one or two voters.
+    awaits_start: bool,
+    /// The settings of the other servers at that time.
+    others: Vec<Ensemble>,
+}
+
+impl Election {
+    /// `wanted` has the settings of an update, which reaches the leader last.
+    pub(crate) fn of(seen: &Observed, steps: &[Step], wanted: Option<&Ensemble>) -> Option<Self> {
+        let (leader, voters) = (seen.leader()?.0.id, voters(seen));
+        let is_restarted = |id: &ServerId| {
+            steps.iter().any(|step| {
+                matches!(step, Step::Restart { server, .. } | Step::Empty { server, .. } if server == id)
+            })
+        };
+        let takes_its_vote = |step: &Step| {
+            matches!(step, Step::Reconfigure { join, leave, .. }
+                if leave.contains(&leader) || join.get(&leader) == Some(&Role::Observer))
+        };
+        let awaits_start = voters.len() < 3 && voters.iter().any(is_restarted);
+        if !(awaits_start || is_restarted(&leader) || steps.iter().any(takes_its_vote)) {
+            return None;
+        }
+        let others = running::servers(seen)
+            .into_iter()
+            .filter(|(id, _)| *id != leader)
+            .map(|(id, present)| {
+                let next = wanted.cloned().or_else(|| running::template(seen, id));
+                next.filter(|_| is_restarted(&id)).unwrap_or(present)
+            });
+        Some(Self {
+            leader,
+            awaits_start,
+            others: others.collect(),
+        })
+    }
+
+    /// Returns the pause and its description, unless it is brief.
+    pub(crate) fn pause(&self, seen: &Observed) -> Option<(Duration, String)> {
+        let forecast = seen.forecast()?;
+        let (pause, when) = if self.awaits_start {
+            let why = "while a voter loads its data and the leader writes a snapshot";
+            (forecast.start + forecast.snapshot, why.to_owned())
+        } else {
+            let why = "because the next leader first writes a snapshot";
+            let when = format!("when server {} stops leading, {why}", self.leader);
+            (forecast.snapshot, when)
+        };
+        let text = format!("writes will pause for {} {when}", about(pause));
+        (BRIEF_PAUSE < pause).then_some((pause, text))
+    }
+
+    /// Describes the danger that the followers give up on the next leader, with its cure.
+    pub(crate) fn danger(&self, seen: &Observed) -> Option<String> {
+        let case = init_limit::case(seen, self.others.iter())?;
+        let cure = case.fix.map(|it| format!("; raise it first: {it}"));
+        Some(format!(
+            "this command causes an election, and {}{}",
+            case.what,
+            cure.unwrap_or_default()
+        ))
+    }
+}
