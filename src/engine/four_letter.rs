@@ -94,17 +94,29 @@ impl FourLetterClient<'_> {
         let command = word.admin_command();
         let stream = match self.server.admin().await {
             Ok(stream) => stream,
-            Err(error) => return Err(failed.caused_by(error)),
+            Err(error) => return Err(self.unless_not_serving(word, failed.caused_by(error)).await),
         };
         let answer = match admin::command(stream, command, self.server.deadline()).await {
             Ok(answer) => answer,
-            Err(error) => return Err(failed.caused_by(error)),
+            Err(error) => return Err(self.unless_not_serving(word, failed.caused_by(error)).await),
         };
         self.context.ui.status(&format!(
             "server {}: {why}; this is the AdminServer's {command} instead",
             self.id,
         ));
         Ok(serialize::json(&answer)?.into_bytes())
+    }
+
+    /// A server that keeps failing to join its leader answers `mntr` with a `NullPointerException`,
+    /// so only `srvr` tells that it does not serve.
+    async fn unless_not_serving(&self, word: Word, error: Error) -> Error {
+        let Ok(stream) = self.server.client().await else {
+            return error;
+        };
+        match query_word(stream, Word::Srvr, self.server.deadline()).await {
+            Err(why @ QueryError::NotServing) => self.query_error(word, &why),
+            _ => error,
+        }
     }
 
     fn not_whitelisted(&self, word: Word) -> Error {
