@@ -8,7 +8,7 @@ pub(crate) mod alerts;
 pub mod checks;
 pub(crate) mod danger;
 pub(crate) mod declaration;
-mod election_causes;
+pub(crate) mod election_causes;
 pub(crate) mod failure_domains;
 pub mod finding;
 pub(crate) mod impact;

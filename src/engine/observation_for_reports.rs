@@ -362,12 +362,15 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
         if depth >= Depth::Diagnostics {
             Box::pin(add_diagnostics(context, seen)).await;
             Box::pin(cluster.add_schedule_access(seen)).await;
+        }
+        let has_advice = seen.is_managed() && seen.namespace == cluster.namespace;
+        if depth >= Depth::Diagnostics || depth >= Depth::Status && has_advice && seen.is_electing()
+        {
             Box::pin(cluster.add_incidents(seen)).await;
         }
         if let Depth::Volumes { always } = depth {
             add_volume_usage(context, seen, always).await;
         }
-        let has_advice = seen.is_managed() && seen.namespace == cluster.namespace;
         if has_advice {
             Box::pin(cluster.add_node_candidates(seen)).await;
         }

@@ -6,6 +6,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::incident::Incident;
 use crate::ensemble::settings::servers::CONFIG;
+use crate::health::checks::init_limit;
 use crate::health::resource_limits::update_advice;
 use crate::health::rule::Case;
 use crate::health::running;
@@ -19,7 +20,7 @@ const USUAL_TICK_TIME: u64 = 2000;
 /// To tolerate a stall of more milliseconds, a failover would have to outlast most sessions.
 const LONGEST_TOLERATED_STALL: u64 = 20_000;
 
-fn incidents(seen: &Observed) -> impl Iterator<Item = (Incident, ServerId)> {
+pub(crate) fn incidents(seen: &Observed) -> impl Iterator<Item = (Incident, ServerId)> {
     let logs = seen.extension().into_iter().flat_map(|it| &it.incidents);
     logs.flat_map(|(id, found)| found.iter().flatten().map(|incident| (*incident, *id)))
 }
@@ -51,7 +52,7 @@ fn raise_sync_limit(seen: &Observed, ticks: u64) -> Option<String> {
 pub(super) fn disk_stall(seen: &Observed) -> Option<Case> {
     let stalls = incidents(seen).filter_map(|(incident, id)| match incident {
         Incident::DiskStall(millis) => Some((millis, id)),
-        Incident::SilentLeader | Incident::LargeTransaction(_) => None,
+        _ => None,
     });
     let (millis, id) = stalls.max()?;
     let (tick, limit) = timing(seen, id);
@@ -79,6 +80,14 @@ pub(super) fn from_logs(seen: &Observed) -> Option<Case> {
                 .map(|it| max_buffer_errors::raise_limit(&it.jvm_flags, bytes));
             Some(Case::new(what).with_fix(flag.and_then(|flag| update_advice(seen, flag))))
         }
+        Some((Incident::InitTimeout, id)) => {
+            let what = format!(
+                "an election timed out for server {id}, because the new leader was not ready \
+                 within initLimit"
+            );
+            let short = init_limit::case(seen, running::servers(seen).values());
+            Some(Case::new(what).with_fix(short.and_then(|it| it.fix)))
+        }
         Some((Incident::SilentLeader, id)) => {
             let what = format!(
                 "server {id} heard nothing from its leader within syncLimit, as after a pause, a \
@@ -90,7 +99,7 @@ pub(super) fn from_logs(seen: &Observed) -> Option<Case> {
                     .with_fix(raise_sync_limit(seen, USUAL_SYNC_LIMIT).filter(|_| is_short)),
             )
         }
-        Some((Incident::DiskStall(_), _)) | None => {
+        Some((Incident::DiskStall(_) | Incident::Snapshot(_), _)) | None => {
             let (id, _) = seen
                 .extension()?
                 .incidents
@@ -106,5 +115,6 @@ pub(super) fn from_logs(seen: &Observed) -> Option<Case> {
 /// Whether a log proves that a server lost its leader, even if that was soon after its start.
 pub(super) fn is_logged(seen: &Observed) -> bool {
     disk_stall(seen).is_some()
-        || incidents(seen).any(|(it, _)| !matches!(it, Incident::DiskStall(_)))
+        || incidents(seen)
+            .any(|(it, _)| !matches!(it, Incident::DiskStall(_) | Incident::Snapshot(_)))
 }

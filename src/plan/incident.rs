@@ -8,6 +8,7 @@ mod commands;
 pub(crate) mod disks;
 pub(crate) mod exclusive_changes;
 mod findings;
+mod init_limit;
 mod lost_quorum;
 pub(crate) mod next_step;
 mod objects;
@@ -38,6 +39,7 @@ const FAULTS: &[Rule] = &[
     secrets::lost,
     lost_quorum::unless_curable,
     objects::missing,
+    init_limit::too_short,
     changes::before_going_back,
     changes::failed_update,
     servers::quota,

@@ -76,7 +76,7 @@ pub struct ObservedExtension {
     /// All metrics of the servers that reported them. Observed only by `check`.
     pub(crate) metrics: BTreeMap<ServerId, ServerMetrics>,
     /// What each server logged in the last hour, or `None` if its log could not be read. Observed
-    /// only by `check`, and only if a server began to serve in that time.
+    /// by `check` if a server began to serve in that time, and by `status` during an election.
     pub(crate) incidents: BTreeMap<ServerId, Option<Vec<Incident>>>,
     /// Observed only by `check`, and only if the jobs of a backup schedule need Secrets.
     pub(crate) schedule_access: Option<ScheduleAccess>,

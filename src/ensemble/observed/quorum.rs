@@ -150,6 +150,12 @@ impl Observed {
         voter_count::quorum(all.len()) <= voting.filter(|it| counts(it)).count()
     }
 
+    /// Whether no server serves, although enough are running to elect a leader.
+    pub(crate) fn is_electing(&self) -> bool {
+        self.serving().next().is_none()
+            && self.is_majority(|it| matches!(it.probe, Probe::NotServing))
+    }
+
     /// Returns a server's probe response if it is serving.
     pub(crate) fn response_of(&self, id: ServerId) -> Option<&ProbeResponse> {
         self.members.get(&id)?.answer()

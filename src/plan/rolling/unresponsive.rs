@@ -7,6 +7,7 @@ use crate::ensemble::Member;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
+use crate::health::running;
 use crate::plan::observation_queries::voters;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::Rollout;
@@ -40,8 +41,8 @@ impl Rollout<'_> {
         }
     }
 
-    /// Replaces the pods that an earlier update has broken without waiting for a server that is lost,
-    /// because the quorum may need them.
+    /// Replaces the pods that an earlier update has broken, or that need a longer `initLimit` to elect
+    /// a leader, without waiting for a server that is lost, because the quorum may need them.
     pub(super) fn next_beside_lost_server(&self, old: &BTreeSet<ServerId>) -> Option<Next> {
         let seen = self.seen;
         let is_lost = |it: &Member| match &it.pod {
@@ -51,9 +52,16 @@ impl Rollout<'_> {
         if !(self.changes_settings && seen.updating && seen.members.values().any(is_lost)) {
             return None;
         }
+        let (servers, wanted) = (running::servers(seen), seen.ensemble()?.init_timeout());
+        let may_time_out = |id: &ServerId| {
+            seen.is_electing()
+                && matches!(seen.members[id].probe, Probe::NotServing)
+                && servers.get(id).is_some_and(|it| it.init_timeout() < wanted)
+        };
         let is_broken = |id: &ServerId| {
-            self.member_and_pod(*id)
-                .is_some_and(|(_, pod)| !pod.deleting && (!pod.running || seen.is_going_back()))
+            self.member_and_pod(*id).is_some_and(|(_, pod)| {
+                !pod.deleting && (!pod.running || seen.is_going_back() || may_time_out(id))
+            })
         };
         self.next_unresponsive(&old.iter().copied().filter(is_broken).collect())
     }

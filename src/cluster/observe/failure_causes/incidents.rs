@@ -7,7 +7,7 @@ use futures::future::join_all;
 use crate::cluster::Cluster;
 use crate::cluster::observe::logs::Since;
 use crate::ensemble::Observed;
-use crate::ensemble::observed::incident::Incident;
+use crate::ensemble::observed::incident::IncidentScanner;
 use crate::ensemble::observed::incident::RECENT_SECONDS;
 
 impl Cluster {
@@ -28,19 +28,13 @@ impl Cluster {
         let reads = pods
             .filter(|(_, pod)| pod.running && pod.node_trouble.is_none())
             .map(|(id, pod)| async move {
-                let mut previous = String::new();
+                let mut scanner = IncidentScanner::default();
                 let search = self.search_log(pod, Some(Since::Ago(recent)), |_, line| {
-                    let found = Incident::parse(&previous, line);
-                    line.clone_into(&mut previous);
-                    found
+                    scanner.add(line);
+                    None::<()>
                 });
-                (
-                    id,
-                    tokio::time::timeout(self.deadline() * 2, search)
-                        .await
-                        .ok()
-                        .flatten(),
-                )
+                let read = tokio::time::timeout(self.deadline() * 2, search).await;
+                (id, read.ok().flatten().map(|_| scanner.found))
             });
         seen.extension_mut().incidents = join_all(reads).await.into_iter().collect();
     }

@@ -1,0 +1,118 @@
+//! The default `initLimit` follows the heap, and the guard keeps any other from being too short.
+
+use super::*;
+use crate::apply::applied;
+use crate::apply::apply;
+use crate::fake::controllers::PodOutcome;
+
+#[tokio::test(start_paused = true)]
+async fn a_new_ensemble_gets_the_limit_of_its_heap() {
+    for (flags, expected) in [
+        ("", 10),
+        ("--memory 256Mi", 10),
+        ("--memory 6Gi", 56),
+        ("--memory 8Gi --heap 1Gi", 16),
+        ("--memory 8Gi --jvm-flags=-Xmx7g", 109),
+        ("--memory 6Gi --config tickTime=500", 223),
+        ("--memory 6Gi --config initLimit=4", 4),
+    ] {
+        let world = created(flags).await;
+        assert_eq!(init_limit(&world, "zk"), expected, "{flags}");
+        world.zk(&format!("create zk {flags}")).await.succeeded();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn it_rises_with_the_heap_unless_the_user_set_it() {
+    let world = created("--heap 256Mi").await;
+    let plan = world
+        .zk("update zk --memory 6Gi --heap 2Gi --dry-run")
+        .await;
+    let line = "config.initLimit: (none) -> 31 (default)";
+    assert!(plan.succeeded().stdout.contains(line), "{plan}");
+    for (flags, expected) in [
+        ("--memory 6Gi", 10),
+        ("--unset heap", 56),
+        ("--undo", 10),
+        ("--undo", 56),
+        ("--memory 2Gi", 56),
+        ("--config initLimit=30 --memory 8Gi", 30),
+        ("--config initLimit-", 75),
+    ] {
+        world.zk(&format!("update zk {flags}")).await.succeeded();
+        assert_eq!(init_limit(&world, "zk"), expected, "{flags}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_released_ensemble_keeps_its_limit_until_its_heap_grows() {
+    let world = released("--memory 6Gi").await;
+    world.zk("create zk --memory 6Gi").await.succeeded();
+    world.zk("update zk --cpu 1").await.succeeded();
+    for _ in 0..2 {
+        let file = "memory: 6Gi, cpu: 1";
+        apply(&world, file, "--yes").await.succeeded();
+        assert_eq!(init_limit(&world, "zk"), 10);
+    }
+    apply(&world, "memory: 8Gi", "--yes").await.succeeded();
+    assert_eq!(init_limit(&world, "zk"), 75);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_clone_is_sized_and_never_gets_less_than_its_source() {
+    for (world, flags) in [
+        (released("--memory 6Gi").await, ""),
+        (created("--memory 6Gi").await, "--memory 1Gi"),
+    ] {
+        crate::clone::ready(&world);
+        world.zk(&format!("clone zk new {flags}")).await.succeeded();
+        assert_eq!(init_limit(&world, "new"), 56, "{flags}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn going_back_from_a_failed_update_takes_its_limit_back() {
+    for by_file in [false, true] {
+        let world = applied("memory: 2Gi").await;
+        let change = async |memory: &str| {
+            if by_file {
+                apply(&world, &format!("memory: {memory}"), "--yes --timeout 60s").await
+            } else {
+                let line = format!("update zk --memory {memory} --timeout 60s");
+                world.zk(&line).await
+            }
+        };
+        let decide = |fate| {
+            let store = &world.api;
+            store.store(|it| it.controllers.set_outcome("zk-server-2", fate));
+        };
+        decide(PodOutcome::Unschedulable("Insufficient memory"));
+        assert_ne!(change("64Gi").await.exit as u8, 0);
+        decide(PodOutcome::Runs);
+        world.api.reset();
+        change("2Gi").await.succeeded();
+        assert_eq!(init_limit(&world, "zk"), 19, "{by_file}");
+        assert!(!world.api.log().contains("zk-server-1-0/eviction"));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_guard_refuses_a_limit_of_which_check_would_warn() {
+    let world = created("--memory 16Gi --config initLimit=100").await;
+    set_millions(&world, 4);
+    for flags in ["initLimit=4", "initLimit=22", "tickTime=400"] {
+        let said = refusal(&world, &format!("update zk --yes --config {flags}")).await;
+        let cure = "the data needs --config initLimit=";
+        assert!(said.contains("about 15 s") && said.contains(cure), "{said}");
+    }
+    let update = async |flags: &str| world.zk(&format!("update zk {flags}")).await;
+    update("--config initLimit=23").await.succeeded();
+    assert!(!world.zk("check zk").await.stdout.contains("initLimit="));
+    update("--config initLimit=22 --force").await.succeeded();
+    assert!(world.zk("check zk").await.stdout.contains("initLimit="));
+    // The finding blocks neither an unrelated change nor the way back from its cure.
+    update("--cpu 1").await.succeeded();
+    update("--config initLimit=50").await.succeeded();
+    let undone = update("--undo").await;
+    assert!(undone.succeeded().stderr.contains("initLimit="), "{undone}");
+}
