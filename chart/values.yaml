@@ -45,8 +45,10 @@ job:
   # When the CronJob renews certificates and repeats "apply".
   schedule: "17 4 * * *"
   # The value of "apply --timeout". It also limits how long each try of the hook waits for the Job.
-  timeout: 30m
-  activeDeadlineSeconds: 7200
+  # The default is 30m, and 37 seconds more for each server and each GiB of memory beyond the first.
+  timeout: ""
+  # 0 stands for four times the default timeout.
+  activeDeadlineSeconds: 0
   backoffLimit: 1
   # "none" lets the cluster assign the user, as OpenShift does.
   runAsUser: 1000

@@ -59,7 +59,8 @@ outlives the consent to one release, and keeps only --replace-disks and --force,
 {{- $templateLabels := include "kubectl-zk.templateLabels" $spec | fromYaml -}}
 {{- $podLabels := merge (dict) ($job.podLabels | default dict) $templateLabels (include "kubectl-zk.userLabels" $spec.podLabels | fromYaml) -}}
 {{- $labels := include "kubectl-zk.labels" . | fromYaml -}}
-activeDeadlineSeconds: {{ int64 $job.activeDeadlineSeconds }}
+{{- $minutes := include "kubectl-zk.timeoutMinutes" $spec -}}
+activeDeadlineSeconds: {{ int64 $job.activeDeadlineSeconds | default (mul $minutes 240) }}
 backoffLimit: {{ int64 $job.backoffLimit }}
 template:
   metadata:
@@ -105,7 +106,7 @@ template:
           - -f
           - /etc/kubectl-zk/ensemble.yaml
           - --namespace={{ .Release.Namespace }}
-          - {{ print "--timeout=" $job.timeout | quote }}
+          - {{ print "--timeout=" ($job.timeout | default (print $minutes "m")) | quote }}
           {{- /* On a busy node, this pod can be too slow for the default. */}}
           - --probe-timeout=10s
           - --yes
@@ -173,4 +174,14 @@ template:
       - name: tmp
         emptyDir: {}
 {{- end -}}
+{{- end -}}
+
+{{/* The default of job.timeout for a spec, by the rule of src/ensemble/allowance.rs. */}}
+{{- define "kubectl-zk.timeoutMinutes" -}}
+{{- $memory := .memory | default "1Gi" | toString -}}
+{{- $units := dict "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 "m" 1e-3 -}}
+{{- $unit := regexFind "[A-Za-z]*$" $memory -}}
+{{- $gibibytes := divf (mulf (trimSuffix $unit $memory) (get $units $unit | default 1)) $units.Gi -}}
+{{- $servers := add (.replicas | default 3) (.observers | default 0) -}}
+{{- add 30 (divf (mulf (maxf 0 (subf $gibibytes 1)) $servers 37) 60 | ceil) -}}
 {{- end -}}
