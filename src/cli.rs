@@ -140,12 +140,13 @@ async fn run_verb(
     connect: impl AsyncFn(Connection) -> Result<Cluster, Error>,
 ) -> Result<Exit, Error> {
     ui.set_verbose(0 < globals.verbosity);
-    let admin_port = globals.admin_port;
+    let (admin_port, has_default_timeout) = (globals.admin_port, globals.has_default_timeout);
     let probe_timeout = ProbeTimeout::told(globals.probe_timeout);
     let connect = async |connection| {
         Ok(connect(connection)
             .await?
             .with_probe_timeout(probe_timeout.clone())
+            .with_default_timeout(has_default_timeout)
             .with_admin_port(admin_port))
     };
     let connector = |connection| connect(connection).boxed_local();

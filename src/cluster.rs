@@ -27,8 +27,11 @@ pub(crate) use crate::cluster::server::port_forward::PortForward;
 pub(crate) use crate::cluster::server::probe_timeout::ProbeTimeout;
 pub use crate::cluster::server::stream::Unreachable;
 
+use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::sync::Arc;
+use std::sync::Mutex;
+use std::sync::PoisonError;
 use std::time::Duration;
 use std::time::SystemTime;
 
@@ -45,6 +48,8 @@ use serde_json::Value;
 
 use crate::cluster::server::multiplexing_support::Multiplexing;
 use crate::cluster::server::probe_options::ProbeOptions;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::forecast::Forecast;
 
 /// A statically typed, namespaced Kubernetes resource.
 pub(crate) trait Object:
@@ -82,6 +87,10 @@ pub struct Cluster {
     pub patience: ProbeTimeout,
     /// The AdminServer port given with `--admin-port`.
     admin_port: Option<u16>,
+    /// Whether the command's `--timeout` was left at its default.
+    has_default_timeout: bool,
+    /// The last forecast for each ensemble.
+    forecasts: Arc<Mutex<BTreeMap<String, Forecast>>>,
     dialer: Dialer,
 }
 
@@ -111,6 +120,8 @@ impl Cluster {
             warnings: connected.warnings,
             patience: ProbeTimeout::default(),
             admin_port: None,
+            has_default_timeout: false,
+            forecasts: Arc::default(),
             dialer,
         }
     }
@@ -126,6 +137,34 @@ impl Cluster {
     #[must_use]
     pub(crate) fn with_admin_port(self, admin_port: Option<u16>) -> Self {
         Self { admin_port, ..self }
+    }
+
+    #[must_use]
+    pub(crate) fn with_default_timeout(self, has_default_timeout: bool) -> Self {
+        Self {
+            has_default_timeout,
+            ..self
+        }
+    }
+
+    /// Returns the time to add to `--timeout`. One that the user gave is a hard limit.
+    pub(crate) fn extra_time(&self, allowance: Duration) -> Duration {
+        allowance * u32::from(self.has_default_timeout)
+    }
+
+    /// Records `current`, and returns the last forecast. Without a leader, no server reports a size.
+    pub(crate) fn track_forecast(
+        &self,
+        name: &EnsembleName,
+        current: Option<Forecast>,
+    ) -> Forecast {
+        let mut all = self
+            .forecasts
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        let last = all.entry(name.to_string()).or_default();
+        *last = current.unwrap_or(*last);
+        *last
     }
 
     /// Returns the API server's `/version` document.

@@ -32,14 +32,19 @@ pub(crate) mod service_address;
 pub(crate) mod startup_failure;
 pub(crate) mod unmanaged_error;
 
+use std::time::Duration;
+
 use k8s_openapi::api::core::v1::ConfigMap;
 
 use crate::cluster::Cluster;
+use crate::ensemble::Observed;
+use crate::ensemble::forecast::Forecast;
 use crate::ensemble::intent::name::EnsembleName;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::suggestion::Suggestion;
 use crate::error::Error;
 use crate::observation::assemble::applied_record;
+use crate::poll::Pace;
 use crate::ui::Ui;
 
 /// The terminal and the cluster connection that are passed to a verb.
@@ -62,6 +67,17 @@ impl Context<'_> {
     pub(crate) fn confirm(&self, question: &str, done: &str) -> Result<(), Error> {
         let agrees = self.ui.confirm(question)?;
         agrees.then_some(()).ok_or_else(|| Error::declined(done))
+    }
+
+    /// Fits a wait to the ensemble's heap. Returns the forecast for its data.
+    pub(crate) fn fit_wait(&self, pace: &Pace, seen: &Observed) -> Forecast {
+        pace.allow(self.cluster.extra_time(seen.timeout_allowance()));
+        self.cluster.track_forecast(&seen.name, seen.forecast())
+    }
+
+    /// Returns `--timeout`, with the allowance for the ensemble's heap if it is the default.
+    pub(crate) fn fit_timeout(&self, timeout: Duration, seen: &Observed) -> Duration {
+        timeout + self.cluster.extra_time(seen.timeout_allowance())
     }
 
     /// Appends `-n NAMESPACE` and the connection flags to a command for use in a hint.

@@ -8,6 +8,7 @@ pub(crate) mod cancellation;
 use std::cell::Cell;
 use std::cell::RefCell;
 use std::future::Future;
+use std::pin::pin;
 use std::time::Duration;
 
 use futures::FutureExt as _;
@@ -48,6 +49,7 @@ pub struct Pace {
     notifications: RefCell<Option<Notifications>>,
     quiet: Cell<bool>,
     relaxed: Cell<bool>,
+    extra_time: Cell<Duration>,
 }
 
 impl Default for Pace {
@@ -59,6 +61,7 @@ impl Default for Pace {
             notifications: RefCell::default(),
             quiet: Cell::new(false),
             relaxed: Cell::new(false),
+            extra_time: Cell::default(),
         }
     }
 }
@@ -93,6 +96,11 @@ impl Pace {
     /// Batches notifications during the next wait, because completion is seconds away.
     pub(crate) fn relax(&self) {
         self.relaxed.set(true);
+    }
+
+    /// Lets the loop outlast its timeout by `time`. The longest such time counts.
+    pub(crate) fn allow(&self, time: Duration) {
+        self.extra_time.set(self.extra_time.get().max(time));
     }
 
     /// Records a fingerprint of the observed state, and resets the interval if it changed.
@@ -202,16 +210,26 @@ where
     F: Future<Output = Result<Option<T>, E>>,
     E: From<Ended>,
 {
-    let rounds = async {
+    let mut rounds = pin!(async {
         loop {
             if let Some(value) = step().await? {
                 return Ok(value);
             }
             pace.wait().await;
         }
-    };
-    let result = tokio::time::timeout(timeout, rounds).await;
-    result.unwrap_or_else(|_| Err(E::from(Ended::Deadline(timeout))))
+    });
+    let mut waited = Duration::ZERO;
+    let mut left = timeout;
+    loop {
+        if let Ok(result) = tokio::time::timeout(left, &mut rounds).await {
+            return result;
+        }
+        waited += left;
+        left = (timeout + pace.extra_time.get()).saturating_sub(waited);
+        if left.is_zero() {
+            return Err(E::from(Ended::Deadline(waited)));
+        }
+    }
 }
 
 /// Sleeps, unless a signal arrives first.

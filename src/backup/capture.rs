@@ -12,6 +12,8 @@ use std::path::Path;
 use std::time::Duration;
 
 use jiff::Timestamp;
+use tokio::time::Instant;
+use tokio::time::timeout_at;
 
 use crate::backup::archive_writer;
 use crate::backup::archive_writer::Backup;
@@ -39,6 +41,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Membership;
 use crate::ensemble::Permission;
 use crate::ensemble::Size;
+use crate::ensemble::allowance::seconds;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::suggestion::command;
@@ -88,12 +91,17 @@ impl BackupCapture<'_> {
                     .may("create", ("", "pods/exec"), None)
                     .await?)
         {
+            let timeout = timeout + self.extra_time(&pod);
             let copied =
                 tokio::time::timeout(timeout, Box::pin(self.copy_joined_server(&pod, source)))
                     .await;
             return copied.unwrap_or_else(|_| Err(timeout_error(self.name)));
         }
-        let received = tokio::time::timeout(timeout, Box::pin(self.receive_with_retries())).await;
+        let deadline = Instant::now() + timeout;
+        let leader = timeout_at(deadline, Box::pin(self.leader())).await;
+        let leader = leader.unwrap_or_else(|_| Err(timeout_error(self.name)))?;
+        let deadline = deadline + self.extra_time(&leader.pod);
+        let received = timeout_at(deadline, Box::pin(self.receive_with_retries(leader))).await;
         let (leader, received) = received.unwrap_or_else(|_| Err(timeout_error(self.name)))?;
         source.version = leader.version.map(|it| it.to_string());
         source.uid = source.uid.or(leader.uid);
@@ -102,6 +110,11 @@ impl BackupCapture<'_> {
             backup.manifest.ensemble = Some(settings);
         }
         Ok(backup)
+    }
+
+    fn extra_time(&self, pod: &Pod) -> Duration {
+        let allowance = seconds(pod.allowance().full_sync);
+        self.context.cluster.extra_time(allowance)
     }
 
     /// Finds the leader, and returns the manifest of an exact backup without any data.
@@ -198,11 +211,14 @@ impl BackupCapture<'_> {
 
     /// Receives the data, and starts over with the next leader if the leader is lost. Falls back to
     /// the AdminServer if the server is standalone or refuses an observer twice in a row.
-    async fn receive_with_retries(&self) -> Result<(Leader, ReceivedData), Error> {
+    async fn receive_with_retries(
+        &self,
+        mut leader: Leader,
+    ) -> Result<(Leader, ReceivedData), Error> {
         let (context, mut refused, mut tries) = (self.context, None, 0);
         let dial = context.cluster.dial(&context.cluster.namespace);
-        let mut leader = self.leader().await?;
         loop {
+            let snapshot_time = seconds(leader.pod.allowance().snapshot);
             let (cluster, security) = (context.cluster, &leader.pod.security);
             let (login, certificate) = futures::try_join!(
                 cluster.with_required_login(Login::default(), &cluster.namespace, security),
@@ -229,7 +245,8 @@ impl BackupCapture<'_> {
                 let says = "the server takes no observer: asking its AdminServer for a snapshot";
                 context.ui.status(says);
                 let snapshot =
-                    admin_server::snapshot(context, self.name, server, self.folder).await;
+                    admin_server::snapshot(context, self.name, server, snapshot_time, self.folder)
+                        .await;
                 let error = match snapshot {
                     Ok(received) => return Ok((leader, received)),
                     Err(also) if also.is_rate_limited() => {
@@ -257,7 +274,7 @@ impl BackupCapture<'_> {
                 context.ui.status(&format!("{error}: beginning again"));
             }
             let leads = || async { Ok::<_, Error>(self.leader().await.ok()) };
-            leader = match poll::within(ELECTION_TIMEOUT, leads).await {
+            leader = match poll::within(ELECTION_TIMEOUT + snapshot_time, leads).await {
                 Ok(leader) => leader,
                 Err(_) => self.leader().await?,
             };

@@ -101,6 +101,7 @@ impl Cli {
     fn from_matches(matches: &ArgMatches, words: &[OsString]) -> Result<Self, clap::Error> {
         let mut cli = Self::from_arg_matches(matches)?;
         cli.no_headers = has_no_headers(matches);
+        cli.globals.has_default_timeout = has_default_timeout(matches);
         let is_long =
             |word: &OsString| word == "--v" || word.as_encoded_bytes().starts_with(b"--v=");
         if let CliCommand::Verb(Command::Znode(args)) = &mut cli.command
@@ -110,5 +111,15 @@ impl Cli {
             args.short_verbosity = Some(cli.globals.verbosity);
         }
         Ok(cli)
+    }
+}
+
+fn has_default_timeout(matches: &ArgMatches) -> bool {
+    match matches.subcommand() {
+        Some((_, inner)) => has_default_timeout(inner),
+        None => {
+            matches.ids().any(|id| id == "timeout")
+                && matches.value_source("timeout") == Some(ValueSource::DefaultValue)
+        }
     }
 }

@@ -71,6 +71,8 @@ pub(crate) struct Globals {
     /// Time to wait for each server's response [default: 3s; longer if the API server is slow]
     #[arg(long, global = true, value_name = "DURATION", value_parser = probe_timeout)]
     pub(crate) probe_timeout: Option<Duration>,
+    #[arg(skip)]
+    pub(crate) has_default_timeout: bool,
     /// Port of the servers' AdminServer [default: detected from their pods, or 8080]
     #[arg(long, global = true, value_name = "PORT", value_parser = port)]
     pub(crate) admin_port: Option<u16>,
@@ -132,6 +134,7 @@ impl Globals {
             request_timeout,
             disable_compression,
             probe_timeout: _,
+            has_default_timeout: _,
             admin_port: _,
             cache_dir: _,
             verbosity: _,

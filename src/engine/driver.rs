@@ -122,6 +122,10 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
                 first => first,
             };
             let Some(seen) = seen else { return Ok(None) };
+            state.borrow_mut().forecast = self
+                .context
+                .cluster
+                .track_forecast(self.name, seen.forecast());
             lease::check_conflict(self.context, &seen, goal, &self.attempt).await?;
             // `--force-conflicts` resets the replicas.
             if !self.apply_options.force {
@@ -426,6 +430,7 @@ where
             return Ok(Decision::Wait);
         };
         pace.record_state(stage_fingerprint(&seen));
+        state.borrow_mut().forecast = drive.context.fit_wait(pace, &seen);
         let next = drive.check_lease(self.lease, &seen, next).await;
         let progress = (self.track)(&seen, &state.borrow().run)?;
         let is_new = progress.is_some() && progress.as_ref() != seen.update_progress();

@@ -28,6 +28,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::forecast::Forecast;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::quorum;
 use crate::ensemble::observed::server_stage::Stage;
@@ -94,7 +95,8 @@ pub(crate) async fn wait(
         };
         existing.set(true);
         pace.record_state(stage_fingerprint(&seen));
-        progress.borrow_mut().update(&progress_lines(&seen));
+        let lines = progress_lines(&seen, context.fit_wait(&pace, &seen));
+        progress.borrow_mut().update(&lines);
         missing.replace(seen.missing_rights.clone());
         match &next {
             _ if lease.check_held_in(&seen).await => lease.renew(&seen).await,
@@ -246,7 +248,7 @@ pub(crate) fn stage_fingerprint(seen: &Observed) -> String {
     seen.members.values().map(stage).collect()
 }
 
-pub(crate) fn progress_lines(seen: &Observed) -> Vec<Line> {
+pub(crate) fn progress_lines(seen: &Observed, forecast: Forecast) -> Vec<Line> {
     let line = |member: &Member| {
         let trouble = member.trouble(seen);
         let stage = member.stage();
@@ -260,7 +262,7 @@ pub(crate) fn progress_lines(seen: &Observed) -> Vec<Line> {
         };
         Line {
             label: format!("server {}", member.id),
-            state: text,
+            state: member.long_activity(seen, forecast).unwrap_or(text),
             done: matches!(stage, Stage::Serving(_)),
             bad: !ends && trouble.is_some_and(|trouble| trouble.lasting),
         }

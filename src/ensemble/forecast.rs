@@ -87,7 +87,11 @@ impl Forecast {
     /// Returns the forecast for the slowest tree that the servers' heap can hold, which is one of
     /// empty znodes.
     pub(crate) fn for_heap(ensemble: &Ensemble) -> Self {
-        let heap = u64::try_from(ensemble.effective_heap_mebibytes() << 20).unwrap_or(u64::MAX);
+        Self::for_heap_of(ensemble.effective_heap_mebibytes())
+    }
+
+    pub(crate) fn for_heap_of(mebibytes: i128) -> Self {
+        let heap = u64::try_from(mebibytes << 20).unwrap_or(u64::MAX);
         let znodes = heap / 100 * TREE_PERCENT / ZNODE_OVERHEAD;
         Self::new(TreeSize { znodes, bytes: 0 }, &[])
     }

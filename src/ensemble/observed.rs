@@ -19,6 +19,7 @@ pub(crate) mod known_or_hidden;
 pub(crate) mod launch;
 pub(crate) mod live_objects;
 pub(crate) mod loaded_users;
+mod long_activity;
 pub(crate) mod manual_peer_service;
 pub(crate) mod node_candidates;
 mod pod;

@@ -284,8 +284,9 @@ impl Rollout<'_> {
     fn is_stuck_unready(&self, id: ServerId) -> bool {
         let pod = self.seen.members.get(&id).and_then(|it| it.pod.as_ref());
         let since = pod.and_then(|pod| pod.unready_since);
+        let limit = UNREADY_TIMEOUT_SECONDS + i64::from(self.seen.allowance().full_sync);
         // Going back removes a failing sidecar, so there is no point in waiting for it.
-        since.is_some_and(|since| since + UNREADY_TIMEOUT_SECONDS < self.seen.now)
+        since.is_some_and(|since| since + limit < self.seen.now)
             || pod.is_some_and(|it| !it.ready && it.has_failed_sidecar())
                 && self.seen.members[&id].has_outdated_pod()
                 && self.seen.is_going_back()

@@ -118,7 +118,7 @@ async fn perform(
         let patience = if restarts {
             Duration::ZERO
         } else {
-            change.timeout
+            context.fit_timeout(change.timeout, &account.seen)
         };
         Box::pin(run_with_lease(account, &survey, patience)).await?;
     } else if !steps.is_empty() {

@@ -28,6 +28,7 @@ mod generated_pages;
 mod guard;
 mod help;
 mod input_parsing;
+mod large_heap;
 mod logs;
 mod manual_ensemble;
 mod member_names;

@@ -68,11 +68,13 @@ impl AdminSnapshotError {
     }
 }
 
-/// Returns the first exact snapshot, or the last one if none is exact.
+/// Returns the first exact snapshot, or the last one if none is exact. The server sends nothing until
+/// it has written the snapshot, for which it gets `allowance` beyond the usual time.
 pub(super) async fn snapshot(
     context: &Context<'_>,
     name: &EnsembleName,
     server: Access<'_>,
+    allowance: Duration,
     folder: &Path,
 ) -> Result<ReceivedData, AdminSnapshotError> {
     sync(server).await;
@@ -80,7 +82,7 @@ pub(super) async fn snapshot(
         .cluster
         .superuser_login(name, LoginPolicy::BestEffort);
     let password = login.await.unwrap_or_default().superuser.into_iter().next();
-    let mut last = fetch_snapshot(server, password.as_ref(), folder).await;
+    let mut last = fetch_snapshot(server, password.as_ref(), allowance, folder).await;
     for _ in 1..TRIES {
         let may_improve = match &last {
             Ok(received) => received.is_exact != Some(true),
@@ -90,7 +92,7 @@ pub(super) async fn snapshot(
             break;
         }
         tokio::time::sleep(PAUSE).await;
-        let next = fetch_snapshot(server, password.as_ref(), folder).await;
+        let next = fetch_snapshot(server, password.as_ref(), allowance, folder).await;
         if next.is_ok() || last.is_err() {
             last = next;
         }
@@ -110,6 +112,7 @@ async fn sync(server: Access<'_>) {
 async fn fetch_snapshot(
     server: Access<'_>,
     password: Option<&SecretString>,
+    allowance: Duration,
     folder: &Path,
 ) -> Result<ReceivedData, AdminSnapshotError> {
     let (mut sent, mut tree) = (
@@ -117,7 +120,8 @@ async fn fetch_snapshot(
         tempfile::tempfile_in(folder)?,
     );
     let user = Access::admin_user(password);
-    let began = admin::snapshot(server.admin().await?, &user, IDLE_TIMEOUT, &mut sent).await?;
+    let idle = IDLE_TIMEOUT + allowance;
+    let began = admin::snapshot(server.admin().await?, &user, idle, &mut sent).await?;
     sent.rewind()?;
     io::copy(&mut decompress(sent).map_err(io::Error::from)?.1, &mut tree)?;
     let moment = exact_zxid(&mut tree)?;

@@ -10,6 +10,7 @@ use crate::backup::capture::timeout_error;
 use crate::backup::reader::Dataset;
 use crate::cluster::observe::data_comparison::znode_count;
 use crate::cluster::server::access::Access;
+use crate::ensemble::allowance::seconds;
 use crate::ensemble::observed::Pod;
 use crate::error::Error;
 use crate::view::backup_summary::Source;
@@ -17,6 +18,7 @@ use crate::view::backup_summary::Source;
 impl BackupCapture<'_> {
     /// Captures the tree in a serving server's memory or, if it cannot send that, on its disk.
     pub(crate) async fn copy_server(&self, pod: &Pod, timeout: Duration) -> Result<Backup, Error> {
+        let timeout = timeout + self.extra_time(pod);
         let copied = tokio::time::timeout(timeout, Box::pin(self.copy_memory(pod))).await;
         copied.unwrap_or_else(|_| Err(timeout_error(self.name)))
     }
@@ -27,18 +29,19 @@ impl BackupCapture<'_> {
         let dial = cluster.dial(&cluster.namespace);
         let port = Box::pin(cluster.admin_port_of(&cluster.namespace, pod)).await;
         let server = Access::new(&*dial, pod, cluster.deadline()).with_admin_port(port);
-        let mut received =
-            match admin_server::snapshot(context, self.name, server, self.folder).await {
-                Ok(received) => received,
-                Err(why) => {
-                    context.ui.warning(&format!(
-                        "pod {} sends no snapshot, so its disk is copied, which can differ from \
+        let allowance = seconds(pod.allowance().snapshot);
+        let snapshot = admin_server::snapshot(context, self.name, server, allowance, self.folder);
+        let mut received = match snapshot.await {
+            Ok(received) => received,
+            Err(why) => {
+                context.ui.warning(&format!(
+                    "pod {} sends no snapshot, so its disk is copied, which can differ from \
                          what it serves: {why}",
-                        pod.name
-                    ));
-                    return self.copy_files(pod, source).await;
-                }
-            };
+                    pod.name
+                ));
+                return self.copy_files(pod, source).await;
+            }
+        };
         // A damaged tree does not match its digest, but its copy is exact if nothing was written.
         if received.is_exact == Some(false)
             && let Ok(stream) = server.client().await

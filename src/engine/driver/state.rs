@@ -8,6 +8,7 @@ use crate::engine::incident_hints::WaitDiagnosis;
 use crate::engine::quorum_wait;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
+use crate::ensemble::forecast::Forecast;
 use crate::plan::run_state::Run;
 use crate::plan::simulate;
 use crate::plan::step::Next;
@@ -28,6 +29,7 @@ pub(crate) struct DriverState {
     /// The most recent reason for waiting.
     pub(crate) last: String,
     pub(crate) diagnosis: WaitDiagnosis,
+    pub(crate) forecast: Forecast,
     /// Missing permissions that limit the observation.
     pub(crate) missing: Vec<Permission>,
     /// Whether an update was unfinished when last observed, so that an undo would revert that one.
@@ -92,8 +94,13 @@ pub(crate) fn show_wait_reason(
     seen: &Observed,
     reason: String,
 ) {
-    progress
-        .borrow_mut()
-        .wait(quorum_wait::progress_lines(seen), &reason);
+    let forecast = state.borrow().forecast;
+    let activity = seen.members.values().find_map(|it| {
+        let activity = it.long_activity(seen, forecast)?;
+        Some(format!("; server {} is {activity}", it.id))
+    });
+    let text = format!("{reason}{}", activity.unwrap_or_default());
+    let lines = quorum_wait::progress_lines(seen, forecast);
+    progress.borrow_mut().wait(lines, &text);
     state.borrow_mut().last = reason;
 }

@@ -195,7 +195,11 @@ pub(crate) fn default_storage() -> Quantity {
     Quantity::from_mebibytes(8 << 10)
 }
 
-pub(super) fn default_memory() -> Quantity {
+pub(crate) fn default_heap_mebibytes(memory: &Quantity) -> i128 {
+    memory.mebibytes() * HEAP_PERCENT / 100
+}
+
+pub(crate) fn default_memory() -> Quantity {
     Quantity::from_mebibytes(1 << 10)
 }
 
@@ -215,7 +219,7 @@ impl Ensemble {
     pub(crate) fn heap_mebibytes(&self) -> i128 {
         match &self.heap {
             Some(heap) => heap.mebibytes(),
-            None => self.memory.mebibytes() * HEAP_PERCENT / 100,
+            None => default_heap_mebibytes(&self.memory),
         }
     }
 }

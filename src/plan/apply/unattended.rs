@@ -181,9 +181,10 @@ fn without_earlier_failures(
     if seen.is_moving_disks() || seen.members.values().any(|it| seen.lacks_update(it)) {
         return None;
     }
+    let patience = PATIENCE_SECONDS + i64::from(seen.allowance().full_sync);
     let is_excused = |it: &Member| {
         (down_before.contains(&it.id.get()) || seen.is_going_back() && it.has_bad_disk(seen))
-            && (it.is_stuck(seen) || PATIENCE_SECONDS < run.elapsed)
+            && (it.is_stuck(seen) || patience < run.elapsed)
             // The end of an update marks every disk as holding the data.
             && it.claim.as_ref().is_none_or(|claim| claim.marked)
     };

@@ -77,7 +77,7 @@ impl Rollout<'_> {
     pub(super) fn left_hung(&self) -> Option<ServerId> {
         let has_begun = self.seen.updating || !self.changes_settings;
         let hung = self.target_members().find(|it| self.is_hung(it))?;
-        let election = self.run.leaderless().min(ELECTION_TIMEOUT_SECONDS);
+        let election = self.run.leaderless().min(self.election_timeout());
         let is_early = self.run.elapsed - election <= RESUME_WINDOW_SECONDS;
         let was_serving = hung.pod.as_ref().is_some_and(Pod::was_ready);
         let is_left = is_early || was_serving;
@@ -149,7 +149,12 @@ impl Rollout<'_> {
         let empty = !pod.running && pod.last_end.is_none();
         let kept = empty || !self.is_ephemeral();
         has_quorum_without(self.seen, id)
-            || idle && kept && ELECTION_TIMEOUT_SECONDS <= self.run.leaderless()
+            || idle && kept && self.election_timeout() <= self.run.leaderless()
+    }
+
+    /// A new leader does not serve until it has written a snapshot.
+    fn election_timeout(&self) -> i64 {
+        ELECTION_TIMEOUT_SECONDS + i64::from(self.seen.allowance().snapshot)
     }
 
     /// Servers that answer nobody may have a quorum that cannot be observed. Each other server must

@@ -113,7 +113,8 @@ pub(super) async fn wait(
         }
         diagnosis.borrow_mut().record(&seen);
         pace.record_state(stage_fingerprint(&seen));
-        progress.borrow_mut().update(&progress_lines(&seen));
+        let lines = progress_lines(&seen, context.fit_wait(&pace, &seen));
+        progress.borrow_mut().update(&lines);
         let (is_reached, summary) = next;
         *last.borrow_mut() = match summary.verdict {
             Verdict::Healthy if goal == Goal::Healthy => {

@@ -143,6 +143,7 @@ impl Reconciler for AdoptReconciler<'_> {
             return Err(self.options.refusal("another command has taken over"));
         };
         self.lease.renew(&seen).await;
+        context.fit_wait(self.pace, &seen);
         let adoption = ensemble.adoption_record();
         if self.applied.as_ref() != Some(&ensemble) {
             self.pace.skip_wait();

@@ -12,6 +12,7 @@ use crate::engine::observation_for_reports;
 use crate::engine::observation_for_reports::Depth;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::allowance::seconds;
 use crate::ensemble::apply_history::Failure;
 use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::AppliedRecord;
@@ -61,7 +62,8 @@ pub(super) async fn check_health(
         .await?;
         let findings = health::assess(&seen).findings;
         let reasons = outage::reasons(&seen, &findings, flags.scheduled);
-        if reasons.is_empty() || LASTING.min(flags.timeout) <= began.elapsed() {
+        let lasting = LASTING + seconds(seen.allowance().snapshot);
+        if reasons.is_empty() || lasting.min(flags.timeout) <= began.elapsed() {
             break (seen, findings, reasons);
         }
         ui.status("waiting to see whether a problem lasts");

@@ -15,6 +15,7 @@ use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
+use crate::ensemble::allowance::seconds;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::Change;
@@ -217,7 +218,9 @@ pub(super) async fn apply(
         .iter()
         .any(|it| it.starts_with("statefulset"))
     {
-        wait_for_servers(context, seen, START_TIMEOUT.min(flags.timeout)).await?;
+        let start = START_TIMEOUT + seconds(seen.allowance().full_sync);
+        let timeout = context.fit_timeout(flags.timeout, seen);
+        wait_for_servers(context, seen, start.min(timeout)).await?;
     }
     Ok(is_done)
 }

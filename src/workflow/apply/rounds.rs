@@ -416,7 +416,7 @@ impl Run<'_> {
                 it.ensemble().map(|it| it.security.tls),
             )
         };
-        let free = poll::until(self.flags.timeout, || async {
+        let free = poll::until(context.fit_timeout(self.flags.timeout, seen), || async {
             match Box::pin(context.cluster.observe(name, ProbeOptions::nobody())).await {
                 Err(fault) if fault.is_transient() => Ok(None),
                 now => Ok(now?

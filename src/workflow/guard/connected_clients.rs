@@ -7,6 +7,7 @@ use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
+use crate::ensemble::allowance::seconds;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::error::Error;
@@ -41,8 +42,9 @@ pub(super) async fn list(
     context
         .ui
         .status("waiting until every server lists its clients");
+    let timeout = SETTLE_TIMEOUT + seconds(seen.allowance().full_sync);
     // Not `until`: the user cannot be prompted once signal handlers are installed.
-    let retried = poll::within(SETTLE_TIMEOUT, || async {
+    let retried = poll::within(timeout, || async {
         let seen = Box::pin(require_managed(context, &seen.name, "update")).await?;
         Ok::<_, Error>(
             list_once(context, &seen, transition, route, of_all)

@@ -17,6 +17,7 @@ use crate::engine::Context;
 use crate::engine::observation_for_reports::observe_load;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::allowance::seconds;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::formatting::abridged;
 use crate::ensemble::max_buffer_errors::encoded_size;
@@ -187,7 +188,8 @@ async fn leader(context: &Context<'_>, seen: &Observed) -> Result<Pod, Error> {
     context
         .ui
         .status("waiting for a leader, to examine its data");
-    let elected = poll::within(ELECTION_TIMEOUT, || async {
+    let timeout = ELECTION_TIMEOUT + seconds(seen.allowance().snapshot);
+    let elected = poll::within(timeout, || async {
         let now = context.cluster.observe(&seen.name, ProbeOptions::default());
         Ok::<_, Error>(Box::pin(now).await?.as_ref().and_then(pod))
     });

@@ -57,6 +57,8 @@ impl RestoreReconciler<'_> {
     pub(super) async fn run(self, timeout: Duration) -> Result<String, Error> {
         let Self { helper, lease, .. } = self;
         let pace = Pace::default();
+        let allowance = helper.ensemble.timeout_allowance();
+        pace.allow(helper.context.cluster.extra_time(allowance));
 
         // A transfer can outlast the lease, so it is renewed beside the steps.
         tokio::select! {

@@ -91,7 +91,9 @@ impl<'a> DiskHelper<'a> {
         Self {
             context,
             ensemble,
-            deadline: Instant::now() + timeout,
+            deadline: Instant::now()
+                + timeout
+                + context.cluster.extra_time(ensemble.timeout_allowance()),
             ownership,
             created: RefCell::default(),
             blocked: RefCell::default(),

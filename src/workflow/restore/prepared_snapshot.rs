@@ -18,6 +18,9 @@ use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::data_profile::DataProfile;
+use crate::ensemble::forecast::Forecast;
+use crate::ensemble::forecast::TreeSize;
+use crate::ensemble::forecast::ZNODE_OVERHEAD;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::service::Exposure;
 use crate::ensemble::intent::service::Routing;
@@ -209,6 +212,15 @@ impl PreparedSnapshot {
             size: self.file.size,
             sha256: &self.file.sha256,
         };
+        // No server can report the size before the data is loaded.
+        let znodes = self.profile.znodes;
+        let bytes = self
+            .profile
+            .heap_bytes
+            .saturating_sub(znodes * ZNODE_OVERHEAD);
+        let forecast = Forecast::new(TreeSize { znodes, bytes }, &[]);
+        let cluster = helper.context.cluster;
+        cluster.track_forecast(&helper.ensemble.name, Some(forecast));
         Box::pin(helper.upload(&params, &self.snapshot)).await
     }
 

@@ -53,8 +53,9 @@ impl Member {
     pub(crate) fn has_looked_long(&self, now: i64) -> bool {
         let pod = self.pod.as_ref().filter(|it| !it.ready);
         let since = pod.and_then(|it| it.running_since.max(it.unready_since));
-        matches!(self.probe, Probe::NotServing)
-            && since.is_some_and(|it| it + MAX_ELECTION_SECS < now)
+        // The time includes the server's start and the new leader's snapshot.
+        let limit = MAX_ELECTION_SECS + pod.map_or(0, |it| i64::from(it.allowance().full_sync));
+        matches!(self.probe, Probe::NotServing) && since.is_some_and(|it| it + limit < now)
     }
 
     /// Whether this server is in an election that will not finish: no server is serving, and either

@@ -84,10 +84,8 @@ impl Pod {
     /// Whether the server may still be loading its data, during which it accepts connections but
     /// does not respond.
     pub(crate) fn may_be_loading(&self, now: i64) -> bool {
-        !self.was_ready()
-            && self
-                .running_since
-                .is_some_and(|since| now < since + MAX_LOAD_SECS)
+        let limit = MAX_LOAD_SECS + i64::from(self.allowance().start);
+        !self.was_ready() && self.running_since.is_some_and(|since| now < since + limit)
     }
 
     /// Returns the command for investigating a failing sidecar or init container.

@@ -234,6 +234,18 @@ fn an_outage_is_half_a_minute_without_a_leader() {
     assert_eq!(without_leader(&world, 30), restarts(1, false, false));
 }
 
+/// The new leader does not serve while it writes its snapshot.
+#[test]
+fn an_election_may_take_longer_with_a_large_heap() {
+    let mut world = old(3, 0);
+    world.depose(100);
+    for member in world.seen.members.values_mut() {
+        member.pod.as_mut().unwrap().memory_limit = "6Gi".parse().ok();
+    }
+    assert!(matches!(without_leader(&world, 90), Next::Wait(_)));
+    assert_eq!(without_leader(&world, 91), restarts(1, false, false));
+}
+
 /// An unreachable server may be serving. A stopped one is not.
 #[test]
 fn in_an_outage_goes_only_who_is_known_not_to_serve() {

@@ -5,6 +5,7 @@ use std::time::Duration;
 use crate::cluster::change::write_desired_state::Written;
 use crate::engine::four_letter::require_probe_permission;
 use crate::ensemble::Observed;
+use crate::ensemble::allowance::seconds;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::declaration::Action;
@@ -419,11 +420,12 @@ impl Run<'_> {
         context
             .ui
             .status(&format!("waiting for ensemble {name} to elect a leader"));
+        let timeout = context.fit_timeout(self.flags.timeout, seen);
         // The servers need time to load renewed certificates.
         let patience = if self.done.is_empty() {
-            ELECTION_TIMEOUT.min(self.flags.timeout)
+            timeout.min(ELECTION_TIMEOUT + seconds(seen.allowance().snapshot))
         } else {
-            self.flags.timeout
+            timeout
         };
         let elected = poll::until(patience, || async {
             Ok(observe(context, name)

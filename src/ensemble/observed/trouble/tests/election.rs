@@ -86,3 +86,18 @@ fn an_election_that_does_not_end() {
     };
     assert!(fails(2, 61) && !fails(2, 60) && !fails(1, 61));
 }
+
+#[test]
+fn a_server_with_a_large_heap_has_longer_to_load_and_to_join() {
+    for (memory, load, join) in [("512Mi", 300, 60), ("1Gi", 300, 60), ("6Gi", 423, 245)] {
+        let mut server = member(Pod {
+            memory_limit: memory.parse().ok(),
+            running_since: Some(0),
+            ..Pod::default()
+        });
+        server.probe = Probe::NotServing;
+        let pod = server.pod.as_ref().unwrap();
+        assert!(pod.may_be_loading(load - 1) && !pod.may_be_loading(load));
+        assert!(!server.has_looked_long(join) && server.has_looked_long(join + 1));
+    }
+}

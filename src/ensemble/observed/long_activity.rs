@@ -1,0 +1,69 @@
+//! Says what a server with much data is doing before it serves, and for how long.
+
+use std::time::Duration;
+
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::forecast::Forecast;
+use crate::ensemble::forecast::about;
+use crate::ensemble::observed::server_stage::Stage;
+
+/// An activity that takes no longer than this needs no explanation.
+const BRIEF: Duration = Duration::from_secs(5);
+
+impl Member {
+    /// Completes "server 1 is …". Returns `None` if the server is failing or overdue.
+    pub(crate) fn long_activity(&self, seen: &Observed, forecast: Forecast) -> Option<String> {
+        let pod = self.pod.as_ref()?;
+        let is_failing = pod.exception.is_some() || pod.node_trouble.is_some();
+        if is_failing || pod.deleting || self.has_looked_long(seen.now) {
+            return None;
+        }
+        let has_leader = seen.leader().is_some();
+        let is_new = has_leader && self.claim.as_ref().is_none_or(|it| !it.marked);
+        let (what, time, rest) = match self.stage() {
+            Stage::Starting | Stage::Unreachable(_) if !is_new && pod.may_be_loading(seen.now) => {
+                ("loading its data, which takes", forecast.start, "")
+            }
+            Stage::Looking if has_leader => (
+                "syncing with the leader, which takes",
+                forecast.full_sync(),
+                " for a full copy",
+            ),
+            Stage::Looking if seen.is_majority(|it: &Self| it.stage() == Stage::Looking) => (
+                "electing a leader, which first writes a snapshot for",
+                forecast.snapshot,
+                "",
+            ),
+            _ => return None,
+        };
+        (BRIEF < time && !self.is_stuck(seen)).then(|| format!("{what} {}{rest}", about(time)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ensemble::observed::Probe;
+    use crate::ensemble::observed::fixture;
+
+    #[test]
+    fn only_a_long_load_is_explained() {
+        let mut seen = fixture::ensemble(1, 0);
+        let mut server = seen.members.values().next().unwrap().clone();
+        server.probe = Probe::Refused;
+        let pod = server.pod.as_mut().unwrap();
+        (pod.ready, pod.running, pod.running_since) = (false, true, Some(seen.now));
+        pod.node = Some("n1".to_owned());
+        let activity = |seen: &Observed, seconds| {
+            let start = Duration::from_secs(seconds);
+            let snapshot = start / 2;
+            server.long_activity(seen, Forecast { snapshot, start })
+        };
+        let loading = "loading its data, which takes about 40 s";
+        assert_eq!(activity(&seen, 40).as_deref(), Some(loading));
+        assert_eq!(activity(&seen, 5), None);
+        seen.now += 300;
+        assert_eq!(activity(&seen, 40), None);
+    }
+}

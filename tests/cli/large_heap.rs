@@ -1,0 +1,79 @@
+//! Default timeouts grow with the heap, and a wait says what a server with much data is doing.
+
+use std::time::Duration;
+
+use kubectl_zk::error::Exit;
+use tokio::time::Instant;
+
+use crate::fake::World;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
+use crate::fake::members::Members;
+
+async fn ensemble(memory: &str) -> World {
+    let world = World::default();
+    world.servers.set_members(Members::new(3, 0, 1));
+    let create = format!("create zk --memory {memory} -q");
+    world.zk(&create).await.succeeded();
+    world
+}
+
+async fn minutes_until_timeout(world: &World, line: &str) -> u64 {
+    let began = Instant::now();
+    let outcome = world.zk(line).await;
+    assert_eq!(outcome.exit, Exit::Deadline, "{outcome}");
+    began.elapsed().as_secs() / 60
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_a_default_timeout_grows_with_the_heap() {
+    for (memory, flags, minutes) in [("1Gi", "", 5), ("2Gi", "", 6), ("2Gi", " --timeout 5m", 5)] {
+        let world = ensemble(memory).await;
+        world.servers.set_behaviour(3, Behaviour::Refuses);
+        let line = format!("status zk --wait{flags}");
+        assert_eq!(minutes_until_timeout(&world, &line).await, minutes);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_change_gets_the_time_for_every_server() {
+    let world = ensemble("2Gi").await;
+    let always = Trigger::Always("delete pods");
+    world.api.fault(always, ApiFault::Drop);
+    assert_eq!(minutes_until_timeout(&world, "restart zk").await, 16);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_creation_gets_the_time_for_every_server() {
+    let world = World::default();
+    world.servers.set_behaviour(3, Behaviour::Refuses);
+    let line = "create zk --memory 2Gi";
+    assert_eq!(minutes_until_timeout(&world, line).await, 6);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_wait_says_how_long_a_sync_and_an_election_take() {
+    let world = ensemble("6Gi").await;
+    let count = "Node count: 3999000".to_owned();
+    world.servers.respond_with("Node count: 7", count);
+    world.servers.set_behaviour(3, Behaviour::Electing(9999));
+    let sync = "syncing with the leader, which takes about 36 s for a full copy";
+    let scaled = world.zk("scale zk --replicas 5 --yes --timeout 30s").await;
+    let expected = format!("; server 3 is {sync}\n");
+    assert!(scaled.stderr.contains(&expected), "{scaled}");
+
+    let lose_leader = async {
+        tokio::time::sleep(Duration::from_secs(5)).await;
+        for id in [1, 2] {
+            world.servers.set_behaviour(id, Behaviour::Electing(9999));
+        }
+    };
+    let wait = world.zk("status zk --wait --timeout 20s -v 1");
+    let (waited, ()) = tokio::join!(wait, lose_leader);
+    let election = "electing a leader, which first writes a snapshot for about 12 s";
+    for activity in [sync, election] {
+        let line = format!("server 3: {activity}\n");
+        assert!(waited.stderr.contains(&line), "{waited}");
+    }
+}
