@@ -60,14 +60,17 @@ impl Ensemble {
 }
 
 impl Observed {
-    /// Returns the largest allowance of the intent and the pods, which differ during an update.
+    /// Returns the largest allowance of the running pods. One that never ran may have a mistyped size.
     pub(crate) fn allowance(&self) -> Allowance {
         let pods = self.members.values().filter_map(|it| it.pod.as_ref());
-        let intended = self.ensemble().map(Ensemble::allowance).unwrap_or_default();
-        pods.map(Pod::allowance).fold(intended, Ord::max)
+        let running = pods.filter(|it| it.running);
+        running.map(Pod::allowance).max().unwrap_or_default()
     }
 
     pub(crate) fn timeout_allowance(&self) -> Duration {
-        self.allowance().for_servers(self.members.len())
+        let intended = self.ensemble().map(Ensemble::allowance).unwrap_or_default();
+        self.allowance()
+            .max(intended)
+            .for_servers(self.members.len())
     }
 }

@@ -78,7 +78,8 @@ fn broken_by_update(seen: &Observed) -> Option<&Member> {
     let is_unproven = seen.is_update_unproven();
     let is_late = |it: &Member| {
         let created = it.pod.as_ref().and_then(|it| it.created);
-        created.is_some_and(|it| it + JOIN_SECS < seen.now) && !is_loading(it, seen.now)
+        let limit = JOIN_SECS + i64::from(seen.allowance().full_sync);
+        created.is_some_and(|it| it + limit < seen.now) && !is_loading(it, seen.now)
     };
     let has_other_cause = seen.leader().is_none()
         && seen

@@ -63,6 +63,7 @@ pub(super) fn starting_quorum(seen: &Observed) -> Option<NextStep> {
 }
 
 pub(super) fn starting_server(seen: &Observed) -> Option<NextStep> {
+    let limit = START_SECS + i64::from(seen.allowance().full_sync);
     let member = seen.members.values().find(|it| {
         let since = it.pod.as_ref().map(|it| {
             it.created
@@ -70,7 +71,7 @@ pub(super) fn starting_server(seen: &Observed) -> Option<NextStep> {
                 .max(it.unready_since)
                 .max(it.due)
         });
-        let is_recent = since.is_none_or(|it| it.is_some_and(|it| seen.now < it + START_SECS));
+        let is_recent = since.is_none_or(|it| it.is_some_and(|it| seen.now < it + limit));
         it.answer().is_none()
             && it.workload.is_some()
             && !matches!(it.probe, Probe::Forbidden(_) | Probe::UsedUp(_))

@@ -162,7 +162,10 @@ impl Rollout<'_> {
 
     /// A new leader does not serve until it has written a snapshot.
     fn election_timeout(&self) -> i64 {
-        ELECTION_TIMEOUT_SECONDS + i64::from(self.seen.allowance().snapshot)
+        let may_elect = self
+            .seen
+            .is_majority(|it| it.pod.as_ref().is_some_and(|pod| pod.running));
+        ELECTION_TIMEOUT_SECONDS + i64::from(self.seen.allowance().snapshot) * i64::from(may_elect)
     }
 
     /// Servers that answer nobody may have a quorum that cannot be observed. Each other server must
