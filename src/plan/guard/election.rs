@@ -18,8 +18,8 @@ pub(crate) struct Election {
     leader: ServerId,
     /// Whether it cannot begin before a restarted voter is back, as with one or two voters.
     awaits_start: bool,
-    /// The settings of the other servers at that time.
-    others: Vec<Ensemble>,
+    /// The settings of the servers that take part in it, at that time.
+    servers: Vec<Ensemble>,
 }
 
 impl Election {
@@ -39,17 +39,18 @@ impl Election {
         if !(awaits_start || is_restarted(&leader) || steps.iter().any(takes_its_vote)) {
             return None;
         }
-        let others = running::servers(seen)
+        let servers = running::servers(seen)
             .into_iter()
-            .filter(|(id, _)| *id != leader)
+            .filter(|(id, _)| *id != leader || awaits_start && voters.len() == 2)
             .map(|(id, present)| {
                 let next = wanted.cloned().or_else(|| running::template(seen, id));
-                next.filter(|_| is_restarted(&id)).unwrap_or(present)
+                next.filter(|_| id != leader && is_restarted(&id))
+                    .unwrap_or(present)
             });
         Some(Self {
             leader,
             awaits_start,
-            others: others.collect(),
+            servers: servers.collect(),
         })
     }
 
@@ -70,7 +71,7 @@ impl Election {
 
     /// Describes the danger that the followers give up on the next leader, with its cure.
     pub(crate) fn danger(&self, seen: &Observed) -> Option<String> {
-        let case = init_limit::case(seen, self.others.iter())?;
+        let case = init_limit::case(seen, self.servers.iter())?;
         let cure = case.fix.map(|it| format!("; raise it first: {it}"));
         Some(format!(
             "this command causes an election, and {}{}",

@@ -76,6 +76,14 @@ async fn a_plan_names_the_sessions_that_the_pause_outlasts() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn of_two_voters_the_leader_takes_part_with_its_present_limit() {
+    let world = crate::scale::ensemble(2, 0).await;
+    set_millions(&world, 4);
+    let plan = world.zk("update zk --config initLimit=99 --dry-run").await;
+    assert!(plan.stderr.contains("but initLimit=10"), "{plan}");
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_single_server_pauses_for_its_start_and_needs_no_limit() {
     let world = crate::scale::ensemble(1, 0).await;
     set_millions(&world, 4);
