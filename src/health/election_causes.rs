@@ -99,7 +99,7 @@ pub(super) fn from_logs(seen: &Observed) -> Option<Case> {
                     .with_fix(raise_sync_limit(seen, USUAL_SYNC_LIMIT).filter(|_| is_short)),
             )
         }
-        Some((Incident::DiskStall(_) | Incident::Snapshot(_), _)) | None => {
+        Some((Incident::DiskStall(_) | Incident::Snapshot(_) | Incident::Joined, _)) | None => {
             let (id, _) = seen
                 .extension()?
                 .incidents
@@ -115,6 +115,10 @@ pub(super) fn from_logs(seen: &Observed) -> Option<Case> {
 /// Whether a log proves that a server lost its leader, even if that was soon after its start.
 pub(super) fn is_logged(seen: &Observed) -> bool {
     disk_stall(seen).is_some()
-        || incidents(seen)
-            .any(|(it, _)| !matches!(it, Incident::DiskStall(_) | Incident::Snapshot(_)))
+        || incidents(seen).any(|(it, _)| {
+            matches!(
+                it,
+                Incident::SilentLeader | Incident::InitTimeout | Incident::LargeTransaction(_)
+            )
+        })
 }

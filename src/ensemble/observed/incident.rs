@@ -3,12 +3,15 @@
 use std::time::Duration;
 
 use crate::ensemble::max_buffer_errors::rejected_length;
+use crate::ensemble::observed::trouble::exception::JOINED;
 
 /// The maximum age of a reported election, in seconds.
 pub(crate) const RECENT_SECONDS: u32 = 3_600;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Incident {
+    /// The server joined a quorum, which ends the incidents before it.
+    Joined,
     /// A snapshot took this long (`ZooKeeperServer.takeSnapshot`). On its own, that is no fault.
     Snapshot(Duration),
     /// A sync of the transaction log took this many milliseconds (`FileTxnLog.commit`).
@@ -59,6 +62,9 @@ impl Incident {
             || line.ends_with("Perhaps the initTicks need to be increased.")
         {
             return Some(Self::InitTimeout);
+        }
+        if line.ends_with(JOINED) {
+            return Some(Self::Joined);
         }
         if let Some((_, rest)) = line.split_once("] - Snapshot taken in ") {
             let millis = rest.strip_suffix(" ms")?.parse().ok()?;

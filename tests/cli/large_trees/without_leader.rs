@@ -49,6 +49,19 @@ async fn status_advises_a_limit_that_suits_the_logged_snapshot_or_the_heap() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_timeout_before_the_last_quorum_does_not_explain_this_election() {
+    let world = released("--memory 8Gi").await;
+    lose_leader(&world, SLOW_LEADER);
+    let joined = "2027-01-03T08:02:00Z INFO - Peer state changed: following - broadcast\n";
+    let log = format!("{FOLLOWER}{joined}").leak();
+    world
+        .api
+        .store(|it| it.logs.extend([("zk-server-3-0", &*log)]));
+    let status = world.zk("status zk").await;
+    assert!(!status.stdout.contains("initLimit"), "{status}");
+}
+
+#[tokio::test(start_paused = true)]
 async fn the_cure_does_not_wait_for_the_pod_of_a_lost_node() {
     let world = released("--memory 8Gi").await;
     lose_leader(&world, SLOW_LEADER);

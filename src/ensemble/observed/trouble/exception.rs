@@ -25,7 +25,7 @@ const UNRELATED: [&str; 12] = [
 
 /// The end of `Peer state changed: following - broadcast` and of its `leading` variant. Exceptions
 /// before such a line are resolved.
-const JOINED: &str = "ing - broadcast";
+pub(crate) const JOINED: &str = "ing - broadcast";
 
 /// Extracts the exception from a log line, ignoring connection errors:
 /// `java.io.IOException: Unreasonable length = 2331048`.
