@@ -65,7 +65,8 @@ impl Ensemble {
             fields.insert(CPU.field(), format!("{default} (default)").into());
         }
         let mut fields = Value::from(fields);
-        if let (None, Some(ticks)) = (self.config.get(INIT_LIMIT), self.recorded_init_limit()) {
+        if !self.config.contains_key(INIT_LIMIT) {
+            let ticks = self.default_init_limit();
             fields[CONFIG.field()][INIT_LIMIT] = format!("{ticks} (default)").into();
         }
         if let Some(goal) = self.security.tls_goal {

@@ -58,12 +58,15 @@ impl PartialEq for KeptConfig {
 
 /// The defaults with which an ensemble was created. Flags override them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields)]
+#[serde(rename_all = "camelCase", default, deny_unknown_fields)]
 pub(crate) struct RecordedDefaults {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) cpu: Option<Quantity>,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) config: BTreeMap<String, String>,
+    /// The `initLimit` of an adopted or restored ensemble, below which none is derived.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) least_init_limit: Option<u64>,
 }
 
 impl IntentExtension {

@@ -1,5 +1,5 @@
 //! The default `initLimit`, which suits the largest tree that the heap can hold. It is stored with
-//! the other recorded defaults, and only ever rises.
+//! the other recorded defaults.
 
 use std::time::Duration;
 
@@ -30,39 +30,49 @@ impl Ensemble {
             .max(self.init_limit_for_heap())
     }
 
-    pub(crate) fn recorded_init_limit(&self) -> Option<u64> {
-        self.defaults().config.get(INIT_LIMIT)?.parse().ok()
+    /// Returns the value that applies unless the user sets one.
+    pub(crate) fn default_init_limit(&self) -> u64 {
+        let recorded = self.defaults().config.get(INIT_LIMIT);
+        recorded
+            .and_then(|it| it.parse().ok())
+            .unwrap_or(LEAST_TICKS)
     }
 
-    /// Raises the default to at least this value.
-    pub(crate) fn record_init_limit(&mut self, ticks: u64) {
-        if self.recorded_init_limit().unwrap_or(LEAST_TICKS) < ticks {
-            let config = &mut self.defaults_mut().config;
-            config.insert(INIT_LIMIT.to_owned(), ticks.to_string());
-        }
+    /// Keeps the default from ever falling below the value of an adopted or restored ensemble.
+    pub(crate) fn keep_init_limit_of_source(&mut self, ticks: u64) {
+        let least = &mut self.defaults_mut().least_init_limit;
+        *least = Some(ticks).filter(|it| LEAST_TICKS < *it).max(*least);
     }
 
-    /// Raises the default to what the heap needs.
+    /// Derives the default from the heap.
     pub(crate) fn size_init_limit(&mut self) {
-        self.record_init_limit(self.init_limit_for_heap());
+        let least = self.defaults().least_init_limit.unwrap_or(0);
+        self.record_init_limit(self.init_limit_for_heap().max(least));
     }
 
-    /// Takes the default of `before`, and raises it only for a larger heap or a shorter tick. Other
-    /// changes therefore leave an ensemble of an earlier release as it is.
+    /// Takes the default of `before`, unless the heap or the tick has changed. Other changes
+    /// therefore leave an ensemble of an earlier release as it is.
     pub(crate) fn inherit_init_limit(&mut self, before: &Self) {
-        self.defaults_mut().config.remove(INIT_LIMIT);
-        self.record_init_limit(before.recorded_init_limit().unwrap_or(LEAST_TICKS));
-        if self.needs_longer_init_limit(before) {
+        if self.needs_same_init_limit(before) {
+            self.record_init_limit(before.default_init_limit());
+        } else {
             self.size_init_limit();
         }
     }
 
-    pub(crate) fn needs_longer_init_limit(&self, other: &Self) -> bool {
-        other.init_limit_for_heap() < self.init_limit_for_heap()
+    pub(crate) fn needs_same_init_limit(&self, other: &Self) -> bool {
+        self.init_limit_for_heap() == other.init_limit_for_heap()
+    }
+
+    fn record_init_limit(&mut self, ticks: u64) {
+        let config = &mut self.defaults_mut().config;
+        config.remove(INIT_LIMIT);
+        config.extend((LEAST_TICKS < ticks).then(|| (INIT_LIMIT.to_owned(), ticks.to_string())));
     }
 
     fn init_limit_for_heap(&self) -> u64 {
         self.ticks_to_sync(Forecast::for_heap(self).snapshot)
+            .max(LEAST_TICKS)
     }
 
     fn ticks_to_sync(&self, snapshot: Duration) -> u64 {

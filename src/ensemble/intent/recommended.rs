@@ -67,6 +67,7 @@ impl Ensemble {
             config: SETTINGS
                 .map(|(key, value)| (key.to_owned(), value.to_owned()))
                 .into(),
+            least_init_limit: None,
         };
         ensemble
     }

@@ -65,11 +65,11 @@ impl Observed {
                     && (desired.storage == before.storage || !self.is_moving_disks()))
     }
 
-    /// Takes back the default `initLimit` of an unfinished update whose heap `desired` gives up, so
-    /// that the earlier flags or the earlier file are a way back.
+    /// Gives `desired` the default `initLimit` from before an unfinished update if it returns to that
+    /// heap, so that the earlier flags are a way back also for an ensemble of an earlier release.
     pub(crate) fn take_back_init_limit(&self, desired: &mut Ensemble) {
-        if let Some((before, current)) = self.intent_before_update().zip(self.ensemble())
-            && current.needs_longer_init_limit(desired)
+        if let Some(before) = self.intent_before_update()
+            && desired.needs_same_init_limit(before)
         {
             desired.inherit_init_limit(before);
         }

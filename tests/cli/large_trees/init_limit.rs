@@ -1,7 +1,6 @@
 //! The default `initLimit` follows the heap, and the guard keeps any other from being too short.
 
 use super::*;
-use crate::apply::applied;
 use crate::apply::apply;
 use crate::fake::controllers::PodOutcome;
 
@@ -23,19 +22,21 @@ async fn a_new_ensemble_gets_the_limit_of_its_heap() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn it_rises_with_the_heap_unless_the_user_set_it() {
+async fn it_follows_the_heap_unless_the_user_set_it() {
     let world = created("--heap 256Mi").await;
     let plan = world
         .zk("update zk --memory 6Gi --heap 2Gi --dry-run")
         .await;
-    let line = "config.initLimit: (none) -> 31 (default)";
+    let line = "config.initLimit: 10 (default) -> 31 (default)";
     assert!(plan.succeeded().stdout.contains(line), "{plan}");
     for (flags, expected) in [
         ("--memory 6Gi", 10),
         ("--unset heap", 56),
         ("--undo", 10),
         ("--undo", 56),
-        ("--memory 2Gi", 56),
+        ("--memory 2Gi", 19),
+        ("--config tickTime=100", 372),
+        ("--unset config", 19),
         ("--config initLimit=30 --memory 8Gi", 30),
         ("--config initLimit-", 75),
     ] {
@@ -45,7 +46,7 @@ async fn it_rises_with_the_heap_unless_the_user_set_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_released_ensemble_keeps_its_limit_until_its_heap_grows() {
+async fn a_released_ensemble_keeps_its_limit_until_its_heap_changes() {
     let world = released("--memory 6Gi").await;
     world.zk("create zk --memory 6Gi").await.succeeded();
     world.zk("update zk --cpu 1").await.succeeded();
@@ -67,13 +68,22 @@ async fn a_clone_is_sized_and_never_gets_less_than_its_source() {
         crate::clone::ready(&world);
         world.zk(&format!("clone zk new {flags}")).await.succeeded();
         assert_eq!(init_limit(&world, "new"), 56, "{flags}");
+        if !flags.is_empty() {
+            world.zk("update new --memory 2Gi").await.succeeded();
+            assert_eq!(init_limit(&world, "new"), 56);
+        }
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn going_back_from_a_failed_update_takes_its_limit_back() {
-    for by_file in [false, true] {
-        let world = applied("memory: 2Gi").await;
+    for (by_file, wrong) in [
+        (false, "640Gi"),
+        (true, "640Gi"),
+        (false, "1Gi"),
+        (true, "1Gi"),
+    ] {
+        let world = released("--memory 2Gi").await;
         let change = async |memory: &str| {
             if by_file {
                 apply(&world, &format!("memory: {memory}"), "--yes --timeout 60s").await
@@ -87,11 +97,11 @@ async fn going_back_from_a_failed_update_takes_its_limit_back() {
             store.store(|it| it.controllers.set_outcome("zk-server-2", fate));
         };
         decide(PodOutcome::Unschedulable("Insufficient memory"));
-        assert_ne!(change("64Gi").await.exit as u8, 0);
+        assert_ne!(change(wrong).await.exit as u8, 0);
         decide(PodOutcome::Runs);
         world.api.reset();
         change("2Gi").await.succeeded();
-        assert_eq!(init_limit(&world, "zk"), 19, "{by_file}");
+        assert_eq!(init_limit(&world, "zk"), 10, "{by_file} {wrong}");
         assert!(!world.api.log().contains("zk-server-1-0/eviction"));
     }
 }
