@@ -49,18 +49,15 @@ impl Pod {
 }
 
 impl Ensemble {
-    fn allowance(&self) -> Allowance {
-        Allowance::for_heap(self.effective_heap_mebibytes())
-    }
-
     pub(crate) fn timeout_allowance(&self) -> Duration {
         let servers = self.replicas.ids().count() + usize::from(self.observers);
-        self.allowance().for_servers(servers)
+        Allowance::for_heap(self.effective_heap_mebibytes()).for_servers(servers)
     }
 }
 
 impl Observed {
-    /// Returns the largest allowance of the running pods. One that never ran may have a mistyped size.
+    /// Returns the largest allowance of the running pods. The intent may ask for more memory than
+    /// any node has, and that must not delay its correction.
     pub(crate) fn allowance(&self) -> Allowance {
         let pods = self.members.values().filter_map(|it| it.pod.as_ref());
         let running = pods.filter(|it| it.running);
@@ -68,9 +65,6 @@ impl Observed {
     }
 
     pub(crate) fn timeout_allowance(&self) -> Duration {
-        let intended = self.ensemble().map(Ensemble::allowance).unwrap_or_default();
-        self.allowance()
-            .max(intended)
-            .for_servers(self.members.len())
+        self.allowance().for_servers(self.members.len())
     }
 }

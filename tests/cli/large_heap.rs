@@ -6,10 +6,11 @@ use kubectl_zk::error::Exit;
 use tokio::time::Instant;
 
 use crate::fake::World;
+use crate::fake::controllers::PodOutcome;
 use crate::fake::ensemble::Behaviour;
-use crate::fake::faults::ApiFault;
-use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
+
+const NEVER_JOINS: Behaviour = Behaviour::Electing(usize::MAX);
 
 async fn ensemble(memory: &str) -> World {
     let world = World::default();
@@ -39,9 +40,11 @@ async fn only_a_default_timeout_grows_with_the_heap() {
 #[tokio::test(start_paused = true)]
 async fn a_change_gets_the_time_for_every_server() {
     let world = ensemble("2Gi").await;
-    let always = Trigger::Always("delete pods");
-    world.api.fault(always, ApiFault::Drop);
-    assert_eq!(minutes_until_timeout(&world, "restart zk").await, 16);
+    let pending = PodOutcome::Unschedulable("Insufficient memory");
+    world
+        .api
+        .store(|it| it.controllers.set_outcome("zk-server-3", pending));
+    assert_eq!(minutes_until_timeout(&world, "restart zk --id 3").await, 16);
 }
 
 #[tokio::test(start_paused = true)]
@@ -57,16 +60,24 @@ async fn a_wait_says_how_long_a_sync_and_an_election_take() {
     let world = ensemble("6Gi").await;
     let count = "Node count: 3999000".to_owned();
     world.servers.respond_with("Node count: 7", count);
-    world.servers.set_behaviour(3, Behaviour::Electing(9999));
+    world.servers.set_behaviour(3, NEVER_JOINS);
     let sync = "syncing with the leader, which takes about 36 s for a full copy";
-    let scaled = world.zk("scale zk --replicas 5 --yes --timeout 30s").await;
+    // The fake resets the server of a new pod.
+    let keep_syncing = async {
+        for _ in 0..30_000 {
+            world.servers.set_behaviour(3, NEVER_JOINS);
+            tokio::time::sleep(Duration::from_millis(1)).await;
+        }
+    };
+    let restart = world.zk("restart zk --id 3 --timeout 30s");
+    let (restart, ()) = tokio::join!(restart, keep_syncing);
     let expected = format!("; server 3 is {sync}\n");
-    assert!(scaled.stderr.contains(&expected), "{scaled}");
+    assert!(restart.stderr.contains(&expected), "{restart}");
 
     let lose_leader = async {
         tokio::time::sleep(Duration::from_secs(5)).await;
         for id in [1, 2] {
-            world.servers.set_behaviour(id, Behaviour::Electing(9999));
+            world.servers.set_behaviour(id, NEVER_JOINS);
         }
     };
     let wait = world.zk("status zk --wait --timeout 20s -v 1");
