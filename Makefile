@@ -120,4 +120,4 @@ soak-platforms:
 	hack/platforms
 
 soak-release: krew build
-	hack/bench/run million
+	hack/bench/run million znodes-400k znodes-4m sessions init-limit

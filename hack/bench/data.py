@@ -7,12 +7,15 @@ walk HOST PORT                      reads the data and ACL of every znode, with 
 serial HOST PORT PARENT NODES       lists NODES znodes that `fill` created, one at a time; prints the mean in microseconds
 write HOST PORT SECONDS PERCENTILE  writes one znode repeatedly; prints this percentile of the latency in seconds
 txnlog FILE CHILDREN                writes a transaction log that creates /list with CHILDREN children of 100 bytes
+snapshot FILE NODES BYTES           writes a snapshot with the znodes that `fill` would create under /tree
+hold HOST PORT SESSIONS WATCHES     keeps SESSIONS sessions with WATCHES watches each on those znodes, until it is killed;
+                                    prints "watching" whenever a new session has set its watches
 logs                                reads `logs -o json`; prints the number of lines, how many were out of order, and the
                                     longest delay in seconds
 """
-import collections, datetime, json, os, socket, struct, sys, time, zlib
+import asyncio, collections, datetime, json, os, random, socket, struct, sys, time, zlib
 
-CREATE, GET, SET, ACL, CHILDREN, MULTI = 1, 4, 5, 6, 8, 14
+CREATE, GET, SET, ACL, CHILDREN, PING, MULTI, SET_WATCHES = 1, 4, 5, 6, 8, 11, 14, 101
 
 
 def sized(data):
@@ -116,6 +119,76 @@ def txnlog(path: str, children: str) -> None:
         log.write(bytes(4096))
 
 
+def snapshot(path: str, nodes: str, size: str) -> None:
+    def znode(name: bytes, data: bytes = b"", children: int = 0) -> bytes:
+        return sized(name) + sized(data) + struct.pack(">qqqqqiiiqq", 1, 1, 1, 0, 0, 0, children, 0, 0, 1)
+
+    def chunks():
+        parents = int(nodes) // 1000
+        acls = struct.pack(">iqii", 1, 1, 1, 31) + sized(b"world") + sized(b"anyone")
+        yield b"ZKSN" + struct.pack(">iqi", 2, -1, 0) + acls + znode(b"")
+        yield from (znode(b"/zookeeper" + it) for it in (b"", b"/config", b"/quota"))
+        yield znode(b"/tree", children=parents)
+        for parent in range(parents):
+            yield znode(b"/tree/%d" % parent, children=1000)
+            yield b"".join(znode(b"/tree/%d/%d" % (parent, it), os.urandom(int(size))) for it in range(1000))
+        yield sized(b"/")
+
+    with open(path, "wb") as file:
+        checksum = zlib.adler32(b"")
+        for chunk in chunks():
+            checksum = zlib.adler32(chunk, checksum)
+            file.write(chunk)
+        file.write(struct.pack(">q", checksum) + sized(b"/"))
+
+
+async def hold_session(host: str, port: int, paths: list[bytes]) -> None:
+    """Reconnects as ZooKeeper's own client does: after up to a second, and with all watches in one request."""
+    no_session = (0, bytes(16))
+    session, password = no_session
+    watches = struct.pack(">iiqi", -8, SET_WATCHES, 2**62, len(paths)) + b"".join(map(sized, paths)) + bytes(8)
+
+    async def ask(request: bytes) -> bytes:
+        output.write(sized(request))
+        length = await asyncio.wait_for(input.readexactly(4), 20)
+        return await input.readexactly(int.from_bytes(length, "big"))
+
+    while True:
+        await asyncio.sleep(random.random())
+        try:
+            input, output = await asyncio.wait_for(asyncio.open_connection(host, port), 10)
+        except (OSError, asyncio.TimeoutError):
+            continue
+        try:
+            answer = await ask(struct.pack(">iqiq", 0, 0, 30000, session) + sized(password))
+            timeout, granted = struct.unpack(">iq", answer[4:16])
+            if timeout <= 0:
+                session, password = no_session
+                continue
+            is_new, session, password = granted != session, granted, answer[20:36]
+            await ask(watches)
+            if is_new:
+                print("watching", flush=True)
+            while True:
+                try:
+                    # The server sends nothing unasked, so this ends early only if it closes the connection.
+                    await asyncio.wait_for(input.readexactly(1), 10)
+                except asyncio.TimeoutError:
+                    await ask(struct.pack(">ii", -2, PING))
+        except (OSError, EOFError, asyncio.TimeoutError):
+            pass
+        finally:
+            output.close()
+
+
+def hold(host: str, port: str, sessions: str, watches: str) -> None:
+    async def hold_all() -> None:
+        paths = [b"/tree/%d/%d" % divmod(it, 1000) for it in range(int(sessions) * int(watches))]
+        await asyncio.gather(*(hold_session(host, int(port), paths[it :: int(sessions)]) for it in range(int(sessions))))
+
+    asyncio.run(hold_all())
+
+
 def logs():
     count = out_of_order = delay = newest = 0
     for line in sys.stdin:
@@ -126,4 +199,4 @@ def logs():
 
 
 if __name__ == "__main__":
-    {it.__name__: it for it in (fill, raw, walk, serial, write, txnlog, logs)}[sys.argv[1]](*sys.argv[2:])
+    {it.__name__: it for it in (fill, raw, walk, serial, write, txnlog, snapshot, hold, logs)}[sys.argv[1]](*sys.argv[2:])
