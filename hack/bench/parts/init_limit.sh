@@ -31,13 +31,22 @@ outage_at() {
     calculate "($(now_ms) - $start) / 1000"
 }
 
+current_epoch() { cat "/proc/${jvms[$1]}/root/data/version-2/currentEpoch"; }
+
+# suspend_in_election ID: fails if the server has already joined the new epoch.
+suspend_in_election() {
+    kill -STOP "${jvms[$1]}"
+    (($(current_epoch "$1") == first_epoch)) || die "the election ended before the second failure; raise ZNODES"
+}
+
 # second_failure FUNCTION FLAG...: runs the function on a new ensemble, and verifies Curator's writes afterwards.
 second_failure() {
-    local leader elected id start jvms=()
+    local leader elected id start first_epoch jvms=()
     recreate --from "$scratch/snapshot.1" "${@:2}"
     start_curator
     leader=$(leader_id)
     for id in 1 2 3; do jvms[id]=$(server_pid "$id"); done
+    first_epoch=$(current_epoch "$leader")
     "$1"
     await_recovery
     stop_curator
@@ -46,7 +55,7 @@ second_failure() {
 # The old leader returns at once, so two servers could form a quorum. The new leader's port still accepts connections.
 silent_leader() {
     await_election kill -KILL "${jvms[leader]}"
-    kill -STOP "${jvms[elected]}"
+    suspend_in_election "$elected"
     record silent_leader outage_at $((6 - leader - elected))
     # The liveness probe may have restarted it.
     kill -KILL "${jvms[elected]}" 2>/dev/null || :
@@ -55,6 +64,7 @@ silent_leader() {
 # The old leader stays away, so the new leader and its follower must find each other again.
 restarting_follower() {
     await_election kube scale "statefulset/bench-server-$leader" --replicas 0
+    suspend_in_election $((6 - leader - elected))
     kill -KILL "${jvms[6 - leader - elected]}"
     record restarting_follower outage_at $((6 - leader - elected))
     quietly kube scale "statefulset/bench-server-$leader" --replicas 1

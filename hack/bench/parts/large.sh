@@ -75,18 +75,14 @@ change_rows() {
     row s "$1-pause" "Write pause during $2 with $subject"
 }
 
-# forecast_row SERIES DESCRIPTION PATTERN FILE: compares the time that follows the pattern in the plugin's output with the series.
+# forecast_row SERIES ACTIVITY: compares the series with what `check` forecast for "a snapshot", "a start" or "a full sync".
 forecast_row() {
     local printed
-    if printed=$(tr -s '\n ' ' ' <"$4" | grep --only-matching --perl-regexp "$3"'[^.;]*?about \K[0-9]+ (s|min)'); then
-        printed=${printed%%$'\n'*}
-        printed=${printed% s}
-        record "$1-forecast" calculate "${printed/ min/ * 60}"
-        row s "$1-forecast" "Forecast of $2 with $subject" "$1" Measured
-    else
-        log "the plugin printed no forecast of $2"
-        row s "$1" "Duration of $2 with $subject"
-    fi
+    printed=$(grep --only-matching --max-count 1 --perl-regexp "$2( takes)? about \K[0-9]+ (s|min)" "$scratch/forecast") ||
+        die "check printed no forecast of $2"
+    printed=${printed% s}
+    record "$1-forecast" calculate "${printed/ min/ * 60}"
+    row s "$1-forecast" "Forecast of $2 with $subject" "$1" Measured
 }
 
 measure_inspection() {
@@ -101,7 +97,7 @@ measure_inspection() {
 measure_restart() {
     local before leader
     before=$(epoch)
-    zk restart bench --dry-run >"$scratch/restart-plan" 2>&1
+    zk check bench --output wide >"$scratch/forecast"
     change_rows restart '`restart`' restart bench --yes
     leader=$(leader_id)
     record elections calculate "$(epoch) - $before"
@@ -109,7 +105,8 @@ measure_restart() {
     record start timing "$leader" dbinittime
     row '' elections "Elections during \`restart\` with $subject"
     row s restart-pause "Write pause during \`restart\` with $subject" snapshot "The new leader's snapshot"
-    forecast_row snapshot 'a snapshot' pause "$scratch/restart-plan"
+    forecast_row snapshot 'a snapshot'
+    forecast_row start 'a start'
 }
 
 measure_replace() {
@@ -117,6 +114,7 @@ measure_replace() {
     id=$(follower_id)
     change_rows replace '`replace`' replace bench --id "$id" --yes
     record sync timing "$id" follower_sync_time
+    forecast_row sync 'a full sync'
 }
 
 # A fourth server shows the cost of joining. Five servers with the largest tree would not fit the machine.
