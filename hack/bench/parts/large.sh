@@ -1,6 +1,7 @@
 # shellcheck shell=bash disable=SC2016,SC2154
 # Measures the verbs on large trees and with many sessions, while Curator writes through the client Service.
 
+# The paths have about 14 characters, and each parent has 1,000 children.
 znode_bytes=100
 
 grouped() { sed -E ':a; s/([0-9])([0-9]{3})($|,)/\1,\2\3/; ta' <<<"$1"; }
@@ -138,16 +139,16 @@ measure_lost_leader() {
     row s lost "Time until healthy after the leader is killed with $subject"
 }
 
-# measure_footprint ZNODES: the class histogram counts live objects only, and pauses the follower for a full collection.
-measure_footprint() {
-    local id heap disk
-    id=$(follower_id)
-    disk=$(kube exec "bench-server-$id-0" -- bash -c 'stat --format %s "$(ls -t /data/version-2/snapshot.* | head -1)"')
-    heap=$(jcmd "$(server_pid "$id")" GC.class_histogram | awk '$1 == "Total" { print $3 }')
-    record heap calculate "$heap / 1024 * 1e6 / $1"
-    record disk calculate "$disk / 1024 * 1e6 / $1"
-    row MB heap "Live heap per million znodes with $subject"
-    row MB disk "Size of a snapshot per million znodes with $subject"
+# live_heap ZNODES: prints a follower's live heap for each million znodes. Counting it pauses the follower for a full collection.
+live_heap() {
+    jcmd "$(server_pid "$(follower_id)")" GC.class_histogram | awk -v znodes="$1" '$1 == "Total" { print $3 / 1024 * 1e6 / znodes }'
+}
+
+# snapshot_size ZNODES: prints the size of the leader's newest snapshot for each million znodes.
+snapshot_size() {
+    local bytes
+    bytes=$(kube exec "bench-server-$(leader_id)-0" -- bash -c 'stat --format %s "$(ls -t /data/version-2/snapshot.* | head -1)"')
+    calculate "$bytes / 1024 * 1e6 / $1"
 }
 
 # create_large ZNODES MEMORY FLAG...
@@ -155,12 +156,11 @@ create_large() {
     delete
     delete_plain
     write_tree "$1"
-    verb_rows create '`create --from`' create bench --from "$scratch/snapshot.1" --memory "$2" --storage 20Gi \
-        --jvm-flags "$jvm_flags" "${@:3}"
+    profile create create bench --from "$scratch/snapshot.1" --memory "$2" --storage 20Gi --jvm-flags "$jvm_flags" "${@:3}"
     rm "$scratch/snapshot.1"
 }
 
-# measure_large ZNODES: the restore comes after the writes are verified, because it discards the later ones.
+# The restore comes after the writes are verified, because it discards the later ones.
 measure_large() {
     start_curator
     measure_inspection
@@ -175,8 +175,6 @@ measure_large() {
     row '' lost-sessions "Sessions that Curator gave up with $subject"
     verb_rows restore '`restore`' restore bench --from "$scratch/zk.tar.zst" --confirm bench --save-to "$scratch"
     await_recovery
-    measure_footprint "$1"
-    delete
 }
 
 # measure_tree ZNODES MEMORY
@@ -184,7 +182,14 @@ measure_tree() {
     local znodes=${ZNODES:-$1} subject
     subject="$(grouped "$znodes") znodes"
     create_large "$znodes" "$2"
-    measure_large "$znodes"
+    row s create "\`create --from\` with $subject"
+    row MB create-memory "Peak memory of \`create --from\` with $subject"
+    measure_large
+    record disk snapshot_size "$znodes"
+    record heap live_heap "$znodes"
+    row MB disk "Size of a snapshot per million znodes with $subject"
+    row MB heap "Live heap per million znodes with $subject"
+    delete
 }
 
 part_znodes_400k() { measure_tree 400000 1Gi; }
@@ -205,5 +210,6 @@ part_sessions() {
     await 300 'all sessions watch' has_watchers "$sessions"
     watches=$(calculate "$(metric 1 watch_count) + $(metric 2 watch_count) + $(metric 3 watch_count)")
     ((watches >= 100 * sessions)) || die "the servers have only $watches watches"
-    measure_large $((100 * sessions))
+    measure_large
+    delete
 }
