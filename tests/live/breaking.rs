@@ -10,6 +10,7 @@ mod control_plane;
 mod incidents;
 mod large_data;
 mod late_node;
+mod millions_of_znodes;
 mod network_policy;
 mod nodes;
 mod rolling_nodes;

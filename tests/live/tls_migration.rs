@@ -2,7 +2,6 @@
 //! writers. No acknowledged write may be lost, and no session may expire.
 
 mod commands;
-mod library_writers;
 mod restart_watch;
 
 use base64::Engine as _;
@@ -11,13 +10,13 @@ use tempfile::TempDir;
 
 use crate::harness::clients::Clients;
 use crate::harness::ensemble::Ensemble;
+use crate::harness::library_writers::LibraryWriters;
+use crate::harness::library_writers::assert_handshake_fails;
 use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::run;
 use crate::harness::testbed;
 use crate::tls_migration::commands::Commands;
 use crate::tls_migration::commands::Kills;
-use crate::tls_migration::library_writers::LibraryWriters;
-use crate::tls_migration::library_writers::assert_handshake_fails;
 
 #[live_test(tier = gate, area = tls, minutes = 5)]
 fn from_off_to_both() {

@@ -7,9 +7,9 @@ use serde_json::Value;
 
 use crate::harness::ensemble::Ensemble;
 use crate::harness::namespace::Namespace;
+use crate::harness::previous_plugin;
 use crate::harness::subprocess::Running;
 use crate::harness::subprocess::await_until;
-use crate::harness::subprocess::command_within;
 use crate::harness::subprocess::killed_after;
 use crate::harness::subprocess::run;
 use crate::harness::testbed;
@@ -58,12 +58,12 @@ fn an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses(
 /// A rollback of the chart runs the earlier plugin on whatever this one has left.
 #[live_test(tier = soak, area = rolling, minutes = 15)]
 fn the_previous_release_finishes_or_undoes_a_half_updated_ensemble() {
-    let plugin = std::env::var("PREVIOUS_PLUGIN").unwrap_or_else(|_| build_release("a5971786"));
+    let plugin = previous_plugin::path();
     let namespace = Namespace::new("update-previous");
     let zk = namespace.create("zk", &[]);
     let writers = zk.start_writers(1..=3);
     let previous = |line| {
-        let mut command = testbed::user(&plugin, testbed::kubeconfig());
+        let mut command = testbed::user(plugin, testbed::kubeconfig());
         command
             .args(zk.rolling_args(line))
             .args(["-n", &namespace.name]);
@@ -90,16 +90,6 @@ fn the_previous_release_finishes_or_undoes_a_half_updated_ensemble() {
     previous("update");
     assert_eq!(count_replaced(&whole, &zk.uids()), 3);
     writers.stop("with the previous release");
-}
-
-/// Builds a commit of this repository, and returns the path of its plugin.
-fn build_release(commit: &str) -> String {
-    let directory = format!("{}/release-{commit}", env!("CARGO_TARGET_TMPDIR"));
-    let script = r#"mkdir -p "$1" && git archive "$2" | tar -xC "$1" && cd "$1" && cargo build --locked --target-dir target"#;
-    let mut build = command_within("3600", "bash");
-    build.args(["-c", script, "bash", &directory, commit]);
-    run(build, None).ok();
-    format!("{directory}/target/debug/kubectl-zk")
 }
 
 /// One server is down, the others have their old pods, and `status` says how to go back.

@@ -1,6 +1,7 @@
 //! Incidents that end by pasting what `status` prints, without the loss of an acknowledged write.
 
 mod on_call;
+mod slow_snapshot;
 mod volumes;
 
 use crate::breaking::incidents::on_call::OnCall;

@@ -12,6 +12,7 @@ use tempfile::NamedTempFile;
 use tempfile::TempPath;
 
 use crate::harness::api_client::read;
+use crate::harness::failure_log::DataCheck;
 use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::Run;
 use crate::harness::subprocess::await_some;
@@ -218,6 +219,21 @@ impl Ensemble<'_> {
         writer.args(["--session-timeout", "40"]);
         writer.args([count.to_string(), size.to_string()]);
         run(writer, None).ok();
+    }
+
+    /// Asserts that each of these servers has at least this many znodes.
+    #[track_caller]
+    pub(crate) fn assert_znodes(&self, ids: impl IntoIterator<Item = u8>, count: u32) {
+        for id in ids {
+            let found: u32 = await_some("the server counts its znodes", || {
+                let srvr = ["exec", self.name, "srvr", &format!("--id={id}")];
+                let srvr = self.namespace.zk(&srvr).stdout;
+                let line = srvr.lines().find_map(|it| it.strip_prefix("Node count: "));
+                line?.parse().ok()
+            });
+            let _data = DataCheck;
+            assert!(count <= found, "server {id} has only {found} znodes");
+        }
     }
 
     /// Writes until it is stopped.

@@ -1,5 +1,5 @@
-//! Runs the Java, Curator and kazoo writers of `testbed/clients`. `Writers.java` describes their
-//! input and output.
+//! Runs the Java, Curator and kazoo writers of `testbed/clients`. `Writers.java` and
+//! `OutlastingWriter.java` describe their input and output.
 
 use std::collections::BTreeSet;
 use std::io::Write as _;
@@ -21,7 +21,7 @@ use crate::harness::testbed;
 const PAUSE: &str = "200";
 
 /// One session of each library, and the acknowledged writes of all earlier sessions.
-pub(super) struct LibraryWriters<'a> {
+pub(crate) struct LibraryWriters<'a> {
     namespace: &'a Namespace,
     processes: Vec<Process>,
     acknowledged: BTreeSet<String>,
@@ -29,7 +29,7 @@ pub(super) struct LibraryWriters<'a> {
 
 impl<'a> LibraryWriters<'a> {
     /// Starts plaintext writers. The pod `clients` must exist.
-    pub(super) fn start(namespace: &'a Namespace, string: &str) -> Self {
+    pub(crate) fn start(namespace: &'a Namespace, string: &str) -> Self {
         let mut writers = Self {
             namespace,
             processes: Vec::new(),
@@ -39,9 +39,24 @@ impl<'a> LibraryWriters<'a> {
         writers
     }
 
+    /// Starts only Curator, which continues in a new session if an outage outlasts its own.
+    #[track_caller]
+    pub(crate) fn outlasting(zk: &Ensemble<'a>) -> Self {
+        let (namespace, service) = (zk.namespace, format!("{}-client", zk.name));
+        let string = namespace.field("service", &service, ".spec.clusterIP") + ":2181";
+        let curator = Process::start(&on_host("client"), "outlast", &["curator"], &string, None);
+        let mut writers = Self {
+            namespace,
+            processes: vec![curator],
+            acknowledged: BTreeSet::new(),
+        };
+        writers.await_writes();
+        writers
+    }
+
     /// Restarts the writers with other settings, as an application would. The Java clients run in
     /// the pod, unless they need files from this machine.
-    pub(super) fn move_to(&mut self, string: &str, tls_files: Option<&Path>) {
+    pub(crate) fn move_to(&mut self, string: &str, tls_files: Option<&Path>) {
         self.stop();
         let java = if tls_files.is_some() {
             on_host("client")
@@ -54,7 +69,7 @@ impl<'a> LibraryWriters<'a> {
             kubectl
         };
         self.processes = vec![
-            Process::start(&java, &["zookeeper", "curator"], string, tls_files),
+            Process::start(&java, "write", &["zookeeper", "curator"], string, tls_files),
             Process::kazoo(string, tls_files),
         ];
         self.await_writes();
@@ -62,7 +77,7 @@ impl<'a> LibraryWriters<'a> {
 
     /// Waits for new writes of every library, which prove that its session is still alive.
     #[track_caller]
-    pub(super) fn await_writes(&mut self) {
+    pub(crate) fn await_writes(&mut self) {
         for process in &mut self.processes {
             let before = process.counts("wrote");
             process.await_more("wrote", &before, 2);
@@ -71,7 +86,7 @@ impl<'a> LibraryWriters<'a> {
 
     /// Drops every connection. Each session must continue after a new handshake.
     #[track_caller]
-    pub(super) fn reconnect(&mut self) {
+    pub(crate) fn reconnect(&mut self) {
         self.await_writes();
         for process in &mut self.processes {
             let before = process.counts("connected");
@@ -82,7 +97,7 @@ impl<'a> LibraryWriters<'a> {
     }
 
     /// Asserts that every server has every acknowledged write.
-    pub(super) fn stop_and_verify(mut self, zk: &Ensemble<'_>) {
+    pub(crate) fn stop_and_verify(mut self, zk: &Ensemble<'_>) {
         self.stop();
         for id in 1..=3 {
             let mut kazoo = on_host("kazoo-writer");
@@ -112,9 +127,10 @@ impl<'a> LibraryWriters<'a> {
                 }
                 let stall = times.windows(2).map(|it| it[1].saturating_sub(it[0])).max();
                 println!(
-                    "{kind}: {} writes, longest stall {} ms",
+                    "{kind}: {} writes, longest stall {} ms, {} sessions given up",
                     times.len(),
-                    stall.unwrap()
+                    stall.unwrap(),
+                    process.events(kind, "lost ").len()
                 );
             }
         }
@@ -122,7 +138,7 @@ impl<'a> LibraryWriters<'a> {
 }
 
 /// Asserts that a client with these files fails in the TLS handshake.
-pub(super) fn assert_handshake_fails(string: &str, tls_files: &Path) {
+pub(crate) fn assert_handshake_fails(string: &str, tls_files: &Path) {
     let process = Process::kazoo(string, Some(tls_files));
     await_until("the handshake fails", || {
         assert_eq!(process.counts("connected"), [0]);
@@ -149,13 +165,14 @@ struct Process {
 impl Process {
     fn start(
         program: &Command,
+        mode: &str,
         kinds: &'static [&'static str],
         string: &str,
         tls_files: Option<&Path>,
     ) -> Self {
         let [stdout, stderr] = [(); 2].map(|()| NamedTempFile::new().unwrap());
         let child = killed_after("7200", program)
-            .args(["write", string, PAUSE])
+            .args([mode, string, PAUSE])
             .args(tls_files)
             .stdin(Stdio::piped())
             .stdout(stdout.reopen().unwrap())
@@ -171,7 +188,13 @@ impl Process {
     }
 
     fn kazoo(string: &str, tls_files: Option<&Path>) -> Self {
-        Self::start(&on_host("kazoo-writer"), &["kazoo"], string, tls_files)
+        Self::start(
+            &on_host("kazoo-writer"),
+            "write",
+            &["kazoo"],
+            string,
+            tls_files,
+        )
     }
 
     fn send(&mut self, command: &str) {
