@@ -32,6 +32,8 @@ pub(super) struct OnCall<'a> {
     recipient: String,
     /// The number of the newest backup.
     backup: u32,
+    /// A word of the error with which a command may fail, because it uncovers the next fault.
+    hidden_fault: Option<&'static str>,
 }
 
 /// Returns the sentence with this label, and the command below it.
@@ -83,7 +85,14 @@ impl<'a> OnCall<'a> {
             folder,
             recipient,
             backup: 0,
+            hidden_fault: None,
         }
+    }
+
+    /// Lets a command fail if its output has this word.
+    pub(super) fn may_uncover(mut self, word: &'static str) -> Self {
+        self.hidden_fault = Some(word);
+        self
     }
 
     fn status(&self) -> String {
@@ -187,7 +196,12 @@ impl<'a> OnCall<'a> {
         });
         // The exit code of `status` is its verdict.
         let has_verdict = line.starts_with("kubectl zk status ") && code.is_some();
-        assert!(code == Some(0) || has_verdict, "{line}: {code:?}");
-        println!("{}", terminal.screen().trim_end());
+        let screen = terminal.screen();
+        let uncovers = code == Some(1) && self.hidden_fault.is_some_and(|it| screen.contains(it));
+        assert!(
+            code == Some(0) || has_verdict || uncovers,
+            "{line}: {code:?}"
+        );
+        println!("{}", screen.trim_end());
     }
 }

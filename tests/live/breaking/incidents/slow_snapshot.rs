@@ -35,7 +35,8 @@ fn a_snapshot_outlasts_init_limit() {
         election_fails(&zk)
     });
     let steps = steps.expect("every election succeeded");
-    on_call.recover();
+    // A stranded server shows only once the others have a leader.
+    on_call.may_uncover("epoch").recover();
     zk.assert_znodes(1..=3, steps * ZNODES_PER_STEP);
 }
 
