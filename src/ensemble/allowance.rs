@@ -49,9 +49,13 @@ impl Pod {
 }
 
 impl Ensemble {
+    pub(crate) fn allowance(&self) -> Allowance {
+        Allowance::for_heap(self.effective_heap_mebibytes())
+    }
+
     pub(crate) fn timeout_allowance(&self) -> Duration {
         let servers = self.replicas.ids().count() + usize::from(self.observers);
-        Allowance::for_heap(self.effective_heap_mebibytes()).for_servers(servers)
+        self.allowance().for_servers(servers)
     }
 }
 

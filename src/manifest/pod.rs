@@ -44,6 +44,9 @@ pub const DATA: &str = "data";
 /// The writable volumes other than the data disk, with their mount paths.
 const SCRATCH: [(&str, &str); 2] = [("tmp", "/tmp"), ("logs", "/logs")];
 
+/// The seconds between two liveness probes.
+const LIVENESS_PERIOD: u32 = 15;
+
 /// The per-server parameters of a pod.
 pub struct ServerParams<'a> {
     /// The server id.
@@ -145,15 +148,23 @@ fn container(ensemble: &Ensemble, role: &ServerParams<'_>) -> Container {
             ..Probe::default()
         }),
         liveness_probe: Some(Probe {
-            period_seconds: Some(15),
+            period_seconds: Some(LIVENESS_PERIOD.cast_signed()),
             timeout_seconds: Some(5),
-            failure_threshold: Some(8),
+            failure_threshold: Some(liveness_failures(ensemble)),
             ..open_port_probe(tls)
         }),
         termination_message_policy: Some("FallbackToLogsOnError".to_owned()),
         volume_mounts: Some(mounts(ensemble)),
         ..Container::default()
     }
+}
+
+/// Without TLS, a server binds its port before it loads its data, so the startup probe passes at once.
+/// The probes then fill the port's backlog, and the liveness probe fails until the load ends. An
+/// ensemble whose defaults were not derived from its heap keeps its pod template.
+fn liveness_failures(ensemble: &Ensemble) -> i32 {
+    let load = ensemble.allowance().start * u32::from(ensemble.has_derived_init_limit());
+    (8 + load.div_ceil(LIVENESS_PERIOD)).cast_signed()
 }
 
 fn container_port((name, number): (&str, i32)) -> ContainerPort {

@@ -38,6 +38,10 @@ impl Ensemble {
             .unwrap_or(LEAST_TICKS)
     }
 
+    pub(crate) fn has_derived_init_limit(&self) -> bool {
+        self.defaults().config.contains_key(INIT_LIMIT)
+    }
+
     /// Keeps the default from ever falling below the value of an adopted or restored ensemble.
     pub(crate) fn keep_init_limit_of_source(&mut self, ticks: u64) {
         let least = &mut self.defaults_mut().least_init_limit;

@@ -35,7 +35,7 @@ async fn it_follows_the_heap_unless_the_user_set_it() {
         ("--undo", 10),
         ("--undo", 56),
         ("--memory 2Gi", 19),
-        ("--config tickTime=100", 372),
+        ("--config tickTime=100", 371),
         ("--unset config", 19),
         ("--config initLimit=30 --memory 8Gi", 30),
         ("--config initLimit-", 75),
@@ -57,6 +57,19 @@ async fn a_released_ensemble_keeps_its_limit_until_its_heap_changes() {
     }
     apply(&world, "memory: 8Gi", "--yes").await.succeeded();
     assert_eq!(init_limit(&world, "zk"), 75);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_liveness_probe_outlasts_the_load_of_a_new_ensemble() {
+    for (world, failures) in [
+        (created("").await, 8),
+        (created("--memory 6Gi").await, 17),
+        (released("--memory 6Gi").await, 8),
+    ] {
+        let set = world.api.object("statefulsets", "zk-server-2").unwrap();
+        let server = &set["spec"]["template"]["spec"]["containers"][0];
+        assert_eq!(server["livenessProbe"]["failureThreshold"], failures);
+    }
 }
 
 #[tokio::test(start_paused = true)]
