@@ -17,7 +17,7 @@ use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
-/// The time after which a running Job counts as failed. It is the chart's default deadline.
+/// The time after which a running Job counts as failed. It is the chart's deadline for a small heap.
 pub(crate) const MAX_RUN_SECONDS: i64 = 2 * 60 * 60;
 
 /// How long a failure is mentioned although a later run has succeeded.

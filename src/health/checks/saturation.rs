@@ -163,7 +163,7 @@ fn recent_election(seen: &Observed) -> Vec<Case> {
     let startup = if election_causes::is_logged(seen) {
         0
     } else {
-        STARTUP_SECONDS
+        STARTUP_SECONDS + i64::from(seen.allowance().full_sync)
     };
     let logged = election_causes::from_logs(seen);
     let anew = |(member, monitor): (&Member, &Monitor)| {

@@ -83,7 +83,7 @@ fn not_ready(seen: &Observed) -> Vec<Case> {
         let patience = if pod.other.is_some() {
             SIDECAR_GRACE_SECONDS
         } else {
-            UNREADY_GRACE_SECONDS
+            UNREADY_GRACE_SECONDS + i64::from(pod.allowance().full_sync)
         };
         let since = pod.unready_since;
         since.is_some_and(|since| since + patience < seen.now)
