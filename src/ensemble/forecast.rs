@@ -111,7 +111,7 @@ impl Forecast {
 
 /// Formats a forecast duration: `about 40 s`, `about 3 min`.
 pub(crate) fn about(duration: Duration) -> String {
-    match duration.as_millis().div_ceil(1000) {
+    match duration.as_millis().div_ceil(1000).max(1) {
         seconds @ ..=120 => format!("about {seconds} s"),
         seconds => format!("about {} min", seconds.div_ceil(60)),
     }

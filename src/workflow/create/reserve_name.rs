@@ -21,6 +21,7 @@ use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::diff::Naming;
 use crate::ensemble::formatting::servers;
+use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::change_state::ChangeState;
 use crate::ensemble::suggestion::command;
@@ -166,7 +167,13 @@ pub(super) async fn plan_creation(
     }
     let refusal = match (refusal, &found.existing.intent) {
         (Refusal::Different(_), Intent::Known(current)) => {
-            Refusal::Different(current.changes(&found.ensemble, Naming::User))
+            let mut changes = current.changes(&found.ensemble, Naming::User);
+            // The default only follows from the heap or the tick, which are listed.
+            let is_default = |it: &Ensemble| !it.config.contains_key(INIT_LIMIT);
+            if is_default(current) && is_default(&found.ensemble) {
+                changes.retain(|it| !it.field.ends_with(INIT_LIMIT));
+            }
+            Refusal::Different(changes)
         }
         (other, _) => other,
     };
