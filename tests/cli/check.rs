@@ -117,6 +117,7 @@ async fn a_healthy_ensemble() {
     Load and surroundings
       ok        the heap fits into every pod's memory limit
       ok        the data takes less than a third of the heap (about 0Mi of 614Mi; limit 204Mi)
+      ok        initLimit leaves a new leader the time for its snapshot (a snapshot takes about 1 s, a start about 1 s and a full sync about 1 s; initLimit allows 20 s)
       ok        the metrics of top-level znodes take less than a quarter of the heap (about 0Mi of a heap of 614Mi for 0 top-level names; limit 25 %)
       unknown   the disks synced recent writes fast: servers 1, 2 and 3 did not report it
       ok        no server's last snapshot is far behind (at most 4 transactions in this epoch; limit 1000000)
@@ -128,7 +129,7 @@ async fn a_healthy_ensemble() {
       ok        no policy of the ensemble contradicts those of its namespace
       ok        every server has a readiness probe
 
-    83 ok, 7 unknown, 6 skipped
+    84 ok, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -211,6 +212,7 @@ async fn reports_findings_and_unknown_results() {
 
     Load and surroundings
       unknown   the data takes less than a third of the heap: server 2 could not be asked
+      unknown   initLimit leaves a new leader the time for its snapshot: server 2 could not be asked
       unknown   the metrics of top-level znodes take less than a quarter of the heap: server 2 could not be asked
       unknown   the disks synced recent writes fast: server 2 could not be asked
       unknown   no server's last snapshot is far behind: server 2 could not be asked
@@ -218,7 +220,7 @@ async fn reports_findings_and_unknown_results() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    46 ok, 1 warning, 1 info, 42 unknown, 6 skipped
+    46 ok, 1 warning, 1 info, 43 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

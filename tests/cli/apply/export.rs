@@ -341,7 +341,7 @@ async fn a_manual_update_of_omitted_fields_is_undone() {
 #[tokio::test(start_paused = true)]
 async fn the_defaults_of_another_plugin_version_are_kept() {
     let world = applied("").await;
-    let update = "update zk --image zookeeper:3.9.7 --memory 2Gi --shutdown-delay 9s --yes";
+    let update = "update zk --image zookeeper:3.9.7 --memory 768Mi --shutdown-delay 9s --yes";
     world.zk(update).await.succeeded();
     let before = intent(&world);
     edit(&world, RECORD, |it| {

@@ -41,7 +41,7 @@ async fn no_plan_prints_a_password() {
 #[tokio::test(start_paused = true)]
 async fn text_has_the_names_of_the_file_and_json_has_the_stored_paths() {
     let world = applied("").await;
-    let spec = "sasl: true, users: [{name: app}], metrics: false, heap: 700Mi, tolerations: [a]";
+    let spec = "sasl: true, users: [{name: app}], metrics: false, heap: 500Mi, tolerations: [a]";
     let plan = apply(&world, spec, "--dry-run").await.stdout;
     let diff = with_file(&world, "diff", document(spec)).await.stdout;
     for line in [

@@ -25,6 +25,8 @@ async fn check_warns_of_a_short_limit_and_its_fix_ends_the_warning() {
 async fn the_servers_own_timings_replace_the_estimate() {
     let world = released("--memory 16Gi").await;
     set_millions(&world, 1);
+    // Only the recorded `mntr` has a snapshot, and the plugin prefers the AdminServer.
+    world.servers.change("zk-server-1-0", |it| it.admin = false);
     let slow = "zk_sum_snapshottime\t19000".to_owned();
     world.servers.respond_with("zk_sum_snapshottime\t3", slow);
     for line in ["check zk", "restart zk --dry-run"] {

@@ -34,6 +34,8 @@ async fn status_advises_a_limit_that_suits_the_logged_snapshot_or_the_heap() {
         ("1Gi", "", None),
     ] {
         let world = released(&format!("--memory {memory}")).await;
+        // A restarted server of the fake serves at once, so the leader must be the last.
+        world.servers.set_members(Members::new(3, 0, 3));
         lose_leader(&world, log);
         let status = world.zk("status zk").await;
         assert_eq!(

@@ -19,7 +19,7 @@ async fn promtool_accepts_the_plain_files() {
         "check rules --lint-fatal rules.yml",
         &[("rules.yml", &rules)],
     );
-    assert!(checked.contains("26 rules found"), "{checked}");
+    assert!(checked.contains("27 rules found"), "{checked}");
     let mut config = parsed(&printed(&world, "prometheus-scrape").await);
     config["scrape_configs"][0]
         .as_object_mut()

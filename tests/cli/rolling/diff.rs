@@ -178,6 +178,7 @@ async fn previews_an_update() {
     let outcome = world.zk(&format!("diff zk {flags}")).await;
     insta::assert_snapshot!(without_hash(&outcome.failed().stdout), @r"
     intent
+      config.initLimit: 10 (default) -> 13 (default)
       config.tickTime: <none> -> 3000
       memory: 1Gi -> 2Gi
       networkPolicy: false -> true

@@ -6,6 +6,7 @@ use serde_json::json;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::objects::Store;
+use crate::fake::without_hash;
 use crate::rolling::done;
 use crate::rolling::ensemble;
 use crate::rolling::pods;
@@ -137,13 +138,14 @@ async fn a_field_conflict_needs_force() {
         "--service-annotation a/b=c --memory 2Gi --force-conflicts",
     )
     .await;
-    insta::assert_snapshot!(taken.succeeded().stderr, @r"
-    (1 of 6) save the settings: memory: 1Gi -> 2Gi, serviceAnnotations.a/b: <none> -> c
-    (2 of 6) apply service/zk-client, statefulset.apps/zk-server-2
+    insta::assert_snapshot!(without_hash(&taken.succeeded().stderr), @r"
+    (1 of 6) save the settings: config.initLimit: 10 (default) -> 19 (default), memory: 1Gi -> 2Gi, serviceAnnotations.a/b: <none> -> c
+    (2 of 6) apply service/zk-client, configmap/zk-config-HASH, statefulset.apps/zk-server-2
     (3 of 6) restart server 2
     (4 of 6) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-3
     (5 of 6) restart server 3
     (6 of 6) restart server 1, the leader
+    configmap/zk-config-HASH deleted: no server runs it any more
     ensemble/zk updated
     ");
     assert_eq!(restarted(&world, &before), [1, 2, 3]);
@@ -206,9 +208,9 @@ async fn the_intent_was_changed_while_it_rolls() {
     world.api.fault(eviction, ApiFault::Meanwhile(more_cpu));
     let before = pods(&world);
     let outcome = updated(&world, "--memory 2Gi").await;
-    insta::assert_snapshot!(outcome.failed().stderr, @r"
-    (1 of 6) save the settings: memory: 1Gi -> 2Gi
-    (2 of 6) apply statefulset.apps/zk-server-2
+    insta::assert_snapshot!(without_hash(&outcome.failed().stderr), @r"
+    (1 of 6) save the settings: config.initLimit: 10 (default) -> 19 (default), memory: 1Gi -> 2Gi
+    (2 of 6) apply configmap/zk-config-HASH, statefulset.apps/zk-server-2
     (3 of 6) restart server 2
     error: cannot update ensemble zk: someone else changed the ensemble's intent while this command was running
     hint: kubectl zk status zk -n default

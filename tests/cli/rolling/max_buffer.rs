@@ -3,6 +3,7 @@
 
 use crate::fake::World;
 use crate::fake::controllers::PodOutcome;
+use crate::fake::without_hash;
 use crate::rolling::ensemble;
 
 /// The exit message of ZooKeeper 3.9.5 for a log with a 3 MB transaction.
@@ -27,9 +28,9 @@ fn decide(world: &World, set: &str, fate: PodOutcome) {
 async fn the_limit_is_raised_and_no_disk_is_given_up() {
     let world = ensemble(3, 0).await;
     decide(&world, "zk-server-2", PodOutcome::Ended(1, SAID));
-    insta::assert_snapshot!(world.zk("update zk --memory 2Gi").await.failed().stderr, @r"
-    (1 of 6) save the settings: memory: 1Gi -> 2Gi
-    (2 of 6) apply statefulset.apps/zk-server-2
+    insta::assert_snapshot!(without_hash(&world.zk("update zk --memory 2Gi").await.failed().stderr), @r"
+    (1 of 6) save the settings: config.initLimit: 10 (default) -> 19 (default), memory: 1Gi -> 2Gi
+    (2 of 6) apply configmap/zk-config-HASH, statefulset.apps/zk-server-2
     (3 of 6) restart server 2
     server 2: crashed: its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 3000090
     waiting: server 2: its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 3000090

@@ -102,7 +102,7 @@ async fn dry_run() {
     insta::assert_snapshot!(without_hash(&outcome.to_string()), @"
     exit 0
     --- stdout
-    save the settings: config.tickTime: <none> -> 3000, memory: 1Gi -> 2Gi
+    save the settings: config.initLimit: 10 (default) -> 13 (default), config.tickTime: <none> -> 3000, memory: 1Gi -> 2Gi
     apply configmap/zk-config-HASH, statefulset.apps/zk-server-2
     restart server 2
     apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-3
@@ -127,7 +127,7 @@ async fn dry_run() {
 async fn as_json() {
     let world = ensemble(1, 0).await;
     let outcome = updated(&world, "--storage 9Gi --memory 2Gi -o json").await;
-    insta::assert_snapshot!(outcome.succeeded().stdout, @r#"
+    insta::assert_snapshot!(without_hash(&outcome.succeeded().stdout), @r#"
     {
         "apiVersion": "kubectl-zk/v1",
         "kind": "Steps",
@@ -138,10 +138,11 @@ async fn as_json() {
             {
                 "action": "wish",
                 "changes": [
+                    "defaults.config.initLimit: <none> -> 19",
                     "memory: 1Gi -> 2Gi",
                     "storage.claim.size: 8Gi -> 9Gi"
                 ],
-                "what": "save the settings: memory: 1Gi -> 2Gi, storage.claim.size: 8Gi -> 9Gi"
+                "what": "save the settings: defaults.config.initLimit: <none> -> 19, memory: 1Gi -> 2Gi, storage.claim.size: 8Gi -> 9Gi"
             },
             {
                 "action": "grow",
@@ -154,12 +155,13 @@ async fn as_json() {
             {
                 "action": "apply",
                 "objects": [
+                    "configmap/zk-config-HASH",
                     "statefulset.apps/zk-server-1"
                 ],
                 "servers": [
                     1
                 ],
-                "what": "apply statefulset.apps/zk-server-1"
+                "what": "apply configmap/zk-config-HASH, statefulset.apps/zk-server-1"
             },
             {
                 "action": "restart",
@@ -243,12 +245,13 @@ async fn while_a_server_is_down() {
     let before = pods(&world);
     let rolled = updated(&world, "--memory 2Gi").await;
     insta::assert_snapshot!(said(&rolled), @r"
-    (1 of 6) save the settings: memory: 1Gi -> 2Gi
-    (2 of 6) apply statefulset.apps/zk-server-3
+    (1 of 6) save the settings: config.initLimit: 10 (default) -> 19 (default), memory: 1Gi -> 2Gi
+    (2 of 6) apply configmap/zk-config-HASH, statefulset.apps/zk-server-3
     (3 of 6) restart server 3, which is not serving
     (4 of 6) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-2
     (5 of 6) restart server 2
     (6 of 6) restart server 1, the leader
+    configmap/zk-config-HASH deleted: no server runs it any more
     ensemble/zk updated
     ");
     assert_eq!(restarted(&world, &before), [1, 2, 3]);
