@@ -21,7 +21,8 @@ pub(super) fn too_short(seen: &Observed) -> Option<NextStep> {
         Incident::Snapshot(took) => Some(took),
         _ => None,
     });
-    let (snapshot, assumption) = match logged.max() {
+    let logged = logged.max();
+    let (snapshot, assumption) = match logged {
         Some(took) => (took, ""),
         None => (
             Forecast::for_heap(ensemble).snapshot,
@@ -36,7 +37,8 @@ pub(super) fn too_short(seen: &Observed) -> Option<NextStep> {
         format!("the elections time out: {assumption}{problem}"),
         "raise initLimit, which restarts the servers and loses nothing",
     );
-    Some(step.command(commands::update(seen, &cure(ensemble, snapshot))?))
+    let change = cure(ensemble, logged.unwrap_or_default());
+    Some(step.command(commands::update(seen, &change)?))
 }
 
 /// Returns the servers that have logged a timeout since they last served.
