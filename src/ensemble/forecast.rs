@@ -126,21 +126,21 @@ mod tests {
         bytes: 600_000_000,
     };
 
-    fn timing(millis: u64, is_recent: bool) -> Option<Timing> {
+    fn timing(millis: u64, is_recent: bool) -> Timing {
         let took = Duration::from_millis(millis);
-        Some(Timing { took, is_recent })
+        Timing { took, is_recent }
     }
 
     #[test]
     fn a_timing_counts_only_if_it_can_be_of_the_present_tree() {
         for (snapshot, seconds) in [
             (None, 15),
-            (timing(15, true), 15),
-            (timing(7_000, false), 15),
-            (timing(8_000, false), 8),
-            (timing(120_000, false), 120),
-            (timing(121_000, false), 15),
-            (timing(121_000, true), 121),
+            (Some(timing(15, true)), 15),
+            (Some(timing(7_000, false)), 15),
+            (Some(timing(8_000, false)), 8),
+            (Some(timing(120_000, false)), 120),
+            (Some(timing(121_000, false)), 15),
+            (Some(timing(121_000, true)), 121),
         ] {
             let start = None;
             let forecast = Forecast::new(TREE, &[Timings { snapshot, start }]);
@@ -152,8 +152,8 @@ mod tests {
     #[test]
     fn the_slowest_server_decides() {
         let timings = [(12_000, 74_000), (18_000, 20)].map(|(snapshot, start)| Timings {
-            snapshot: timing(snapshot, true),
-            start: timing(start, false),
+            snapshot: Some(timing(snapshot, true)),
+            start: Some(timing(start, false)),
         });
         let forecast = Forecast::new(TREE, &timings);
         assert_eq!(

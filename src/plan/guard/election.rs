@@ -17,7 +17,7 @@ use crate::plan::step::Step;
 pub(crate) struct Election {
     leader: ServerId,
     /// Whether it cannot begin before a restarted voter is back, as with one or two voters.
-    awaits_start: bool,
+    needs_restarted_voter: bool,
     /// The settings of the servers that take part in it, at that time.
     servers: Vec<Ensemble>,
 }
@@ -35,13 +35,13 @@ impl Election {
             matches!(step, Step::Reconfigure { join, leave, .. }
                 if leave.contains(&leader) || join.get(&leader) == Some(&Role::Observer))
         };
-        let awaits_start = voters.len() < 3 && voters.iter().any(is_restarted);
-        if !(awaits_start || is_restarted(&leader) || steps.iter().any(takes_its_vote)) {
+        let needs_restarted_voter = voters.len() < 3 && voters.iter().any(is_restarted);
+        if !(needs_restarted_voter || is_restarted(&leader) || steps.iter().any(takes_its_vote)) {
             return None;
         }
         let servers = running::servers(seen)
             .into_iter()
-            .filter(|(id, _)| *id != leader || awaits_start && voters.len() == 2)
+            .filter(|(id, _)| *id != leader || needs_restarted_voter && voters.len() == 2)
             .map(|(id, present)| {
                 let next = wanted.cloned().or_else(|| running::template(seen, id));
                 next.filter(|_| id != leader && is_restarted(&id))
@@ -49,7 +49,7 @@ impl Election {
             });
         Some(Self {
             leader,
-            awaits_start,
+            needs_restarted_voter,
             servers: servers.collect(),
         })
     }
@@ -57,7 +57,7 @@ impl Election {
     /// Returns the pause and its description, unless it is brief.
     pub(crate) fn pause(&self, seen: &Observed) -> Option<(Duration, String)> {
         let forecast = seen.forecast()?;
-        let (pause, when) = if self.awaits_start {
+        let (pause, when) = if self.needs_restarted_voter {
             let why = "while a voter loads its data and the leader writes a snapshot";
             (forecast.start + forecast.snapshot, why.to_owned())
         } else {

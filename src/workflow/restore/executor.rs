@@ -91,7 +91,8 @@ impl RestoreReconciler<'_> {
             // The pod of an earlier run may have been created late, and would keep its disk from being deleted or mounted.
             Next::Wait(_) => self.helper.delete_pod_and_wait().await?,
             Next::Read(ids) if change.aim.verb == Operation::Quorum => {
-                let mut newest = newest_survivor(self.helper, found, ids, self.folder).await?;
+                let mut newest =
+                    Box::pin(newest_survivor(self.helper, found, ids, self.folder)).await?;
                 let repair = {
                     let (context, name) = (self.helper.context, &self.helper.ensemble.name);
                     let access =

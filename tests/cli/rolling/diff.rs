@@ -189,18 +189,21 @@ async fn previews_an_update() {
       missing
     statefulset.apps/zk-server-1
       spec.template.spec.containers[zookeeper-server-1].env[ZK_SERVER_HEAP].value: 614 -> 1228
+      spec.template.spec.containers[zookeeper-server-1].livenessProbe.failureThreshold: 8 -> 10
       spec.template.spec.containers[zookeeper-server-1].resources.limits.memory: 1Gi -> 2Gi
       spec.template.spec.containers[zookeeper-server-1].resources.requests.memory: 1Gi -> 2Gi
       spec.template.spec.volumes[config].configMap.name: zk-config-HASH -> zk-config-HASH
       spec.volumeClaimTemplates[0].spec.resources.requests.storage: 8Gi -> 9Gi
     statefulset.apps/zk-server-2
       spec.template.spec.containers[zookeeper-server-2].env[ZK_SERVER_HEAP].value: 614 -> 1228
+      spec.template.spec.containers[zookeeper-server-2].livenessProbe.failureThreshold: 8 -> 10
       spec.template.spec.containers[zookeeper-server-2].resources.limits.memory: 1Gi -> 2Gi
       spec.template.spec.containers[zookeeper-server-2].resources.requests.memory: 1Gi -> 2Gi
       spec.template.spec.volumes[config].configMap.name: zk-config-HASH -> zk-config-HASH
       spec.volumeClaimTemplates[0].spec.resources.requests.storage: 8Gi -> 9Gi
     statefulset.apps/zk-server-3
       spec.template.spec.containers[zookeeper-server-3].env[ZK_SERVER_HEAP].value: 614 -> 1228
+      spec.template.spec.containers[zookeeper-server-3].livenessProbe.failureThreshold: 8 -> 10
       spec.template.spec.containers[zookeeper-server-3].resources.limits.memory: 1Gi -> 2Gi
       spec.template.spec.containers[zookeeper-server-3].resources.requests.memory: 1Gi -> 2Gi
       spec.template.spec.volumes[config].configMap.name: zk-config-HASH -> zk-config-HASH

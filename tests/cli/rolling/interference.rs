@@ -151,7 +151,7 @@ async fn a_field_conflict_needs_force() {
     assert_eq!(restarted(&world, &before), [1, 2, 3]);
     let forced = done(&world);
     let forced = forced.lines().filter(|line| line.contains("force=true"));
-    assert_eq!(forced.count(), 4);
+    assert_eq!(forced.count(), 5);
 }
 
 /// Changes the intent as `kubectl zk update --cpu 1` would.
