@@ -102,6 +102,7 @@ fn each_figure_is_that_of_the_server_nearest_to_the_limit() {
     clock-skew = 4 s apart; limit 10 s
     large-znode = 5000 bytes in /queue; limit 80 % of jute.maxbuffer of 1048575 bytes
     filling-heap = about 50Mi of 614Mi; limit 204Mi
+    short-init-limit = a snapshot takes about 1 s, a start about 1 s and a full sync about 1 s; initLimit allows 20 s
     growing-metrics = about 10Mi of a heap of 614Mi for 500 top-level names; limit 25 %
     slow-disk = median 5 ms on server 2; limit 100 ms
     old-snapshot = at most 100 transactions in this epoch; limit 1000000
