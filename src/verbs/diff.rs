@@ -251,7 +251,8 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
         .change
         .policy
         .detection(current.network_policy, PolicyDetection::None);
-    let desired = apply_update(current.clone(), args.change, &args.unset, &args.disks)?;
+    let mut desired = apply_update(current.clone(), args.change, &args.unset, &args.disks)?;
+    seen.take_back_init_limit(&mut desired);
     let desired = with_updated_policy_mode(context, desired, detection).await?;
     let desired = required_secrets::with_current_users(context, current, desired).await?;
     let naming = naming(&args.output);

@@ -112,6 +112,8 @@ async fn going_back_from_a_failed_update_takes_its_limit_back() {
         decide(PodOutcome::Unschedulable("Insufficient memory"));
         assert_ne!(change(wrong).await.exit as u8, 0);
         decide(PodOutcome::Runs);
+        let diff = world.zk("diff zk --memory 2Gi").await;
+        assert!(!diff.stdout.contains("-> 19"), "{diff}");
         world.api.reset();
         change("2Gi").await.succeeded();
         assert_eq!(init_limit(&world, "zk"), 10, "{by_file} {wrong}");
