@@ -89,9 +89,12 @@ async fn restore_first_disk(
         ..desired.omitted()
     };
     let explicit = ExplicitSettings::of(&desired.change);
-    let restored = stored.default_init_limit();
+    let (restored, heap) = (
+        stored.default_init_limit(),
+        stored.effective_heap_mebibytes(),
+    );
     let mut ensemble = desired.over(stored)?.with_single_bootstrap_server();
-    if ensemble.default_init_limit() < restored {
+    if ensemble.effective_heap_mebibytes() < heap {
         ensemble.keep_init_limit_of_source(restored);
     }
     let ensemble = settings_for_data::adapt_settings(ui, &prepared.profile, &ensemble, &explicit)?;
