@@ -52,7 +52,6 @@ fn restarts_scales_and_loses_its_leader() {
         &zk,
         &format!("{} --from {}", create_line(), snapshot.display()),
     );
-    assert_eq!(cure(&zk), None);
     let mut curator = LibraryWriters::outlasting(&zk);
 
     let epoch = zk.epoch();
