@@ -1,5 +1,5 @@
 //! Forecasts how long a server takes to write a snapshot, to start and to get a full sync.
-//! `docs/sizing.md` has the measurements behind the constants.
+//! `docs/measured.md` compares a forecast with a measurement.
 
 use std::time::Duration;
 
