@@ -10,6 +10,10 @@ use crate::client::Client;
 /// The maximum request size. Servers accept 1 MiB.
 const LARGEST: usize = 900 << 10;
 
+/// A server keeps its last 500 transactions, and the leader needs 500 bytes of heap for each of
+/// their operations. Without this limit, that would be more than a tree of small znodes takes.
+const MAX_OPERATIONS: usize = 500;
+
 /// Creates the znode `path` with `count` children of random data.
 pub(crate) async fn fill(
     mut client: Client,
@@ -27,7 +31,7 @@ pub(crate) async fn fill(
             &data,
             CreateMode::Persistent,
         );
-        if number == count || LARGEST < batch.size() + size {
+        if number == count || MAX_OPERATIONS <= batch.count() || LARGEST < batch.size() + size {
             match client
                 .session()
                 .await
