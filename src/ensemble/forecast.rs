@@ -85,10 +85,13 @@ impl Forecast {
         let nanos = |count: u64, each: u64| Duration::from_nanos(count.saturating_mul(each));
         let estimate = nanos(tree.znodes, NANOS_PER_ZNODE) + nanos(tree.bytes, NANOS_PER_BYTE);
         let snapshot = choose(estimate, |it| it.snapshot);
-        Self {
-            snapshot,
-            start: choose(snapshot.saturating_mul(SNAPSHOTS_PER_START), |it| it.start),
-        }
+        let start = choose(Self::from_snapshot(snapshot).start, |it| it.start);
+        Self { snapshot, start }
+    }
+
+    pub(crate) fn from_snapshot(snapshot: Duration) -> Self {
+        let start = snapshot.saturating_mul(SNAPSHOTS_PER_START);
+        Self { snapshot, start }
     }
 
     /// Returns the forecast for the slowest tree that the servers' heap can hold, which is one of

@@ -19,8 +19,6 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::forecast::Forecast;
-use crate::ensemble::forecast::TreeSize;
-use crate::ensemble::forecast::ZNODE_OVERHEAD;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::service::Exposure;
 use crate::ensemble::intent::service::Routing;
@@ -213,12 +211,7 @@ impl PreparedSnapshot {
             sha256: &self.file.sha256,
         };
         // No server can report the size before the data is loaded.
-        let znodes = self.profile.znodes;
-        let bytes = self
-            .profile
-            .heap_bytes
-            .saturating_sub(znodes * ZNODE_OVERHEAD);
-        let forecast = Forecast::new(TreeSize { znodes, bytes }, &[]);
+        let forecast = Forecast::from_snapshot(self.profile.snapshot_time);
         let cluster = helper.context.cluster;
         cluster.track_forecast(&helper.ensemble.name, Some(forecast));
         Box::pin(helper.upload(&params, &self.snapshot)).await
