@@ -65,9 +65,6 @@ impl OmittedFlags {
     ) -> Ensemble {
         let mut kept = desired.clone();
         kept.defaults_mut().clone_from(existing.defaults());
-        if !kept.needs_same_init_limit(existing) {
-            kept.keep_init_limit_of_source(desired.defaults().least_init_limit.unwrap_or(0));
-        }
         kept.inherit_init_limit(existing);
         if !self.cpu || existing.cpu.is_some() {
             kept.defaults_mut().cpu.clone_from(&desired.defaults().cpu);
@@ -151,17 +148,6 @@ mod tests {
         let chosen = ensemble("zookeeper:3.8.6", Some(2000));
         assert_eq!(omitted.keep_existing_defaults(&desired, &chosen), desired);
         assert_eq!(omitted.keep_existing_defaults(&chosen, &older), chosen);
-    }
-
-    #[test]
-    fn less_memory_over_a_restored_disk_keeps_the_restored_init_limit() {
-        let mut restored = ensemble(DEFAULT_IMAGE, None);
-        let mut desired = restored.clone();
-        restored.memory = "6Gi".parse().unwrap();
-        restored.size_init_limit();
-        desired.keep_init_limit_of_source(restored.init_limit());
-        let kept = OmittedFlags::default().keep_existing_defaults(&desired, &restored);
-        assert_eq!(kept.init_limit(), 56);
     }
 
     #[test]

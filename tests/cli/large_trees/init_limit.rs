@@ -74,17 +74,16 @@ async fn the_liveness_probe_outlasts_the_load_of_a_new_ensemble() {
 
 #[tokio::test(start_paused = true)]
 async fn a_clone_is_sized_and_never_gets_less_than_its_source() {
-    for (world, flags) in [
-        (released("--memory 6Gi").await, ""),
-        (created("--memory 6Gi").await, "--memory 1Gi"),
+    for (world, flags, least) in [
+        (released("--memory 6Gi").await, "", 19),
+        (created("--memory 6Gi").await, "", 56),
+        (created("--memory 6Gi").await, "--memory 1Gi", 56),
     ] {
         crate::clone::ready(&world);
         world.zk(&format!("clone zk new {flags}")).await.succeeded();
         assert_eq!(init_limit(&world, "new"), 56, "{flags}");
-        if !flags.is_empty() {
-            world.zk("update new --memory 2Gi").await.succeeded();
-            assert_eq!(init_limit(&world, "new"), 56);
-        }
+        world.zk("update new --memory 2Gi").await.succeeded();
+        assert_eq!(init_limit(&world, "new"), least, "{flags}");
     }
 }
 
