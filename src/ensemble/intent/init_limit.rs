@@ -54,8 +54,8 @@ impl Ensemble {
         self.record_init_limit(self.init_limit_for_heap().max(least));
     }
 
-    /// Takes the default of `before`, unless the heap or the tick has changed. Other changes
-    /// therefore leave an ensemble of an earlier release as it is.
+    /// Takes the default of `before`, unless the heap, the tick or the user's own value has changed.
+    /// Other changes therefore leave an ensemble of an earlier release as it is.
     pub(crate) fn inherit_init_limit(&mut self, before: &Self) {
         if self.needs_same_init_limit(before) {
             self.record_init_limit(before.default_init_limit());
@@ -66,6 +66,7 @@ impl Ensemble {
 
     pub(crate) fn needs_same_init_limit(&self, other: &Self) -> bool {
         self.init_limit_for_heap() == other.init_limit_for_heap()
+            && self.config.get(INIT_LIMIT) == other.config.get(INIT_LIMIT)
     }
 
     fn record_init_limit(&mut self, ticks: u64) {

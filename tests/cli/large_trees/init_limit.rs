@@ -66,10 +66,25 @@ async fn the_liveness_probe_outlasts_the_load_of_a_new_ensemble() {
         (created("--memory 6Gi").await, 17),
         (released("--memory 6Gi").await, 8),
     ] {
-        let set = world.api.object("statefulsets", "zk-server-2").unwrap();
-        let server = &set["spec"]["template"]["spec"]["containers"][0];
-        assert_eq!(server["livenessProbe"]["failureThreshold"], failures);
+        assert_eq!(liveness_failures(&world), failures);
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn setting_the_limit_gives_a_released_ensemble_the_defaults_of_its_heap() {
+    let world = released("--memory 6Gi").await;
+    for (flags, expected) in [("initLimit=99", 99), ("initLimit-", 56)] {
+        let line = format!("update zk --config {flags}");
+        world.zk(&line).await.succeeded();
+        assert_eq!(init_limit(&world, "zk"), expected);
+        assert_eq!(liveness_failures(&world), 17);
+    }
+}
+
+fn liveness_failures(world: &World) -> u64 {
+    let set = world.api.object("statefulsets", "zk-server-2").unwrap();
+    let probe = &set["spec"]["template"]["spec"]["containers"][0]["livenessProbe"];
+    probe["failureThreshold"].as_u64().unwrap()
 }
 
 #[tokio::test(start_paused = true)]
