@@ -20,6 +20,8 @@ pub(crate) struct Election {
     needs_restarted_voter: bool,
     /// The settings of the servers that take part in it, at that time.
     servers: Vec<Ensemble>,
+    /// The settings of the update that causes it.
+    wanted: Option<Ensemble>,
 }
 
 impl Election {
@@ -51,6 +53,7 @@ impl Election {
             leader,
             needs_restarted_voter,
             servers: servers.collect(),
+            wanted: wanted.cloned(),
         })
     }
 
@@ -72,7 +75,12 @@ impl Election {
     /// Describes the danger that the followers give up on the next leader, with its cure.
     pub(crate) fn danger(&self, seen: &Observed) -> Option<String> {
         let case = init_limit::case(seen, self.servers.iter())?;
-        let cure = case.fix.map(|it| format!("; raise it first: {it}"));
+        let is_cure = self.wanted.is_some() && init_limit::case(seen, self.wanted.iter()).is_none();
+        let cure = if is_cure {
+            Some("; the elections after this update have the new limit".to_owned())
+        } else {
+            case.fix.map(|it| format!("; raise it first: {it}"))
+        };
         Some(format!(
             "this command causes an election, and {}{}",
             case.what,

@@ -83,6 +83,7 @@ async fn of_two_voters_the_leader_takes_part_with_its_present_limit() {
     set_millions(&world, 4);
     let plan = world.zk("update zk --config initLimit=99 --dry-run").await;
     assert!(plan.stderr.contains("but initLimit=10"), "{plan}");
+    assert!(!plan.stderr.contains("raise it first"), "{plan}");
 }
 
 #[tokio::test(start_paused = true)]
