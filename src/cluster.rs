@@ -157,14 +157,13 @@ impl Cluster {
         &self,
         name: &EnsembleName,
         current: Option<Forecast>,
-    ) -> Forecast {
+    ) -> Option<Forecast> {
         let mut all = self
             .forecasts
             .lock()
             .unwrap_or_else(PoisonError::into_inner);
-        let last = all.entry(name.to_string()).or_default();
-        *last = current.unwrap_or(*last);
-        *last
+        all.extend(current.map(|it| (name.to_string(), it)));
+        all.get(name.as_str()).copied()
     }
 
     /// Returns the API server's `/version` document.

@@ -69,8 +69,8 @@ impl Context<'_> {
         agrees.then_some(()).ok_or_else(|| Error::declined(done))
     }
 
-    /// Fits a wait to the ensemble's heap. Returns the forecast for its data.
-    pub(crate) fn fit_wait(&self, pace: &Pace, seen: &Observed) -> Forecast {
+    /// Fits a wait to the ensemble's heap. Returns the forecast for its data, if a server has reported its size.
+    pub(crate) fn fit_wait(&self, pace: &Pace, seen: &Observed) -> Option<Forecast> {
         pace.allow(self.cluster.extra_time(seen.timeout_allowance()));
         self.cluster.track_forecast(&seen.name, seen.forecast())
     }

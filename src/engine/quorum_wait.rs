@@ -248,7 +248,7 @@ pub(crate) fn stage_fingerprint(seen: &Observed) -> String {
     seen.members.values().map(stage).collect()
 }
 
-pub(crate) fn progress_lines(seen: &Observed, forecast: Forecast) -> Vec<Line> {
+pub(crate) fn progress_lines(seen: &Observed, forecast: Option<Forecast>) -> Vec<Line> {
     let line = |member: &Member| {
         let trouble = member.trouble(seen);
         let stage = member.stage();

@@ -88,3 +88,17 @@ async fn a_wait_says_how_long_a_sync_and_an_election_take() {
         assert!(waited.stderr.contains(&line), "{waited}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_wait_that_begins_without_a_leader_goes_by_the_heap() {
+    for (memory, says_so) in [("1Gi", false), ("6Gi", true)] {
+        let world = ensemble(memory).await;
+        for id in 1..=3 {
+            world.servers.set_behaviour(id, NEVER_JOINS);
+        }
+        let waited = world.zk("status zk --wait --timeout 20s -v 1").await;
+        let activity = "first writes a snapshot for about 38 s if the tree fills the heap\n";
+        assert_eq!(waited.stderr.contains(activity), says_so, "{waited}");
+        assert_eq!(waited.stderr.contains("snapshot"), says_so, "{waited}");
+    }
+}

@@ -29,7 +29,7 @@ pub(crate) struct DriverState {
     /// The most recent reason for waiting.
     pub(crate) last: String,
     pub(crate) diagnosis: WaitDiagnosis,
-    pub(crate) forecast: Forecast,
+    pub(crate) forecast: Option<Forecast>,
     /// Missing permissions that limit the observation.
     pub(crate) missing: Vec<Permission>,
     /// Whether an update was unfinished when last observed, so that an undo would revert that one.

@@ -13,7 +13,13 @@ const BRIEF: Duration = Duration::from_secs(5);
 
 impl Member {
     /// Completes "server 1 is …". Returns `None` if the server is failing or overdue.
-    pub(crate) fn long_activity(&self, seen: &Observed, forecast: Forecast) -> Option<String> {
+    pub(crate) fn long_activity(
+        &self,
+        seen: &Observed,
+        forecast: Option<Forecast>,
+    ) -> Option<String> {
+        let assumption = forecast.map_or(" if the tree fills the heap", |_| "");
+        let forecast = forecast.or_else(|| self.forecast_for_heap(seen))?;
         let pod = self.pod.as_ref()?;
         let is_failing = pod.exception.is_some() || pod.node_trouble.is_some();
         if is_failing || pod.deleting || self.has_looked_long(seen.now) {
@@ -37,7 +43,15 @@ impl Member {
             ),
             _ => return None,
         };
-        (BRIEF < time && !self.is_stuck(seen)).then(|| format!("{what} {}{rest}", about(time)))
+        (BRIEF < time && !self.is_stuck(seen))
+            .then(|| format!("{what} {}{rest}{assumption}", about(time)))
+    }
+
+    /// Returns `None` if the disk never had data, or the heap is too small for a long wait.
+    fn forecast_for_heap(&self, seen: &Observed) -> Option<Forecast> {
+        let has_data = self.claim.as_ref().is_some_and(|it| it.marked);
+        let ensemble = seen.ensemble().filter(|it| 0 < it.allowance().start)?;
+        has_data.then(|| Forecast::for_heap(ensemble))
     }
 }
 
@@ -58,7 +72,7 @@ mod tests {
         let activity = |seen: &Observed, seconds| {
             let start = Duration::from_secs(seconds);
             let snapshot = start / 2;
-            server.long_activity(seen, Forecast { snapshot, start })
+            server.long_activity(seen, Some(Forecast { snapshot, start }))
         };
         let loading = "loading its data, which takes about 40 s";
         assert_eq!(activity(&seen, 40).as_deref(), Some(loading));
