@@ -1,6 +1,7 @@
 //! Settings that ZooKeeper accepts, but with which the servers would not start or a verb would fail.
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::settings::access::REQUIRE_AUTH;
 
 /// A key, the test for a harmful value, and the reason.
@@ -68,6 +69,16 @@ pub(crate) fn check(old: &Ensemble, new: &Ensemble) -> Result<(), String> {
                 _ => String::new(),
             };
             return Err(format!("{key}={value} cannot be set: {why}{instead}"));
+        }
+    }
+    for key in [INIT_LIMIT, "syncLimit"] {
+        let time = new.time_of(key);
+        if i32::try_from(time.as_millis()).is_err() && time != old.time_of(key) {
+            return Err(format!(
+                "{key} times tickTime cannot exceed {} ms: ZooKeeper's product would overflow, and \
+                 no follower could join; both limits count ticks, not milliseconds",
+                i32::MAX
+            ));
         }
     }
     Ok(())

@@ -20,7 +20,12 @@ impl Ensemble {
 
     /// Returns the time for which a follower waits for a new leader.
     pub(crate) fn init_timeout(&self) -> Duration {
-        Duration::from_millis(self.init_limit() * self.positive_setting("tickTime"))
+        self.time_of(INIT_LIMIT)
+    }
+
+    /// Returns the duration of a setting that counts ticks.
+    pub(super) fn time_of(&self, key: &str) -> Duration {
+        Duration::from_millis(self.positive_setting(key) * self.positive_setting("tickTime"))
     }
 
     /// Returns the `initLimit` to advise for snapshots that take this long. It lets them take twice

@@ -1,5 +1,7 @@
 //! The default `initLimit` follows the heap, and the guard keeps any other from being too short.
 
+use kubectl_zk::error::Exit;
+
 use super::*;
 use crate::apply::apply;
 use crate::fake::controllers::PodOutcome;
@@ -154,4 +156,21 @@ async fn the_guard_refuses_a_limit_of_which_check_would_warn() {
     update("--config initLimit=50").await.succeeded();
     let undone = update("--undo").await;
     assert!(undone.succeeded().stderr.contains("initLimit="), "{undone}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_limit_that_overflows_in_zookeeper_is_refused() {
+    let world = created("").await;
+    for line in [
+        "update zk --config initLimit=1073742",
+        "update zk --config syncLimit=2000000",
+        "update zk --config initLimit=60000 --config tickTime=60000",
+        "create other --config initLimit=2000000",
+    ] {
+        let said = world.zk(line).await;
+        assert_eq!(said.exit, Exit::Usage, "{said}");
+        assert!(said.stderr.contains("would overflow"), "{said}");
+    }
+    let longest = "update zk --config initLimit=1073741";
+    world.zk(longest).await.succeeded();
 }
