@@ -1,6 +1,5 @@
 //! Explains a recent election from the servers' logs, and finds its cure.
 
-use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::max_buffer_errors;
@@ -27,18 +26,13 @@ pub(crate) fn incidents(seen: &Observed) -> impl Iterator<Item = (Incident, Serv
 
 /// Returns a server's `tickTime` and `syncLimit`, which are known only for a managed ensemble.
 fn timing(seen: &Observed, id: ServerId) -> (u64, u64) {
-    let config = running::servers(seen)
-        .get(&id)
-        .map(Ensemble::effective_config)
-        .unwrap_or_default();
-    let number = |key: &str, usual: u64| {
-        let number: Option<u32> = config.get(key).and_then(|text| text.trim().parse().ok());
-        number.map_or(usual, u64::from).max(1)
-    };
-    (
-        number("tickTime", USUAL_TICK_TIME),
-        number("syncLimit", USUAL_SYNC_LIMIT),
-    )
+    let usual = (USUAL_TICK_TIME, USUAL_SYNC_LIMIT);
+    running::servers(seen).get(&id).map_or(usual, |it| {
+        (
+            it.positive_setting("tickTime"),
+            it.positive_setting("syncLimit"),
+        )
+    })
 }
 
 fn raise_sync_limit(seen: &Observed, ticks: u64) -> Option<String> {

@@ -92,7 +92,7 @@ impl Ensemble {
         millis.div_ceil(self.positive_setting("tickTime"))
     }
 
-    fn positive_setting(&self, key: &str) -> u64 {
+    pub(crate) fn positive_setting(&self, key: &str) -> u64 {
         let config = self.effective_config();
         let number: Option<u32> = config.get(key).and_then(|it| it.trim().parse().ok());
         number.map_or(1, u64::from).max(1)
