@@ -75,11 +75,15 @@ impl Election {
     /// Describes the danger that the followers give up on the next leader, with its cure.
     pub(crate) fn danger(&self, seen: &Observed) -> Option<String> {
         let case = init_limit::case(seen, self.servers.iter())?;
-        let is_cure = self.wanted.is_some() && init_limit::case(seen, self.wanted.iter()).is_none();
-        let cure = if is_cure {
-            Some("; the elections after this update have the new limit".to_owned())
-        } else {
-            case.fix.map(|it| format!("; raise it first: {it}"))
+        let present = seen.ensemble()?.init_timeout();
+        let cure = match &self.wanted {
+            Some(it) if init_limit::case(seen, [it].into_iter()).is_none() => {
+                Some("; the elections after this update have the new limit".to_owned())
+            }
+            Some(it) if it.init_timeout() != present => {
+                case.fix.map(|it| format!("; use this limit instead: {it}"))
+            }
+            _ => case.fix.map(|it| format!("; raise it first: {it}")),
         };
         Some(format!(
             "this command causes an election, and {}{}",

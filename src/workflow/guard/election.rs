@@ -74,7 +74,7 @@ async fn short_sessions(context: &Context<'_>, seen: &Observed, pause: Duration)
     names.extend((EXAMPLES < clients.len()).then(|| "and more".to_owned()));
     warnings.extend((0 < total).then(|| {
         format!(
-            "the pause outlasts the timeout of {}, which their clients may give up: {}",
+            "the pause outlasts the timeout of {}, which a client may then give up: {}",
             count(total, "session"),
             names.join(", ")
         )

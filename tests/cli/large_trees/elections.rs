@@ -72,7 +72,7 @@ async fn a_plan_names_the_sessions_that_the_pause_outlasts() {
     set_millions(&world, 4);
     insta::assert_snapshot!(plan().await, @"
     Warning: writes will pause for about 15 s when server 1 stops leading, because the next leader first writes a snapshot
-    Warning: the pause outlasts the timeout of 3 sessions, which their clients may give up: 3 of client 10.99.0.1 with 10 s
+    Warning: the pause outlasts the timeout of 3 sessions, which a client may then give up: 3 of client 10.99.0.1 with 10 s
     ensemble/zk restarted (dry run)
     ");
 }

@@ -155,7 +155,8 @@ async fn the_guard_refuses_a_limit_of_which_check_would_warn() {
     update("--cpu 1").await.succeeded();
     update("--config initLimit=50").await.succeeded();
     let undone = update("--undo").await;
-    assert!(undone.succeeded().stderr.contains("initLimit="), "{undone}");
+    let advice = "use this limit instead: kubectl zk update zk --config initLimit=";
+    assert!(undone.succeeded().stderr.contains(advice), "{undone}");
 }
 
 #[tokio::test(start_paused = true)]
