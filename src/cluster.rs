@@ -49,6 +49,7 @@ use serde_json::Value;
 use crate::cluster::server::multiplexing_support::Multiplexing;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
 use crate::ensemble::forecast::Forecast;
 
 /// A statically typed, namespaced Kubernetes resource.
@@ -152,18 +153,22 @@ impl Cluster {
         allowance * u32::from(self.has_default_timeout)
     }
 
-    /// Records `current`, and returns the last forecast. Without a leader, no server reports a size.
-    pub(crate) fn track_forecast(
-        &self,
-        name: &EnsembleName,
-        current: Option<Forecast>,
-    ) -> Option<Forecast> {
-        let mut all = self
-            .forecasts
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
-        all.extend(current.map(|it| (name.to_string(), it)));
-        all.get(name.as_str()).copied()
+    /// Records a forecast from the servers' timings, or for data that no server has loaded yet.
+    pub(crate) fn set_forecast(&self, name: &EnsembleName, forecast: Option<Forecast>) {
+        let all = self.forecasts.lock();
+        let mut all = all.unwrap_or_else(PoisonError::into_inner);
+        all.extend(forecast.map(|it| (name.to_string(), it)));
+    }
+
+    /// Returns the best forecast so far. Without a leader, no server reports a size.
+    pub(crate) fn track_forecast(&self, seen: &Observed) -> Option<Forecast> {
+        let all = self.forecasts.lock();
+        let mut all = all.unwrap_or_else(PoisonError::into_inner);
+        if let Some(now) = seen.forecast() {
+            let last = all.entry(seen.name.to_string()).or_insert(now);
+            *last = now.or_earlier(*last);
+        }
+        all.get(seen.name.as_str()).copied()
     }
 
     /// Returns the API server's `/version` document.

@@ -72,7 +72,7 @@ impl Context<'_> {
     /// Fits a wait to the ensemble's heap. Returns the forecast for its data, if a server has reported its size.
     pub(crate) fn fit_wait(&self, pace: &Pace, seen: &Observed) -> Option<Forecast> {
         pace.allow(self.cluster.extra_time(seen.timeout_allowance()));
-        self.cluster.track_forecast(&seen.name, seen.forecast())
+        self.cluster.track_forecast(seen)
     }
 
     /// Returns `--timeout`, with the allowance for the ensemble's heap if it is the default.

@@ -122,10 +122,7 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
                 first => first,
             };
             let Some(seen) = seen else { return Ok(None) };
-            state.borrow_mut().forecast = self
-                .context
-                .cluster
-                .track_forecast(self.name, seen.forecast());
+            state.borrow_mut().forecast = self.context.cluster.track_forecast(&seen);
             lease::check_conflict(self.context, &seen, goal, &self.attempt).await?;
             // `--force-conflicts` resets the replicas.
             if !self.apply_options.force {

@@ -23,7 +23,7 @@ const SNAPSHOTS_PER_START: u32 = 2;
 /// A full sync loads the leader's tree and then writes it. `initLimit` must allow for that.
 pub(crate) const SNAPSHOTS_PER_SYNC: u32 = SNAPSHOTS_PER_START + 1;
 
-/// A pause of the writes up to this long is not worth a warning.
+/// A pause of the writes or a wait up to this long needs no explanation.
 pub(crate) const BRIEF_PAUSE: Duration = Duration::from_secs(3);
 
 /// The share of the heap that a tree can take. The garbage collector needs the rest.
@@ -106,6 +106,17 @@ impl Forecast {
         Self::new(TreeSize { znodes, bytes: 0 }, &[])
     }
 
+    /// Prefers a longer forecast from the servers' earlier timings, while those are current.
+    pub(crate) fn or_earlier(self, earlier: Self) -> Self {
+        let (took, is_recent) = (earlier.snapshot, false);
+        let is_current = Timing { took, is_recent }.is_current(self.snapshot);
+        if is_current && self.snapshot < took {
+            earlier
+        } else {
+            self
+        }
+    }
+
     /// Returns the time in which a server without data gets in sync.
     pub(crate) fn full_sync(self) -> Duration {
         self.start.saturating_add(self.snapshot)
@@ -149,6 +160,14 @@ mod tests {
             let forecast = Forecast::new(TREE, &[Timings { snapshot, start }]);
             assert_eq!(forecast.snapshot.as_secs(), seconds, "{snapshot:?}");
             assert_eq!(forecast.full_sync().as_secs(), 3 * seconds);
+        }
+    }
+
+    #[test]
+    fn earlier_timings_outlast_an_estimate_of_the_same_tree() {
+        let of = |seconds| Forecast::from_snapshot(Duration::from_secs(seconds));
+        for (earlier, expected) in [(3, 4), (11, 11), (33, 4)] {
+            assert_eq!(of(4).or_earlier(of(earlier)), of(expected));
         }
     }
 

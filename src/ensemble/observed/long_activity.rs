@@ -1,15 +1,11 @@
 //! Says what a server with much data is doing before it serves, and for how long.
 
-use std::time::Duration;
-
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::forecast::BRIEF_PAUSE;
 use crate::ensemble::forecast::Forecast;
 use crate::ensemble::forecast::about;
 use crate::ensemble::observed::server_stage::Stage;
-
-/// An activity that takes no longer than this needs no explanation.
-const BRIEF: Duration = Duration::from_secs(5);
 
 impl Member {
     /// Completes "server 1 is …". Returns `None` if the server is failing or overdue.
@@ -43,7 +39,7 @@ impl Member {
             ),
             _ => return None,
         };
-        (BRIEF < time && !self.is_stuck(seen))
+        (BRIEF_PAUSE < time && !self.is_stuck(seen))
             .then(|| format!("{what} {}{rest}{assumption}", about(time)))
     }
 
@@ -57,6 +53,8 @@ impl Member {
 
 #[cfg(test)]
 mod tests {
+    use std::time::Duration;
+
     use super::*;
     use crate::ensemble::observed::Probe;
     use crate::ensemble::observed::fixture;
@@ -76,7 +74,7 @@ mod tests {
         };
         let loading = "loading its data, which takes about 40 s";
         assert_eq!(activity(&seen, 40).as_deref(), Some(loading));
-        assert_eq!(activity(&seen, 5), None);
+        assert_eq!(activity(&seen, 3), None);
         seen.now += 300;
         assert_eq!(activity(&seen, 40), None);
     }

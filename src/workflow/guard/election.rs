@@ -30,6 +30,7 @@ pub(super) async fn warnings(
     }
     let mut seen = Box::new(seen.clone());
     Box::pin(add_timings(context, &mut seen)).await;
+    context.cluster.set_forecast(&seen.name, seen.forecast());
     let mut all = Vec::new();
     if let Some((pause, text)) = election.pause(&seen) {
         all.push(text);

@@ -213,7 +213,7 @@ impl PreparedSnapshot {
         // No server can report the size before the data is loaded.
         let forecast = Forecast::from_snapshot(self.profile.snapshot_time);
         let cluster = helper.context.cluster;
-        cluster.track_forecast(&helper.ensemble.name, Some(forecast));
+        cluster.set_forecast(&helper.ensemble.name, Some(forecast));
         Box::pin(helper.upload(&params, &self.snapshot)).await
     }
 
