@@ -45,6 +45,8 @@ pub(crate) struct Progress<'a> {
     /// When this display began, or anything was last printed.
     silent_since: tokio::time::Instant,
     counted: Instant,
+    /// Chosen once, because detecting a terminal takes a system call.
+    count_interval: Duration,
     is_transient: bool,
 }
 
@@ -70,18 +72,18 @@ impl<'a> Progress<'a> {
             printed: Vec::new(),
             silent_since: tokio::time::Instant::now(),
             counted: Instant::now(),
+            count_interval: if ui.can_redraw() {
+                TERMINAL_INTERVAL
+            } else {
+                PIPE_INTERVAL
+            },
             is_transient: false,
         }
     }
 
     /// Updates a counter line, at a limited rate.
     pub(crate) fn count(&mut self, label: &str, state: impl FnOnce() -> String) {
-        let pace = if self.ui.can_redraw() {
-            TERMINAL_INTERVAL
-        } else {
-            PIPE_INTERVAL
-        };
-        if self.counted.elapsed() < pace {
+        if self.counted.elapsed() < self.count_interval {
             return;
         }
         self.counted = Instant::now();
