@@ -63,7 +63,7 @@ impl Compression {
         Ok(match self {
             Self::Gzip => Compressor::Gzip(GzEncoder::new(output, flate2::Compression::fast())),
             Self::Zstd => {
-                let mut encoder = zstd::Encoder::new(output, zstd::DEFAULT_COMPRESSION_LEVEL)?;
+                let mut encoder = zstd::Encoder::new(output, 1)?;
                 encoder.include_checksum(true)?;
                 Compressor::Zstd(encoder)
             }
