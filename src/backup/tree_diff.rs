@@ -27,18 +27,13 @@ const CONFIG_ZNODE: &str = "/zookeeper/config";
 /// The znodes that were added (`+`) or removed (`-`), or whose data or ACL changed (`~`).
 pub(crate) struct TreeDiff(BTreeMap<String, char>);
 
-impl TreeDiff {
-    /// Also returns the summaries of `before` and `after`.
-    pub(crate) fn new(
-        ui: &Ui,
-        before: &BackupSource,
-        after: &BackupSource,
-    ) -> Result<(Self, [Summary; 2]), Error> {
-        Self::ignoring(ui, before, after, &[])
-    }
+/// An opened tree, and the source that its errors name.
+pub(crate) type Tree<'a> = (&'a BackupSource, &'a Dataset<'a>);
 
-    /// Like `new`, but ignores these digest ids where a restore has added them.
-    pub(crate) fn ignoring(
+impl TreeDiff {
+    /// Ignores the digest ids in `substitutes` where a restore has added them. Also returns the
+    /// summaries of `before` and `after`.
+    pub(crate) fn new(
         ui: &Ui,
         before: &BackupSource,
         after: &BackupSource,
@@ -46,52 +41,52 @@ impl TreeDiff {
     ) -> Result<(Self, [Summary; 2]), Error> {
         let old = Dataset::open(ui, before).map_err(|why| before.unreadable(why))?;
         let new = Dataset::open(ui, after).map_err(|why| after.unreadable(why))?;
-        let mut now = HashMap::new();
-        let of_after = hash_znodes(after, &new, substitutes, |path, _, has| {
-            now.insert(hash_of(&path), has);
+        Self::compare((before, &old), (after, &new), substitutes, |_, _, _, _| {
+            false
+        })
+    }
+
+    /// Calls `is_ignored` for each znode of `after`, with the zxid of `before` and whether the znode
+    /// is new. Reads each tree once, and `before` again if znodes were removed.
+    fn compare(
+        before: Tree<'_>,
+        after: Tree<'_>,
+        substitutes: &[String],
+        mut is_ignored: impl FnMut(i64, &str, &StatPersisted, bool) -> bool,
+    ) -> Result<(Self, [Summary; 2]), Error> {
+        let mut earlier = HashMap::new();
+        let of_before = hash_znodes(before, substitutes, |path, _, had| {
+            earlier.insert(hash_of(&path), had);
         })?;
         let mut differs = BTreeMap::new();
-        let of_before = hash_znodes(before, &old, substitutes, |path, _, had| {
-            match now.remove(&hash_of(&path)) {
-                Some(has) if has == had => {}
-                Some(_) => drop(differs.insert(path, '~')),
-                None => drop(differs.insert(path, '-')),
+        let of_after = hash_znodes(after, substitutes, |path, stat, has| {
+            let had = earlier.remove(&hash_of(&path));
+            if !is_ignored(of_before.zxid, &path, stat, had.is_none()) && had != Some(has) {
+                differs.insert(path, had.map_or('+', |_| '~'));
             }
         })?;
-        if !now.is_empty() {
-            hash_znodes(after, &new, substitutes, |path, _, _| {
-                if now.contains_key(&hash_of(&path)) {
-                    differs.insert(path, '+');
+        if !earlier.is_empty() {
+            hash_znodes(before, substitutes, |path, _, _| {
+                if earlier.contains_key(&hash_of(&path)) {
+                    differs.insert(path, '-');
                 }
             })?;
         }
         Ok((Self(differs), [of_before, of_after]))
     }
 
-    /// Compares two files from the same ensemble, and omits what the transactions between them can
+    /// Compares two trees of the same ensemble, and omits what the transactions between them can
     /// explain. An ACL has no zxid, so its change is always listed.
-    pub(crate) fn without_later_writes(
-        ui: &Ui,
-        before: &BackupSource,
-        after: &BackupSource,
-    ) -> Result<Self, Error> {
-        let (Self(mut differs), [Summary { zxid, .. }, _]) = Self::new(ui, before, after)?;
-        let new = Dataset::open(ui, after).map_err(|why| after.unreadable(why))?;
+    pub(crate) fn without_later_writes(before: Tree<'_>, after: Tree<'_>) -> Result<Self, Error> {
         let mut changed_parents = HashSet::new();
-        hash_znodes(after, &new, &[], |path, stat, _| {
-            let written = match differs.get(&path) {
-                Some('+') => stat.czxid,
-                _ => stat.mzxid,
-            };
-            // Each server updates the usage of quotas by itself, without a zxid.
-            if zxid < written
-                || path.starts_with("/zookeeper/quota/") && path.ends_with("/zookeeper_stats")
-            {
-                differs.remove(&path);
-            }
+        let (Self(differs), _) = Self::compare(before, after, &[], |zxid, path, stat, is_new| {
             if zxid < stat.pzxid {
-                changed_parents.insert(path);
+                changed_parents.insert(path.to_owned());
             }
+            let written = if is_new { stat.czxid } else { stat.mzxid };
+            // Each server updates the usage of quotas by itself, without a zxid.
+            zxid < written
+                || path.starts_with("/zookeeper/quota/") && path.ends_with("/zookeeper_stats")
         })?;
         let was_deleted = |path: &str| {
             let mut upwards = successors(Some(path), |it| parent(it));
@@ -110,17 +105,15 @@ impl TreeDiff {
     /// The files' own zxids cannot tell, because each copy opens a session.
     pub(crate) fn proves_divergence(
         &self,
-        ui: &Ui,
-        before: &BackupSource,
-        after: &BackupSource,
+        before: Tree<'_>,
+        after: Tree<'_>,
     ) -> Result<bool, Error> {
         if !self.0.values().any(|it| *it == '~') {
             return Ok(false);
         }
         let (mut versions, mut common) = (HashMap::<String, Vec<(i64, i32)>>::new(), i64::MAX);
-        for source in [before, after] {
-            let dataset = Dataset::open(ui, source).map_err(|why| source.unreadable(why))?;
-            let summary = hash_znodes(source, &dataset, &[], |path, stat, _| {
+        for tree in [before, after] {
+            let summary = hash_znodes(tree, &[], |path, stat, _| {
                 if self.0.get(&path) == Some(&'~') {
                     versions
                         .entry(path)
@@ -153,8 +146,7 @@ impl TreeDiff {
 /// Calls `node` with each znode's path, its metadata and a hash of its data and ACL. Skips ephemeral znodes and
 /// the member list.
 fn hash_znodes(
-    source: &BackupSource,
-    dataset: &Dataset<'_>,
+    (source, dataset): Tree<'_>,
     substitutes: &[String],
     mut node: impl FnMut(String, &StatPersisted, u64),
 ) -> Result<Summary, Error> {

@@ -97,7 +97,7 @@ fn compare(
     after: &BackupSource,
     substitutes: &[String],
 ) -> Result<Exit, Error> {
-    let (diff, summaries) = TreeDiff::ignoring(ui, before, after, substitutes)?;
+    let (diff, summaries) = TreeDiff::new(ui, before, after, substitutes)?;
     for summary in summaries.iter().rev() {
         summary.warn(ui);
     }

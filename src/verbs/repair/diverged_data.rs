@@ -13,6 +13,7 @@ use crate::backup::destination::DestinationOptions;
 use crate::backup::file_name;
 use crate::backup::input_source::BackupSource;
 use crate::backup::manifest::Manifest;
+use crate::backup::reader::Dataset;
 use crate::backup::tree_diff::TreeDiff;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
@@ -58,10 +59,11 @@ impl DataRepair<'_> {
             return Box::pin(self.preview(&seen)).await;
         }
         let compared = Box::pin(context.cluster.compare_data(&seen, true)).await;
-        let leader = Box::pin(self.save(leader, None)).await?;
+        let (leader, of_leader) = Box::pin(self.save(leader, None)).await?;
+        let before = (&BackupSource::from_path(&leader.path), &*of_leader);
         let (mut differing, mut is_proven) = (Vec::new(), false);
         let (mut stale, mut needs_choice) = (StaleEphemerals::default(), false);
-        stale.add(context.ui, leader.id, &leader.path)?;
+        stale.add(leader.id, before)?;
         for member in seen.members.values().filter(|it| it.id != leader.id) {
             let id = member.id;
             let Some(pod) = member.answer().and(member.pod.as_ref()) else {
@@ -71,12 +73,12 @@ impl DataRepair<'_> {
                 context.ui.warning(&text);
                 continue;
             };
-            let tree = Box::pin(self.save(id, Some(pod))).await?;
+            let (tree, of_member) = Box::pin(self.save(id, Some(pod))).await?;
             let evidence = compared.get(&id).and_then(|it| it.evidence());
-            let [before, after] = [&leader, &tree].map(|it| BackupSource::from_path(&it.path));
-            let diff = TreeDiff::without_later_writes(context.ui, &before, &after)?;
-            is_proven |= diff.proves_divergence(context.ui, &before, &after)?;
-            stale.add(context.ui, id, &tree.path)?;
+            let after = (&BackupSource::from_path(&tree.path), &*of_member);
+            let diff = TreeDiff::without_later_writes(before, after)?;
+            is_proven |= diff.proves_divergence(before, after)?;
+            stale.add(id, after)?;
             let is_stale = stale.differ(leader.id, id);
             let unexplained = evidence.filter(|_| !is_stale);
             let differs = self.print_differences(&leader, &tree, &diff, unexplained)?;
@@ -145,8 +147,13 @@ impl DataRepair<'_> {
         BackupDestination::new(self.context.ui, &options, name, now).await
     }
 
-    /// Saves the tree of a pod, or else the leader's.
-    async fn save(&self, id: ServerId, pod: Option<&Pod>) -> Result<SavedTree, Error> {
+    /// Saves the tree of a pod, or else the leader's. Also returns its uncompressed copy, which is
+    /// faster to read than the archive.
+    async fn save(
+        &self,
+        id: ServerId,
+        pod: Option<&Pod>,
+    ) -> Result<(SavedTree, Box<Dataset<'_>>), Error> {
         let now = Timestamp::now();
         let mut destination = self.destination(id, now).await?;
         let capture = BackupCapture {
@@ -166,11 +173,12 @@ impl DataRepair<'_> {
             return Err(Error::new(Kind::Refused, text).hint("run the same command again"));
         }
         destination.print_summary(&backup.manifest);
-        Ok(SavedTree {
+        let saved = SavedTree {
             id,
             path: destination.path,
-            manifest: backup.manifest,
-        })
+            manifest: backup.manifest.clone(),
+        };
+        Ok((saved, Box::new(Dataset::of_backup(self.context.ui, backup))))
     }
 
     /// Returns whether there are any.

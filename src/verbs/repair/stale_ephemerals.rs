@@ -3,10 +3,8 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::collections::HashSet;
-use std::path::Path;
 
-use crate::backup::input_source::BackupSource;
-use crate::backup::reader;
+use crate::backup::tree_diff::Tree;
 use crate::ensemble::ServerId;
 use crate::error::Error;
 use crate::ui::Ui;
@@ -24,9 +22,9 @@ pub(super) struct StaleEphemerals {
 
 impl StaleEphemerals {
     /// Adds a saved tree. The leader's must be the first, because the leader ends sessions.
-    pub(super) fn add(&mut self, ui: &Ui, id: ServerId, file: &Path) -> Result<(), Error> {
+    pub(super) fn add(&mut self, id: ServerId, (source, dataset): Tree<'_>) -> Result<(), Error> {
         let (mut sessions, mut ephemerals) = (HashSet::new(), Vec::new());
-        let summary = reader::scan(ui, &BackupSource::from_path(file), |part| match part {
+        let summary = dataset.scan(|part| match part {
             Part::Session(session, _) => drop(sessions.insert(session)),
             Part::Node(it) => {
                 ephemerals.extend(
@@ -36,7 +34,8 @@ impl StaleEphemerals {
                 );
             }
             Part::Acl(..) | Part::End => {}
-        })?;
+        });
+        let summary = summary.map_err(|why| source.unreadable(why))?;
         let (zxid, open) = &*self.leader.get_or_insert((summary.zxid, sessions));
         ephemerals.retain(|(created, _, owner)| created <= zxid && !open.contains(owner));
         let stale = ephemerals.into_iter().map(|(_, path, owner)| (path, owner));
