@@ -4,6 +4,7 @@
 use std::fs::File;
 use std::io;
 use std::io::Read;
+use std::io::Seek;
 use std::io::Write;
 use std::path::Path;
 
@@ -16,11 +17,13 @@ use crate::backup::compression::decompress;
 use crate::backup::container::file_listing::MANIFEST;
 use crate::backup::container::file_listing::SECRETS;
 use crate::backup::encryption::Recipients;
+use crate::backup::input_source::Metered;
 use crate::backup::manifest;
 use crate::backup::manifest::Manifest;
 use crate::backup::read_error::ReadError;
 use crate::backup::saved_secrets::SavedSecrets;
 use crate::backup::temp_file::TempFile;
+use crate::ui::Ui;
 use crate::view::backup_summary::Source;
 use crate::zookeeper::snapshot::exact_from_fuzzy;
 use crate::zookeeper::snapshot::exact_from_fuzzy::History;
@@ -47,6 +50,7 @@ pub(crate) struct Backup {
 /// Writes a backup archive. Yields after each chunk, so that other tasks can run and the future can
 /// be cancelled.
 pub(crate) async fn write<W: Write>(
+    ui: &Ui,
     output: W,
     time: u64,
     backup: &mut Backup,
@@ -54,7 +58,7 @@ pub(crate) async fn write<W: Write>(
     recipients: Option<&Recipients>,
 ) -> io::Result<W> {
     let Some(recipients) = recipients else {
-        return write_tar(output, time, backup, compression, None).await;
+        return write_tar(ui, output, time, backup, compression, None).await;
     };
     let secrets = backup
         .secrets
@@ -62,12 +66,13 @@ pub(crate) async fn write<W: Write>(
         .map(serde_json::to_vec_pretty)
         .transpose()?;
     let output = recipients.encrypt(output)?;
-    write_tar(output, time, backup, compression, secrets.as_deref())
+    write_tar(ui, output, time, backup, compression, secrets.as_deref())
         .await?
         .finish()
 }
 
 async fn write_tar<W: Write>(
+    ui: &Ui,
     output: W,
     time: u64,
     backup: &mut Backup,
@@ -89,6 +94,7 @@ async fn write_tar<W: Write>(
     }
     let file = &manifest.snapshot;
     builder.append(&self::header(&file.name, file.size, time)?, io::empty())?;
+    let mut snapshot = Metered::labelled(ui, "compressed", snapshot);
     let mut piece = vec![0; CHUNK_SIZE];
     loop {
         let count = snapshot.read(&mut piece)?;
@@ -117,7 +123,7 @@ fn header(name: &str, size: u64, time: u64) -> io::Result<Header> {
 /// server computed.
 pub(crate) fn replay(
     source: Source<'_>,
-    tree: &mut File,
+    tree: &mut (impl Read + Seek),
     history: &dyn History,
     digest: Option<u64>,
     folder: &Path,

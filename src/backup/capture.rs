@@ -25,6 +25,7 @@ use crate::backup::capture::observer::ReceiveError;
 use crate::backup::capture::observer::ReceivedData;
 use crate::backup::capture::observer::receive;
 use crate::backup::input_source::BackupSource;
+use crate::backup::input_source::Metered;
 use crate::backup::manifest::Manifest;
 use crate::backup::read_error::ReadError;
 use crate::backup::reader::Dataset;
@@ -192,7 +193,7 @@ impl BackupCapture<'_> {
         let since = &received.since;
         let made = archive_writer::replay(
             source,
-            &mut received.tree,
+            &mut Metered::new(self.context.ui, &mut received.tree),
             since,
             since.digest(),
             self.folder,

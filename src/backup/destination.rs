@@ -316,7 +316,14 @@ impl<'a> BackupDestination<'a> {
         {
             recipients.add_stanza(secret_index::TAG, index);
         }
-        let write = archive_writer::write(to, time, backup, self.compression, recipients.as_ref());
+        let write = archive_writer::write(
+            self.ui,
+            to,
+            time,
+            backup,
+            self.compression,
+            recipients.as_ref(),
+        );
         tokio::select! {
             done = Box::pin(write) => done.map(drop).map_err(|it| self.write_error(it)),
             ended = signal() => Err(ended.into()),

@@ -5,7 +5,8 @@ use std::fs::File;
 use std::io;
 use std::io::IsTerminal as _;
 use std::io::Read;
-use std::io::Seek as _;
+use std::io::Seek;
+use std::io::SeekFrom;
 use std::io::Write as _;
 use std::path::Path;
 use std::path::PathBuf;
@@ -161,14 +162,20 @@ pub(super) fn spool(mut input: impl Read) -> io::Result<File> {
 /// A reader that reports its progress.
 pub(super) struct Metered<'a, R> {
     input: R,
+    label: &'static str,
     progress: Progress<'a>,
     bytes: u64,
 }
 
 impl<'a, R> Metered<'a, R> {
     pub(super) fn new(ui: &'a Ui, input: R) -> Self {
+        Self::labelled(ui, "read", input)
+    }
+
+    pub(super) fn labelled(ui: &'a Ui, label: &'static str, input: R) -> Self {
         Self {
             input,
+            label,
             progress: Progress::transient(ui),
             bytes: 0,
         }
@@ -179,8 +186,15 @@ impl<R: Read> Read for Metered<'_, R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let count = self.input.read(buffer)?;
         self.bytes += count as u64;
-        self.progress.count("read", || size(self.bytes));
+        self.progress.count(self.label, || size(self.bytes));
         Ok(count)
+    }
+}
+
+impl<R: Seek> Seek for Metered<'_, R> {
+    fn seek(&mut self, position: SeekFrom) -> io::Result<u64> {
+        self.bytes = self.input.seek(position)?;
+        Ok(self.bytes)
     }
 }
 
