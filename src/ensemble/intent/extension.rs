@@ -64,9 +64,9 @@ pub(crate) struct RecordedDefaults {
     pub(crate) cpu: Option<Quantity>,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) config: BTreeMap<String, String>,
-    /// The `initLimit` of an adopted or restored ensemble, below which none is derived.
+    /// The time that `initLimit` gave an adopted or restored ensemble. No default gives less.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) least_init_limit: Option<u64>,
+    pub(super) least_init_millis: Option<u64>,
 }
 
 impl IntentExtension {

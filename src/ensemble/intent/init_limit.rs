@@ -47,16 +47,17 @@ impl Ensemble {
         self.defaults().config.contains_key(INIT_LIMIT)
     }
 
-    /// Keeps the default from ever falling below the value of an adopted or restored ensemble.
+    /// Keeps the default from ever giving less time than an adopted or restored ensemble had.
     pub(crate) fn keep_init_limit_of_source(&mut self, ticks: u64) {
-        let least = &mut self.defaults_mut().least_init_limit;
-        *least = Some(ticks).filter(|it| LEAST_TICKS < *it).max(*least);
+        let millis = ticks.saturating_mul(self.positive_setting("tickTime"));
+        let least = &mut self.defaults_mut().least_init_millis;
+        *least = (LEAST_TICKS < ticks).then_some(millis).max(*least);
     }
 
     /// Derives the default from the heap.
     pub(crate) fn size_init_limit(&mut self) {
-        let least = self.defaults().least_init_limit.unwrap_or(0);
-        self.record_init_limit(self.init_limit_for_heap().max(least));
+        let least = Duration::from_millis(self.defaults().least_init_millis.unwrap_or(0));
+        self.record_init_limit(self.init_limit_for_heap().max(self.ticks_in(least)));
     }
 
     /// Takes the default of `before`, unless the heap, the tick or the user's own value has changed.
@@ -86,9 +87,12 @@ impl Ensemble {
     }
 
     fn ticks_to_sync(&self, snapshot: Duration) -> u64 {
-        let millis = snapshot.saturating_mul(SNAPSHOTS_PER_SYNC).as_millis();
+        self.ticks_in(snapshot.saturating_mul(SNAPSHOTS_PER_SYNC))
+    }
+
+    fn ticks_in(&self, time: Duration) -> u64 {
         // ZooKeeper multiplies the ticks and their length in 32 bits. Half of that range is 12 days.
-        let millis = u64::try_from(millis.min(1 << 30)).unwrap_or_default();
+        let millis = u64::try_from(time.as_millis().min(1 << 30)).unwrap_or_default();
         millis.div_ceil(self.positive_setting("tickTime"))
     }
 

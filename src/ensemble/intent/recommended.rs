@@ -67,7 +67,7 @@ impl Ensemble {
             config: SETTINGS
                 .map(|(key, value)| (key.to_owned(), value.to_owned()))
                 .into(),
-            least_init_limit: None,
+            least_init_millis: None,
         };
         ensemble
     }

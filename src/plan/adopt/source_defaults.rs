@@ -269,8 +269,6 @@ impl SourceDefaults {
         settings.entry("tickTime").or_insert(DEFAULT_TICK_TIME);
         // The source's value is only the least that the new servers get.
         let init_limit = settings.remove(INIT_LIMIT).and_then(|it| it.parse().ok());
-        self.ensemble
-            .keep_init_limit_of_source(init_limit.unwrap_or(0));
         for (key, value) in settings {
             let is_taken_as_flag = self.ensemble.security.require_auth.is_some()
                 && has_prefix(key, &["enforce.auth.", "sessionRequire"]);
@@ -313,6 +311,8 @@ impl SourceDefaults {
             .map(|(key, value)| format!("-D{key}={value}"))
             .collect::<Vec<String>>()
             .join(" ");
+        self.ensemble
+            .keep_init_limit_of_source(init_limit.unwrap_or(0));
     }
 
     fn take_pod_spec(&mut self, server: &InspectedServer) {

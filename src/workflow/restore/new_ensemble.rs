@@ -89,9 +89,7 @@ async fn restore_first_disk(
         ..desired.omitted()
     };
     let explicit = ExplicitSettings::of(&desired.change);
-    let restored = stored.default_init_limit();
-    let mut ensemble = desired.over(stored)?.with_single_bootstrap_server();
-    ensemble.keep_init_limit_of_source(restored);
+    let ensemble = desired.over(stored)?.with_single_bootstrap_server();
     let ensemble = settings_for_data::adapt_settings(ui, &prepared.profile, &ensemble, &explicit)?;
     let mut ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
     settings_for_data::require_references(context, &ensemble).await?;

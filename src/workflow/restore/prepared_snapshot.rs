@@ -134,12 +134,13 @@ impl PreparedSnapshot {
             );
             return Ok(Ensemble::recommended(name.clone()));
         };
-        let known: Ensemble = serde_json::from_value(known).map_err(|why| {
+        let mut known: Ensemble = serde_json::from_value(known).map_err(|why| {
             let error = Error::new(Kind::Usage, "cannot read the settings in the backup");
             error
                 .caused_by(why)
                 .hint("leave them out: `restore` with --default-settings")
         })?;
+        known.keep_init_limit_of_source(known.default_init_limit());
         // The source's certificate and names fit only an ensemble that takes its place.
         let mut security = known.security.clone();
         *security = security.at_goal();

@@ -105,6 +105,30 @@ async fn a_clone_is_sized_and_never_gets_less_than_its_source() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_restored_limit_is_kept_as_a_time_and_also_on_a_disk() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("zk.tgz").display().to_string();
+    let source = created("--memory 6Gi").await;
+    source.zk(&format!("backup zk -o {file}")).await.succeeded();
+    for (restores_first, flags, expected) in [
+        (true, "--memory 1Gi", 56),
+        (false, "--memory 1Gi --config tickTime=4000", 28),
+    ] {
+        let world = World::default();
+        crate::clone::ready(&world);
+        if restores_first {
+            world
+                .zk(&format!("restore new --from {file}"))
+                .await
+                .succeeded();
+        }
+        let create = format!("create new --from {file} {flags}");
+        world.zk(&create).await.succeeded();
+        assert_eq!(init_limit(&world, "new"), expected, "{flags}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn going_back_from_a_failed_update_takes_its_limit_back() {
     for (by_file, wrong) in [
         (false, "640Gi"),
