@@ -71,8 +71,12 @@ impl Ensemble {
     }
 
     pub(crate) fn needs_same_init_limit(&self, other: &Self) -> bool {
-        self.init_limit_for_heap() == other.init_limit_for_heap()
-            && self.config.get(INIT_LIMIT) == other.config.get(INIT_LIMIT)
+        let keeps_own_value = if self.config.contains_key(INIT_LIMIT) {
+            self.init_limit() == other.init_limit()
+        } else {
+            !other.config.contains_key(INIT_LIMIT)
+        };
+        keeps_own_value && self.init_limit_for_heap() == other.init_limit_for_heap()
     }
 
     fn record_init_limit(&mut self, ticks: u64) {

@@ -75,11 +75,15 @@ async fn the_liveness_probe_outlasts_the_load_of_a_new_ensemble() {
 #[tokio::test(start_paused = true)]
 async fn setting_the_limit_gives_a_released_ensemble_the_defaults_of_its_heap() {
     let world = released("--memory 6Gi").await;
-    for (flags, expected) in [("initLimit=99", 99), ("initLimit-", 56)] {
+    for (flags, expected, failures) in [
+        ("initLimit=10", 10, 8),
+        ("initLimit=99", 99, 17),
+        ("initLimit-", 56, 17),
+    ] {
         let line = format!("update zk --config {flags}");
         world.zk(&line).await.succeeded();
         assert_eq!(init_limit(&world, "zk"), expected);
-        assert_eq!(liveness_failures(&world), 17);
+        assert_eq!(liveness_failures(&world), failures, "{flags}");
     }
 }
 
