@@ -28,8 +28,8 @@ impl Screen {
     /// Replaces the block in a single write, to avoid flicker.
     pub(crate) fn draw(&mut self, lines: &[String]) {
         let above = self.erase_sequence();
-        let block = lines.join("\n");
-        self.console.write_err(&format!("{above}{block}\n"));
+        let block: String = lines.iter().flat_map(|it| [it.as_str(), "\n"]).collect();
+        self.console.write_err(&format!("{above}{block}"));
         self.block = lines.len();
     }
 
