@@ -28,10 +28,11 @@ impl Ensemble {
         Duration::from_millis(self.positive_setting(key) * self.positive_setting("tickTime"))
     }
 
-    /// Returns the `initLimit` to advise for snapshots that take this long. It lets them take twice
-    /// as long before `check` warns again.
+    /// Returns the `initLimit` to advise for snapshots that take this long. It lets them take three
+    /// times as long before `check` warns again, because a forecast can be off by a factor of two,
+    /// and raising the limit a second time costs another election.
     pub(crate) fn advised_init_limit(&self, snapshot: Duration) -> u64 {
-        self.ticks_to_sync(snapshot.saturating_mul(2))
+        self.ticks_to_sync(snapshot.saturating_mul(3))
             .max(self.init_limit_for_heap())
     }
 

@@ -83,7 +83,7 @@ mod tests {
         let said = finding_lines(&SHORT_INIT_LIMIT, &with_znodes(2_223_000)).concat();
         assert!(said.starts_with("short-init-limit: a new leader needs about 7 s"));
         assert!(
-            said.ends_with("zk --config initLimit=21 -n default]"),
+            said.ends_with("zk --config initLimit=31 -n default]"),
             "{said}"
         );
     }

@@ -270,7 +270,7 @@ mod tests {
         .concat();
         assert!(said.contains("writes pause for about 15 s"), "{said}");
         let said = warnings(&found, &ensemble).concat();
-        assert!(said.contains("first give them initLimit=45"), "{said}");
+        assert!(said.contains("first give them initLimit=68"), "{said}");
     }
 
     #[test]

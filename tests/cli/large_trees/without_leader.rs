@@ -28,7 +28,7 @@ fn lose_leader(world: &World, leader_log: &'static str) {
 #[tokio::test(start_paused = true)]
 async fn status_advises_a_limit_that_suits_the_logged_snapshot_or_the_heap() {
     for (memory, log, expected) in [
-        ("1Gi", SLOW_LEADER, Some(66)),
+        ("1Gi", SLOW_LEADER, Some(99)),
         ("8Gi", "", Some(75)),
         ("8Gi", FAST_LEADER, None),
         ("1Gi", "", None),
@@ -75,7 +75,7 @@ async fn the_cure_does_not_wait_for_the_pod_of_a_lost_node() {
         });
     });
     let status = world.zk("status zk").await;
-    let cure = "update zk --config initLimit=75";
+    let cure = "update zk --config initLimit=99";
     assert!(status.stdout.contains(cure), "{status}");
     let update = world.zk(&format!("{cure} --timeout 3m")).await;
     assert!(update.stderr.contains("restart server 2"), "{update}");
