@@ -4,6 +4,7 @@ use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::shell::quote;
+use crate::ensemble::shell::quote_posix;
 use crate::ensemble::suggestion::command;
 
 /// Lists the files of a server whose directories are unknown. `backup --from` refuses the result if
@@ -45,7 +46,7 @@ pub(super) fn exec_command(
 /// tar fails whenever a client writes, so its exit code is dropped and the reader judges the copy.
 pub(super) fn pack_script(directories: Option<[String; 2]>) -> String {
     let files = directories.map_or(FIND_FILES.to_owned(), |all| {
-        let [snapshots, logs] = all.map(|it| quote(&format!(".{it}/version-2")));
+        let [snapshots, logs] = all.map(|it| quote_posix(&format!(".{it}/version-2")));
         format!("{snapshots}/snapshot.* {logs}/log.*")
     });
     format!("cd / && tar -chf - {files} | gzip -1")

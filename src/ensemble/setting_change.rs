@@ -10,6 +10,7 @@ use crate::ensemble::intent::name::EnsembleName;
 use crate::ensemble::notation::Consent;
 use crate::ensemble::notation::Name;
 use crate::ensemble::notation::Notation;
+use crate::ensemble::shell::is_plain;
 use crate::ensemble::shell::quote;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
@@ -167,9 +168,12 @@ impl SettingChange {
 
     /// Returns each field with its value in YAML, or without one if it is to be removed.
     fn fields(&self) -> impl Iterator<Item = (String, Option<String>)> {
-        let scalar = |text: &str| match quote(text) {
-            plain if plain == text => plain,
-            _ => Value::from(text).to_string(),
+        let scalar = |text: &str| {
+            if is_plain(text) {
+                text.to_owned()
+            } else {
+                Value::from(text).to_string()
+            }
         };
         self.edits.iter().map(move |(name, edit)| {
             let field = name.field();

@@ -2,13 +2,13 @@
 
 use serde::Serialize;
 
+use crate::ensemble::shell::Platform;
 use crate::ui::format::Format;
 use crate::ui::format::serialize::RenderError;
 use crate::ui::format::serialize::json;
 use crate::ui::format::serialize::yaml;
 use crate::ui::format::table::Table;
 use crate::ui::format::table::TableStyle;
-use crate::ui::format::wrap::Platform;
 use crate::ui::terminal::escape;
 
 /// Options for human-readable output.

@@ -1,6 +1,7 @@
 //! Wraps text to the terminal width. Prose breaks between words, and commands break so that a shell
 //! parses them unchanged. Piped output is not wrapped.
 
+use crate::ensemble::shell::Platform;
 use crate::ui::terminal::escape;
 
 /// The minimum wrap width, however narrow the terminal.
@@ -20,23 +21,6 @@ pub(crate) fn prose(first: &str, next: &str, text: &str, width: Option<usize>) -
     format!("{lines}{lead}{rest}\n")
 }
 
-/// The family of shells into which a command is pasted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Platform {
-    /// POSIX shells and fish continue a line after a backslash.
-    Unix,
-    /// cmd and PowerShell have no common line continuation, so a command stays on one line.
-    Windows,
-}
-
-impl Platform {
-    pub(crate) const CURRENT: Self = if cfg!(unix) {
-        Self::Unix
-    } else {
-        Self::Windows
-    };
-}
-
 /// Escapes a command, and wraps it if the shells of this machine can continue a line.
 pub fn command(indent: &str, text: &str, width: Option<usize>) -> String {
     command_for(Platform::CURRENT, indent, text, width)
@@ -49,6 +33,7 @@ pub(crate) fn command_for(
     text: &str,
     width: Option<usize>,
 ) -> String {
+    // cmd and PowerShell have no common line continuation.
     let width = width.filter(|_| platform == Platform::Unix);
     let (mut lines, mut rest, mut lead) = (String::new(), escape::line(text), indent.to_owned());
     while overflow(&rest, &lead, width).is_some() {
@@ -171,8 +156,6 @@ mod tests {
     fn a_command_in_a_message_stays_one() {
         let text = "it is kept: `kubectl zk delete zk --delete-data -n demo` deletes it, or: kubectl zk create zk";
         let broken = "hint: it is kept:\n    kubectl zk delete zk \\\n      --delete-data -n demo\n  deletes it, or:\n    kubectl zk create zk\n";
-        #[cfg(windows)]
-        let broken = broken.replace("\\\n      ", "");
         assert_eq!(message("hint: ", text, Some(30)), broken);
         assert_eq!(message("hint: ", text, None), format!("hint: {text}\n"));
     }

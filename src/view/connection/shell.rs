@@ -39,8 +39,8 @@ fn solr_digest_flags(login: &PasswordLogin) -> String {
 pub(crate) fn java(string: &ConnectString, security: &ClientSecurity) -> String {
     format!(
         "ZOOKEEPER={}\nexport CLIENT_JVMFLAGS={}\n",
-        shell::quote(&string.to_string()),
-        shell::quote(&security.jvm_flags().unwrap_or_default())
+        shell::quote_posix(&string.to_string()),
+        shell::quote_posix(&security.jvm_flags().unwrap_or_default())
     )
 }
 
@@ -90,6 +90,6 @@ pub(crate) fn variables(
 /// Renders `KEY=VALUE` lines for `eval`, or for a file sourced after `set -a`.
 pub(crate) fn env(string: &ConnectString, security: &ClientSecurity) -> String {
     let variables = variables(string, security).into_iter();
-    let line = |(key, value): (&str, String)| format!("{key}={}\n", shell::quote(&value));
+    let line = |(key, value): (&str, String)| format!("{key}={}\n", shell::quote_posix(&value));
     variables.map(line).collect()
 }

@@ -59,8 +59,9 @@ pub(crate) async fn run(
             "the saved file is empty, so nothing was written",
         )
         .hint(format!(
-            "to store empty data: {} ''",
-            client.command("set", path)
+            "to store empty data: {} {}",
+            client.command("set", path),
+            quote("")
         )));
     }
     let written = async {

@@ -7,6 +7,7 @@ use crate::ensemble::observed::trouble::GRACE_PERIOD_SECS;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::observed::trouble::error_patterns;
+use crate::ensemble::shell::quote;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 
@@ -117,8 +118,9 @@ impl Pod {
         Some(Trouble::lasting(
             format!("{what}: if what set that does not run any more, take it off"),
             command!(
-                "kubectl patch pod {} --type merge -p '{{\"metadata\":{{\"finalizers\":null}}}}'",
-                self.name
+                "kubectl patch pod {} --type merge -p {}",
+                self.name,
+                r#"{"metadata":{"finalizers":null}}"#
             ),
         ))
     }
@@ -163,7 +165,7 @@ impl Pod {
     /// Returns the command that kills the server container, which then restarts in the same pod
     /// with the same settings and data.
     pub(crate) fn kill_container_command(&self, namespace: &str) -> String {
-        self.container_command("exec").in_namespace(namespace) + " -- bash -c 'kill 1'"
+        self.container_command("exec").in_namespace(namespace) + " -- bash -c " + &quote("kill 1")
     }
 
     /// kubectl defaults to the first container.

@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use crate::ensemble::Observed;
+use crate::ensemble::shell::Platform;
 use crate::health::assess;
 use crate::health::rule_outcomes::review;
 use crate::plan::incident;
 use crate::ui::TextOptions;
 use crate::ui::View as _;
-use crate::ui::format::wrap::Platform;
 use crate::view::check::CheckView;
 use crate::view::status::EnsembleStatus;
 
