@@ -110,13 +110,7 @@ async fn run_editor(file: &Path) -> Result<(), Error> {
     let editor = configured
         .as_deref()
         .unwrap_or(if cfg!(windows) { "notepad" } else { "vi" });
-    let mut command = Command::new(if cfg!(windows) { "cmd" } else { "sh" });
-    if cfg!(windows) {
-        command.arg("/C").args(editor.split_whitespace());
-    } else {
-        command.args(["-c", &format!("{editor} \"$1\""), "sh"]);
-    }
-    let why = match command.arg(file).status().await {
+    let why = match editor_command(editor, file).status().await {
         Ok(status) if status.success() => return Ok(()),
         Ok(status) => status.to_string(),
         Err(error) => error.to_string(),
@@ -127,6 +121,22 @@ async fn run_editor(file: &Path) -> Result<(), Error> {
     )
     .caused_by(why)
     .hint("KUBE_EDITOR or EDITOR selects the editor"))
+}
+
+#[cfg(not(windows))]
+fn editor_command(editor: &str, file: &Path) -> Command {
+    let mut command = Command::new("sh");
+    let script = format!("{editor} \"$1\"");
+    command.args(["-c", &script, "sh"]).arg(file);
+    command
+}
+
+/// cmd does not understand escaped quotes. With `/S`, it removes the outer ones and keeps the rest.
+#[cfg(windows)]
+fn editor_command(editor: &str, file: &Path) -> Command {
+    let mut command = Command::new("cmd");
+    command.raw_arg(format!(r#"/S /C "{editor} "{}"""#, file.display()));
+    command
 }
 
 /// Most editors end a file with LF or CRLF, which would break a value such as a number.
