@@ -1,4 +1,5 @@
-//! Passes the commit of a Git checkout to `kubectl zk version`, unless `KUBECTL_ZK_COMMIT` is set.
+//! Passes the commit of a Git checkout to `kubectl zk version`, unless `KUBECTL_ZK_COMMIT` is set,
+//! and sets the size of the stack on Windows.
 
 use std::env;
 use std::path::Path;
@@ -8,6 +9,10 @@ const VARIABLE: &str = "KUBECTL_ZK_COMMIT";
 const SOURCES: [&str; 3] = ["src", "Cargo.toml", "Cargo.lock"];
 
 fn main() {
+    // Windows gives the main thread 1 MiB, which an unoptimised build overflows. Linux gives 8 MiB.
+    if env::var("CARGO_CFG_TARGET_ENV").is_ok_and(|it| it == "msvc") {
+        println!("cargo::rustc-link-arg-bins=/STACK:8388608");
+    }
     println!("cargo::rerun-if-env-changed={VARIABLE}");
     // An unpacked crate may lie inside another project's repository.
     if env::var_os(VARIABLE).is_some() || !Path::new(".git").exists() {
