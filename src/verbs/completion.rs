@@ -145,9 +145,9 @@ fn change(
     result.map_err(|error| failed(action, at, error))
 }
 
-/// Returns the canonical path of the running executable.
+/// Returns the canonical path of the running executable, without the prefix `\\?\` of Windows.
 fn program() -> Result<PathBuf, Error> {
-    let program = std::env::current_exe().and_then(std::fs::canonicalize);
+    let program = std::env::current_exe().and_then(dunce::canonicalize);
     program.map_err(|error| {
         Error::new(Kind::Internal, "cannot find the plugin's own file").caused_by(error)
     })
