@@ -195,11 +195,12 @@ fn parse(stdout: &[u8], exec: &ExecConfig) -> Result<Credential, String> {
     let status = printed
         .status
         .ok_or("exec plugin didn't return a status field")?;
-    let token = status
-        .token
-        .filter(|token| !token.is_empty())
-        .map(SecretString::from);
-    let certificate = match (status.client_certificate_data, status.client_key_data) {
+    let given = |text: Option<String>| text.filter(|it| !it.is_empty());
+    let token = given(status.token).map(SecretString::from);
+    let certificate = match (
+        given(status.client_certificate_data),
+        given(status.client_key_data),
+    ) {
         (Some(certificate), Some(key)) => Some((certificate, SecretString::from(key))),
         (None, None) => None,
         _ => return Err("exec plugin returned only certificate or key, not both".to_owned()),

@@ -101,3 +101,11 @@ async fn the_plugins_own_path_does_not_choose_its_file() {
         "exec: executable false failed with exit code 1"
     );
 }
+
+#[test]
+fn empty_certificate_fields_count_as_absent() {
+    let printed =
+        br#"{"status": {"token": "t", "clientCertificateData": "", "clientKeyData": ""}}"#;
+    let credential = parse(printed, &exec("login", None)).unwrap();
+    assert!(credential.token.is_some() && credential.certificate.is_none());
+}
