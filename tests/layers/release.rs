@@ -295,6 +295,33 @@ fn the_published_chart_names_the_published_image() {
     }
 }
 
+#[test]
+fn the_image_has_the_licences() {
+    let work = tempfile::tempdir().unwrap();
+    let (binary, image) = (work.path().join("binary"), work.path().join("image.tar"));
+    // The header of a static program for amd64.
+    let mut header = [0; 64];
+    header[..4].copy_from_slice(b"\x7fELF");
+    header[18] = 0x3E;
+    fs::write(&binary, header).unwrap();
+    let third_party = || {
+        let mut build = with_stubs("image/plugin/build", work.path());
+        run(build
+            .env("SSL_CERT_FILE", "/dev/null")
+            .arg(&binary)
+            .arg(IMAGE)
+            .arg(&image))
+        .unwrap();
+        let script = r#"tar -xOf "$0" --wildcards '*.tar' | tar -xO licenses/LICENSE licenses/THIRD-PARTY-LICENSES"#;
+        let both = run(Command::new("sh").args(["-c", script]).arg(&image)).unwrap();
+        let own = fs::read_to_string("LICENSE").unwrap();
+        both.strip_prefix(&own).unwrap().to_owned()
+    };
+    assert!(third_party().contains("=== a 1.0.0\n\ntext"));
+    fs::write(work.path().join("THIRD-PARTY-LICENSES"), "released").unwrap();
+    assert_eq!(third_party(), "released");
+}
+
 /// Runs `hack/release-build` for a macOS binary that links this library, and returns the binary.
 fn build_for_macos(library: &str) -> Result<String, String> {
     let work = tempfile::tempdir().unwrap();

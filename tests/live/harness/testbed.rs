@@ -294,7 +294,8 @@ fn make_plugin_image() -> &'static str {
     let archive = testbed(&["image", "archive"]).ok();
     let made = NamedTempFile::new().unwrap();
     let mut build = command(concat!(env!("CARGO_MANIFEST_DIR"), "/image/plugin/build"));
-    build.env("PATH", env!("PATH"));
+    // The script asks cargo for the dependencies' licences.
+    build.envs(std::env::vars_os());
     build.arg(stripped_plugin()).arg(IMAGE);
     build.arg(made.path()).arg(archive.trim());
     run(build, None).ok();
