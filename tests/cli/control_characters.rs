@@ -9,7 +9,6 @@ use crate::fake::World;
 use crate::fake::controllers::PodOutcome;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
-use crate::sample::sample;
 
 /// Clear screen, carriage return, bell, colour, bidi overrides, delete, and a forged line.
 pub(crate) const EVIL: &str =
@@ -206,7 +205,7 @@ async fn rollout_and_diff_output_is_escaped() {
 async fn the_api_servers_errors() {
     let world = World::with_zk().await;
     for words in ["list pods", "list services", "get version"] {
-        for code in sample(1, [401, 404, 422, 500]) {
+        for code in [401, 404, 422, 500] {
             world.api.reset();
             world
                 .api

@@ -10,7 +10,6 @@ use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
-use crate::sample::sample;
 use crate::scale::ensemble;
 use crate::security::refusal;
 
@@ -100,7 +99,7 @@ async fn the_cure_works_during_an_unfinished_change() {
         "user create zk app",
         "user passwd zk --superuser",
     ];
-    for change in sample(3, changes) {
+    for change in changes {
         let world = ensemble(3, 0).await;
         world.zk("update zk --sasl --yes").await.succeeded();
         world.api.deny("create pods/eviction");

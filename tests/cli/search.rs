@@ -29,6 +29,7 @@ mod world;
 
 use std::env;
 
+use crate::sample::is_exhaustive;
 use crate::sample::sample;
 use crate::search::explore::Explorer;
 use crate::search::explore::Strides;
@@ -121,12 +122,17 @@ fn some(of: usize, seed: u64) -> Vec<Schedule> {
     pairs().into_iter().skip(first).step_by(of).collect()
 }
 
-/// Samples the pairs of `few`, and one more of `all` that the seed selects.
+/// The gate runs every chosen pair, and saves time on their schedules.
+fn for_tier() -> Strides {
+    if is_exhaustive() { FEW } else { SPARSE }
+}
+
+/// Returns the pairs of `few`, and one more of `all` that the seed selects.
 fn with_one_more(few: &[&str], mut all: Vec<Schedule>, seed: u64) -> Vec<Schedule> {
     let mut pairs: Vec<Schedule> = few.iter().map(|it| it.parse().unwrap()).collect();
     all.retain(|it| !pairs.contains(it));
     pairs.push(all.swap_remove(usize::try_from(seed).unwrap() % all.len()));
-    sample(1, pairs)
+    pairs
 }
 
 #[test]
@@ -140,8 +146,10 @@ fn consecutive_seeds_sample_every_pair() {
         handover_pairs(),
         user_pairs(),
     ] {
-        let one = |seed| with_one_more(&[], all.clone(), seed);
-        let sampled: Vec<Schedule> = seeds(all.len()).flat_map(one).collect();
+        let chosen = all[0].to_string();
+        let draw = |seed| with_one_more(&[&chosen], all.clone(), seed);
+        assert!(seeds(3).all(|seed| draw(seed).contains(&all[0])));
+        let sampled: Vec<Schedule> = seeds(all.len()).flat_map(draw).collect();
         assert!(all.iter().all(|it| sampled.contains(it)));
     }
 }
@@ -165,7 +173,7 @@ fn all() {
     match env::var("SEARCH").as_deref() {
         Ok("all") => search("all", &pairs(), seed, many),
         Ok("more") => search("more", &pairs(), seed, |_| MORE),
-        _ => search("some", &sample(1, some(97, seed + 1)), seed, |_| FEW),
+        _ => search("some", &sample(1, some(97, seed + 1)), seed, |_| for_tier()),
     };
 }
 
@@ -182,7 +190,7 @@ fn all_recoveries() {
     let (pairs, strides) = match env::var("SEARCH").as_deref() {
         Ok("all") => (recovery_pairs(), MANY),
         Ok("more") => (recovery_pairs(), MORE),
-        _ => (with_one_more(&few, recovery_pairs(), seed()), FEW),
+        _ => (with_one_more(&few, recovery_pairs(), seed()), for_tier()),
     };
     search("recoveries", &pairs, seed(), |_| strides);
 }
@@ -198,7 +206,7 @@ fn all_users() {
     let (pairs, strides) = match env::var("SEARCH").as_deref() {
         Ok("all") => (user_pairs(), FEW),
         Ok("more") => (user_pairs(), MANY),
-        _ => (with_one_more(&few, user_pairs(), seed()), FEW),
+        _ => (with_one_more(&few, user_pairs(), seed()), for_tier()),
     };
     search("users", &pairs, seed(), |_| strides);
 }
@@ -285,7 +293,7 @@ fn all_moves() {
     let (pairs, strides) = match env::var("SEARCH").as_deref() {
         Ok("all") => (pairs.to_vec(), MANY),
         Ok("more") => (pairs.to_vec(), MORE),
-        _ => (sample(1, pairs), SPARSE),
+        _ => (pairs.to_vec(), SPARSE),
     };
     search("moves", &pairs, seed(), |_| strides);
 }

@@ -1,7 +1,6 @@
 //! A scheduled run of an unchanged file does not undo what a person did in an emergency.
 
 use super::*;
-use crate::sample::sample;
 
 #[tokio::test(start_paused = true)]
 async fn a_reversal_that_may_do_harm_is_held_until_an_unscheduled_run() {
@@ -101,7 +100,7 @@ async fn no_server_is_restarted_or_removed_to_reverse_a_change() {
         ("", "update zk --label team=a", "team: a"),
         ("", "update zk --shutdown-delay 9s", "shutdownDelay: 9s"),
     ];
-    for (spec, command, line) in sample(4, cases) {
+    for (spec, command, line) in cases {
         let world = applied("").await;
         apply(&world, spec, "").await.succeeded();
         world.zk(&format!("{command} --yes")).await.succeeded();
@@ -165,7 +164,7 @@ async fn a_value_that_weakens_security_is_held_but_not_advised() {
             "--unset config",
         ),
     ];
-    for (spec, flags) in sample(4, cases) {
+    for (spec, flags) in cases {
         let world = applied(spec).await;
         world
             .zk(&format!("update zk --yes --force --cpu 2 {flags}"))

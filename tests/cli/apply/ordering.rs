@@ -1,7 +1,6 @@
 //! `apply` and `diff -f`: the order of the workflows, refusals, interruptions and concurrent runs.
 
 use crate::sample::is_exhaustive;
-use crate::sample::sample;
 
 use kubectl_zk::verbs::named;
 
@@ -223,7 +222,7 @@ async fn another_commands_change_is_awaited_left_alone_or_taken_over() {
 
 #[tokio::test(start_paused = true)]
 async fn two_runs_of_one_file_may_overlap() {
-    for lead in sample(1, [0, 20, 60]) {
+    for lead in [0, 20, 60] {
         let world = empty(3);
         for spec in [
             "sasl: true, users: [{name: app}]",

@@ -40,7 +40,6 @@ use crate::fake::faults::ApiFault;
 use crate::fake::load::Load;
 use crate::fake::members::Members;
 use crate::sample::is_exhaustive;
-use crate::sample::sample;
 
 /// The only warnings about permissions that a verb may print, under the Roles of which releases.
 /// Every release printed the first too. The others are about protections that a release did not have.
@@ -252,11 +251,7 @@ async fn the_role_of_another_verb_or_ensemble_is_refused() {
     for release in RELEASES {
         for (verbs, line) in [("status", "restart zk"), ("diff", "exec zk ruok")] {
             let found = failures(release, verbs, Start::Healthy, line).await;
-            assert_eq!(
-                found.len(),
-                1 + usize::from(is_exhaustive()),
-                "{release}: {line}"
-            );
+            assert_eq!(found.len(), 2, "{release}: {line}");
         }
         let found = failures(release, "create", Start::Empty, "create other").await;
         assert!(
@@ -286,8 +281,7 @@ fn with_distinct_roles(releases: &[&'static str], verbs: &str) -> Vec<&'static s
 async fn failures(release: &'static str, verbs: &str, start: Start, lines: &str) -> Vec<String> {
     let mut found = Vec::new();
     let restricted = (verbs != "adopt").then(|| format!("{verbs} --ensemble zk"));
-    // The sample is the restricted Role, which allows less.
-    for key in sample(1, [verbs.to_owned()].into_iter().chain(restricted)) {
+    for key in [verbs.to_owned()].into_iter().chain(restricted) {
         let role = Role::printed(release, &key);
         let folder = tempfile::tempdir().unwrap();
         std::fs::write(folder.path().join("zk.yaml"), document("")).unwrap();

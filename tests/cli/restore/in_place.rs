@@ -1,5 +1,6 @@
 //! `restore` into an existing ensemble: its prompts, and an interruption after every request.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use serde_json::Value;
@@ -104,7 +105,10 @@ pub(super) fn changes(world: &World) -> Vec<usize> {
 async fn cut_off_at_each_change_it_continues_or_is_undone() {
     let ((line, _folder), whole) = (line("--confirm zk --timeout 20s"), World::with_zk().await);
     whole.zk(&line).await.succeeded();
-    let cuts = sample(4, changes(&whole));
+    let all = changes(&whole);
+    // Only an early cut can be undone.
+    let mut cuts = BTreeSet::from([all[all.len() / 8]]);
+    cuts.extend(sample(3, all));
     let mut undone = 0;
     for (at, undoes) in cuts.iter().flat_map(|at| [(*at, false), (*at, true)]) {
         let world = World::with_zk().await;
