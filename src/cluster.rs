@@ -90,9 +90,21 @@ pub struct Cluster {
     admin_port: Option<u16>,
     /// Whether the command's `--timeout` was left at its default.
     has_default_timeout: bool,
+    /// How the changes that are made through this handle take the lease.
+    pub(crate) lease_mode: LeaseMode,
     /// The last forecast for each ensemble.
     forecasts: Arc<Mutex<BTreeMap<String, Forecast>>>,
     dialer: Dialer,
+}
+
+/// What a change does while a command with the same goal holds the lease.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LeaseMode {
+    /// It continues that change. A person who repeats a command may have killed the first one
+    /// within the lease's duration.
+    Joining,
+    /// It fails, so that `apply` can wait for its turn and compare again.
+    Exclusive,
 }
 
 /// Creates the `Dial` for a namespace: port-forwards in production, in-memory servers in tests.
@@ -122,6 +134,7 @@ impl Cluster {
             patience: ProbeTimeout::default(),
             admin_port: None,
             has_default_timeout: false,
+            lease_mode: LeaseMode::Joining,
             forecasts: Arc::default(),
             dialer,
         }
@@ -146,6 +159,11 @@ impl Cluster {
             has_default_timeout,
             ..self
         }
+    }
+
+    #[must_use]
+    pub(crate) fn with_lease_mode(self, lease_mode: LeaseMode) -> Self {
+        Self { lease_mode, ..self }
     }
 
     /// Returns the time to add to `--timeout`. One that the user gave is a hard limit.

@@ -9,6 +9,7 @@ use jiff::Timestamp;
 use tokio::time::Instant;
 
 use crate::cluster::Fault;
+use crate::cluster::LeaseMode;
 use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::change::lease_and_fencing::annotation;
@@ -25,7 +26,6 @@ use crate::engine::refusal_hints::refusal_error;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
-use crate::ensemble::ambient;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::ChangeDetail;
 use crate::ensemble::announcement::ChangeGoal;
@@ -218,9 +218,9 @@ pub(crate) async fn announcement_for(
     resolution: &Resolution,
     announced: Option<&Announcement>,
 ) -> Result<Announcement, Error> {
-    let now = context.cluster.now();
+    let (mode, now) = (context.cluster.lease_mode, context.cluster.now());
     if let (Resolution::GoesOn, Some(change)) = (resolution, announced) {
-        require_turn(change, now)?;
+        require_turn(change, mode, now)?;
         return Ok(Announcement {
             seen: now,
             left: false,
@@ -229,7 +229,7 @@ pub(crate) async fn announcement_for(
         });
     }
     // `apply` finishes whatever it takes over.
-    let announced_for_verb = announced.filter(|_| !IS_EXCLUSIVE.with_borrow(|it| *it));
+    let announced_for_verb = announced.filter(|_| mode == LeaseMode::Joining);
     let mark = match announced_for_verb.and_then(|it| conflict::suspended_by(goal, it, resolution))
     {
         Some(suspended) => Some(annotation(&abandoned(suspended)?)),
@@ -561,19 +561,9 @@ where
         .map_err(|error| last_fault.replace_timeout(error))
 }
 
-thread_local! {
-    static IS_EXCLUSIVE: RefCell<bool> = RefCell::default();
-}
-
-/// Runs workflows that do not join a running command with the same goal. A person who repeats a
-/// command does join it, because the first may have been killed within the lease's duration.
-pub(crate) fn exclusively<F: Future>(work: F) -> impl Future<Output = F::Output> {
-    ambient::scoped(|it| IS_EXCLUSIVE.with(|now| now.swap(it)), true, work)
-}
-
-/// Fails within [`exclusively`] if another command holds this lease.
-pub(crate) fn require_turn(change: &Announcement, now: i64) -> Result<(), Error> {
-    if IS_EXCLUSIVE.with_borrow(|it| *it) && change.is_lease_held(now) {
+/// Fails if another command holds this lease, and this one must not join it.
+pub(crate) fn require_turn(change: &Announcement, mode: LeaseMode, now: i64) -> Result<(), Error> {
+    if mode == LeaseMode::Exclusive && change.is_lease_held(now) {
         return Err(Error::new(Kind::Refused, change.describe(now)).caused_by(Setback::OtherRun));
     }
     Ok(())

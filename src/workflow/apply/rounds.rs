@@ -9,10 +9,10 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use crate::cluster::Fault;
+use crate::cluster::LeaseMode;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::incident_hints::require_started;
-use crate::engine::lease;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Observed;
 use crate::ensemble::declaration::Change;
@@ -55,8 +55,15 @@ pub(crate) async fn run(
     flags: &ApplyFlags,
     naming: Naming,
 ) -> (Vec<Change>, Result<(), Error>) {
+    let cluster = &context
+        .cluster
+        .clone()
+        .with_lease_mode(LeaseMode::Exclusive);
     let mut run = Run {
-        context,
+        context: &Context {
+            cluster,
+            ..*context
+        },
         file,
         flags,
         naming,
@@ -74,7 +81,7 @@ pub(crate) async fn run(
         held: None,
         began: Instant::now(),
     };
-    let mut result = lease::exclusively(run.converge()).await;
+    let mut result = run.converge().await;
     if flags.is_dry_run() || run.is_cancelled || result.as_ref().is_err_and(is_stopped) {
         return (run.done, result);
     }

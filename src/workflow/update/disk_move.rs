@@ -183,7 +183,7 @@ impl<'a> DiskMove<'a> {
                 .unwrap_or(false);
         if confirms_first {
             if let Some(change) = context.cluster.announced(&options.name).await? {
-                require_turn(&change, context.cluster.now())?;
+                require_turn(&change, context.cluster.lease_mode, context.cluster.now())?;
             }
             self.confirm(steps)?;
             disk_trial::remove(context, &options.name).await?;
