@@ -15,6 +15,7 @@ pub mod plugin_error;
 use std::fmt;
 use std::time::Duration;
 
+use crate::cluster::fault::admission::Rejection;
 use crate::cluster::fault::config_error::BadConfig;
 use crate::cluster::fault::forbidden::Denied;
 use crate::cluster::fault::plugin_error::BadCredentials;
@@ -159,12 +160,41 @@ impl Fault {
         matches!(self, Self::Forbidden(denied) if denied.message.contains("exceeded quota"))
     }
 
+    /// Returns the API server's own words, if it responded with an error.
+    pub(crate) fn server_message(&self) -> Option<&str> {
+        match self {
+            Self::Forbidden(denied) => Some(&denied.message),
+            Self::NotFound { message, .. }
+            | Self::AlreadyExists(message)
+            | Self::Conflict { message, .. }
+            | Self::Gone(message)
+            | Self::TooManyRequests { message, .. }
+            | Self::Invalid(message)
+            | Self::Server { message, .. }
+            | Self::Upgrade(message) => Some(message),
+            _ => None,
+        }
+    }
+
+    /// Returns the rule that rejected the object, if it is a known one.
+    pub(crate) fn rejection(&self) -> Option<Rejection> {
+        Rejection::of(self.server_message()?)
+    }
+
+    /// Describes the failure without the name of a rejected object.
+    pub(crate) fn reason(&self) -> String {
+        let parts = self
+            .server_message()
+            .and_then(|it| it.split_once(" is forbidden: "));
+        parts.map_or_else(|| self.to_string(), |(_, reason)| reason.to_owned())
+    }
+
     /// Whether validation or admission refused the object, as opposed to RBAC.
     pub(crate) fn is_rejection(&self) -> bool {
         match self {
             Self::Forbidden(denied) => !denied.right.is_named(),
             Self::Invalid(_) => true,
-            other => admission::is_by_policy(&other.to_string()),
+            other => other.rejection() == Some(Rejection::Policy),
         }
     }
 
@@ -176,7 +206,7 @@ impl Fault {
 
     /// Whether an OpenShift security context constraint rejects the user id of a pod.
     pub(crate) fn is_user_rejected(&self) -> bool {
-        is_refused_user(&self.to_string())
+        self.server_message().is_some_and(is_refused_user)
     }
 
     /// Whether a claim cannot grow because its StorageClass lacks `allowVolumeExpansion`.
@@ -235,7 +265,7 @@ impl Fault {
 
     /// Returns hints for fixing the error, if any.
     pub fn hints(&self) -> Vec<String> {
-        if let Some(hint) = admission::exemption(&self.to_string()) {
+        if let Some(hint) = self.server_message().and_then(admission::exemption) {
             return vec![hint];
         }
         match self {

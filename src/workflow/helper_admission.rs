@@ -4,7 +4,7 @@ use k8s_openapi::api::batch::v1::CronJob;
 use k8s_openapi::api::core::v1::Pod;
 
 use crate::cluster::Fault;
-use crate::cluster::fault::admission;
+use crate::cluster::fault::admission::Rejection;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -120,26 +120,22 @@ async fn try_backup(context: &Context<'_>, ensemble: &Ensemble, job: &CronJob) -
     let mut pod = job_pod(job).unwrap_or_default();
     let mut fault = context.cluster.as_admitted(&pod).await.err();
     // A schedule that is not yet stored has no account, so that of the servers stands in.
-    if job.metadata.uid.is_none()
-        && fault
-            .as_ref()
-            .is_some_and(|it| it.to_string().contains(admission::MISSING_ACCOUNT))
-    {
+    let lacks_account =
+        |rejection| job.metadata.uid.is_none() && rejection == Some(Rejection::MissingAccount);
+    if lacks_account(fault.as_ref().and_then(Fault::rejection)) {
         pod.spec.get_or_insert_default().service_account_name = server
             .spec
             .as_ref()
             .and_then(|it| it.service_account_name.clone());
         fault = context.cluster.as_admitted(&pod).await.err();
     }
+    let rejection = fault.as_ref().and_then(Fault::rejection);
     match result(fault) {
-        PodTrial::Rejected(why)
-            if job.metadata.uid.is_none() && why.contains(admission::MISSING_ACCOUNT) =>
-        {
-            PodTrial::Unknown(why)
-        }
+        PodTrial::Rejected(why) if lacks_account(rejection) => PodTrial::Unknown(why),
         // A policy may object to the user, and accept the same pod from the Job controller.
         PodTrial::Rejected(why)
-            if !admission::is_built_in(&why) && !passes_policies(context, &server).await =>
+            if !rejection.is_some_and(Rejection::is_built_in)
+                && !passes_policies(context, &server).await =>
         {
             PodTrial::Unknown(why)
         }
@@ -152,7 +148,7 @@ fn result(fault: Option<Fault>) -> PodTrial {
     let Some(fault) = fault.filter(|it| !it.is_already_exists()) else {
         return PodTrial::Admitted;
     };
-    let why = admission::reason(&fault.to_string()).to_owned();
+    let why = fault.reason();
     if fault.is_quota_exceeded() {
         PodTrial::NoRoom(why)
     } else if fault.is_rejection() {

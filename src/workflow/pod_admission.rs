@@ -8,8 +8,7 @@ use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::PodTemplateSpec;
 
 use crate::cluster::Fault;
-use crate::cluster::fault::admission;
-use crate::cluster::fault::admission::FAILED_QUOTA;
+use crate::cluster::fault::admission::Rejection;
 use crate::engine::Context;
 use crate::engine::pod_references::skipped;
 use crate::engine::rolling_flags::RollingFlags;
@@ -281,23 +280,22 @@ async fn find_objection(
         }
         Err(fault) => fault,
     };
-    let message = fault.to_string();
-    if let Some((requested, limits)) = parse_rejection(&message) {
+    if let Some((requested, limits)) = fault.server_message().and_then(parse_rejection) {
         let mut usage = pod_usage(next);
         usage.extend(requested);
         return check_quotas(context, change, usage, &limits).await;
     }
     // A webhook, policy or proxy may object to the user, and accept the same pod from the controller.
     let is_rejected = fault.is_rejection()
-        && (admission::is_built_in(&message)
+        && (fault.rejection().is_some_and(Rejection::is_built_in)
             || next != present && passes_policies(context, present).await);
     if !is_rejected {
         return Err(fault);
     }
-    let reason = admission::reason(&message);
+    let reason = fault.reason();
     Ok(Some(Objection {
         why: format!("Kubernetes would reject the new pod of server {id}: {reason}"),
-        hint: if reason.contains(" per Container") || reason.contains(" per Pod") {
+        hint: if fault.rejection() == Some(Rejection::LimitRange) {
             context.in_namespace(&command!("kubectl describe limitranges"))
         } else {
             "fix the cause and run the same command again, or update the ensemble to settings \
@@ -310,7 +308,9 @@ async fn find_objection(
 /// Returns whether the pod is admitted or fails only on a quota, which is checked last.
 pub(super) async fn passes_policies(context: &Context<'_>, pod: &Pod) -> bool {
     let fault = context.cluster.as_admitted(pod).await.err();
-    fault.is_none_or(|it| it.is_quota_exceeded() || it.to_string().contains(FAILED_QUOTA))
+    fault.is_none_or(|it| {
+        it.is_quota_exceeded() || it.rejection() == Some(Rejection::UnspecifiedResources)
+    })
 }
 
 /// Returns the servers in the order in which they first get a new pod.
