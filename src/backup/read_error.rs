@@ -183,9 +183,7 @@ impl ReadError {
             Self::OnlyOldData(..) => {
                 "to use the older data, name its folder; unpack an archive first"
             }
-            Self::Limit(_) => {
-                "check that you named the right file; docs/limits.md lists the limits"
-            }
+            Self::Limit(_) => "check that you named the right file",
             Self::Link { .. } => "copy the data again and follow links: tar -h, or cp -L",
             Self::SeveralServers(..) | Self::SeveralBackups(..) if path.is_dir() => {
                 "name one of them"

@@ -199,8 +199,8 @@ pub(crate) fn locked_out(data: &DataProfile, ensemble: &Ensemble) -> Vec<String>
     locked
         .map(|(_, it)| {
             format!(
-                "{}, and these servers offer no such login: clients will get NoAuth. See \
-                 \"Logins\" in docs/backup.md",
+                "{}, and these servers offer no such login: clients will get NoAuth until \
+                 the servers have the same logins as the source",
                 it.describe()
             )
         })

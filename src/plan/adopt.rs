@@ -217,8 +217,8 @@ impl Planner<'_> {
             is_held_back && self.has_certainly_not_swapped(),
         )?;
         wait_unless(!is_held_back || self.newest_member_list().is_some(), || {
-            "no new server serves, and a scheduling gate holds back old pods; if this lasts, see \
-             docs/migrate.md#if-it-does-not-finish"
+            "no new server serves, and a scheduling gate holds back old pods; if the new \
+             servers run but elect no leader, create another ensemble from the backup"
                 .to_owned()
         })?;
         self.servers_are_in_sync()?;

@@ -61,7 +61,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 /// Print alerts and a dashboard, with the configuration that scrapes their metrics
 ///
 /// Prints a PodMonitor, a PrometheusRule and a ConfigMap for Grafana's sidecar, to pipe into `kubectl apply -f -`.
-/// The rules stay valid when the ensemble is scaled. docs/monitoring.md lists the alerts.
+/// The rules stay valid when the ensemble is scaled.
 #[derive(Args, Debug)]
 pub(crate) struct MonitoringArgs {
     /// Name of the ensemble

@@ -53,7 +53,7 @@ const KINDS: [&str; 3] = ["user", "group", "serviceaccount"];
 /// Print the Role that verbs need, and its binding, to pipe into `kubectl apply -f -`
 ///
 /// Without VERB, covers everything except adopt, apply, diff -f, znode history, backup --before,
-/// backup --schedule and restore --discard. docs/rbac.md explains each permission.
+/// backup --schedule and restore --discard.
 #[derive(Args, Debug)]
 pub struct RbacArgs {
     /// Verbs to grant permissions for [default: most; the output names the others]

@@ -184,7 +184,7 @@ fn of_rbac() {
     Print the Role that verbs need, and its binding, to pipe into `kubectl apply -f -`
 
     Without VERB, covers everything except adopt, apply, diff -f, znode history, backup --before, backup
-    --schedule and restore --discard. docs/rbac.md explains each permission.
+    --schedule and restore --discard.
 
     Usage: kubectl zk rbac [OPTIONS] [VERB]...
 

@@ -8,6 +8,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
 use crate::manifest::scheduled_backup_objects::Schedule;
+use crate::manifest::scheduled_backup_objects::Store;
 use crate::manifest::scheduled_backup_record::ACCOUNT_ANNOTATIONS;
 
 /// Fails if the claim or the Secret of the jobs is missing.
@@ -17,9 +18,18 @@ pub(crate) async fn require_dependencies(
 ) -> Result<(), Error> {
     if let Some(missing) = context.cluster.missing_schedule_dependency(schedule).await {
         let text = format!("{missing} not found in namespace {:?}", schedule.namespace);
+        let hint = match (schedule.store, schedule.secret) {
+            (Store::Bucket(_), Some(secret)) => {
+                command!("kubectl create secret generic {} --from-env-file s3.env", secret).purpose(
+                    "write AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION to s3.env as KEY=VALUE lines, and create it",
+                )
+            }
+            _ => command!("kubectl get persistentvolumeclaims")
+                .purpose("create it with room for all kept backups, or choose an existing one"),
+        };
         return Err(Error::new(Kind::NotFound, text)
             .caused_by(Setback::MissingDependency)
-            .hint("docs/backup.md shows how to create it"));
+            .hint(context.in_namespace(&hint)));
     }
     Ok(())
 }

@@ -366,8 +366,8 @@ fn rejected_znode_error(path: &str, code: Code) -> Error {
              servers learn a new one when they restart",
         ),
         Code::InvalidAcl => error.hint(
-            "these servers do not know a scheme of its ACL, such as sasl: see \"Logins\" in \
-             docs/backup.md",
+            "these servers do not know a scheme of its ACL, such as sasl: give them the same \
+             logins as the source, and run the same command again",
         ),
         _ => error,
     }

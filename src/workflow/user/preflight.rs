@@ -452,7 +452,7 @@ async fn warn_of_sasl_clients(account: &Account<'_>) {
          new password; connected now, according to the servers' logs: {known}"
     ));
     ui.hint(
-        "to avoid an outage, move the clients to a second user with the same path, as \
-         docs/apply.md#rotate-a-login describes",
+        "to avoid an outage, create a second user with the same path, move the clients to it one \
+         at a time, and then delete this user",
     );
 }
