@@ -1,11 +1,18 @@
 //! Adapts clap's help output to kubectl's conventions.
 
+use std::any::TypeId;
+use std::num::NonZeroU32;
+use std::time::Duration;
+
 use clap::Arg;
 use clap::ArgAction;
 use clap::Command;
-use clap::Id;
 
 use crate::cli::flag_topics::common_flags;
+use crate::ensemble::Quantity;
+use crate::ensemble::ServerId;
+use crate::ensemble::Size;
+use crate::flags::value_parsers::User;
 use crate::rights::verb_spec::Group;
 use crate::verbs;
 
@@ -32,17 +39,9 @@ const OPTIONS: &str = "Use \"kubectl zk options\" for flags that every verb acce
 /// The number of examples that `-h` shows.
 const SHORT_EXAMPLES: usize = 3;
 
-/// Verbs that share flags with `create`, but keep the existing value when a flag is omitted.
-const VERBS_WITHOUT_DEFAULTS: [&str; 4] = ["update", "diff", "clone", "adopt"];
-
 /// Adds the help texts. Only `options` lists the global flags.
 pub(crate) fn with_help(command: Command) -> Command {
     let verbs = verb_list(&command);
-    let create = command.find_subcommand("create").into_iter();
-    let of_create: Vec<Id> = create
-        .flat_map(Command::get_arguments)
-        .map(|flag| flag.get_id().clone())
-        .collect();
     command
         .mut_args(|flag| {
             let hidden = flag.is_hide_set() || flag.is_global_set();
@@ -55,11 +54,6 @@ pub(crate) fn with_help(command: Command) -> Command {
                 let hyphens = flag.is_allow_hyphen_values_set() || takes_a_number(&flag);
                 flag.allow_hyphen_values(hyphens)
             });
-            let verb = if VERBS_WITHOUT_DEFAULTS.contains(&verb.get_name()) {
-                verb.mut_args(|flag| without_default(flag, &of_create))
-            } else {
-                verb
-            };
             let examples = paragraph(for_verb(verb.get_name()));
             with_help_flag(verb).after_help(format!("{examples}{OPTIONS}"))
         })
@@ -114,22 +108,24 @@ fn with_help_flag(part: Command) -> Command {
         .after_help(OPTIONS)
 }
 
-/// Strips a trailing default, such as `[default: 8Gi]`, from the help of a flag of `create`.
-fn without_default(flag: Arg, of_create: &[Id]) -> Arg {
-    let help = flag.get_help().map(ToString::to_string);
-    match help.as_deref().and_then(|it| it.rsplit_once(" [default: ")) {
-        Some((kept, _)) if of_create.contains(flag.get_id()) => flag.help(kept.to_owned()),
-        _ => flag,
-    }
-}
-
 /// Numeric flags accept values that start with a hyphen, so that their parser can report what is
 /// wrong with the value.
 fn takes_a_number(flag: &Arg) -> bool {
-    let names = flag.get_value_names().unwrap_or_default();
-    names
-        .iter()
-        .any(|name| ["N", "SIZE", "CPU", "DURATION", "UID|none"].contains(&name.as_str()))
+    let numbers = [
+        TypeId::of::<Duration>(),
+        TypeId::of::<Quantity>(),
+        TypeId::of::<ServerId>(),
+        TypeId::of::<Size>(),
+        TypeId::of::<User>(),
+        TypeId::of::<NonZeroU32>(),
+        TypeId::of::<i32>(),
+        TypeId::of::<i64>(),
+        TypeId::of::<u32>(),
+        TypeId::of::<u64>(),
+        TypeId::of::<usize>(),
+    ];
+    let parsed = flag.get_value_parser().type_id();
+    !flag.is_positional() && numbers.iter().any(|it| parsed == *it)
 }
 
 /// Both spellings use clap's compact layout.

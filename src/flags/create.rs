@@ -1,5 +1,6 @@
 //! The flags of `create` that describe an ensemble, and how they become an intent.
 
+use clap::Arg;
 use clap::Args;
 
 use crate::ensemble::Ensemble;
@@ -11,6 +12,7 @@ use crate::ensemble::intent::roles::MAX_OBSERVERS;
 use crate::ensemble::intent::security_settings::JAAS_FLAG;
 use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
+use crate::ensemble::settings;
 use crate::ensemble::settings::servers::default_storage;
 use crate::error::Error;
 use crate::error::Kind;
@@ -25,25 +27,37 @@ use crate::flags::value_parsers::user;
 /// The desired ensemble.
 #[derive(Args, Clone, Debug, Default, PartialEq)]
 pub struct EnsembleFlags {
-    /// Number of voting servers, 1 to 9, preferably odd [default: 3]
+    /// Number of voting servers, 1 to 9, preferably odd
     #[arg(long, value_name = "N")]
     pub replicas: Option<Size>,
-    /// Number of additional, non-voting servers [default: 0]
+    /// Number of additional, non-voting servers
     #[arg(long, value_name = "K", value_parser = clap::value_parser!(u8).range(0..=i64::from(MAX_OBSERVERS)))]
     pub observers: Option<u8>,
-    /// StorageClass of the disks [default: the cluster's default]
+    /// StorageClass of the disks
     #[arg(long, value_name = "NAME", value_parser = object_name)]
     pub storage_class: Option<String>,
     /// Use no persistent disks; the data is lost with the pods
     #[arg(long, conflicts_with_all = ["storage", "storage_class"])]
     pub ephemeral: bool,
-    /// User and group that own the data, or none to let the cluster choose [default: none on
-    /// OpenShift, 1000 elsewhere]
+    /// User and group that own the data, or none to let the cluster choose
     #[arg(long, value_name = "UID|none", value_parser = user, help_heading = "Pod options")]
     pub run_as_user: Option<User>,
     /// The flags shared with `update`.
     #[command(flatten)]
     pub change: UpdateFlags,
+}
+
+/// Adds a setting's default to the help of its flag. Only a new ensemble gets the defaults: the
+/// other verbs keep the existing value.
+pub(crate) fn with_default(flag: Arg) -> Arg {
+    let setting = settings::all().find(|it| flag.get_long() == Some(it.name.flag));
+    match flag.get_help().zip(setting.and_then(|it| it.default)) {
+        Some((help, default)) => {
+            let help = format!("{help} [default: {default}]");
+            flag.help(help)
+        }
+        None => flag,
+    }
 }
 
 impl EnsembleFlags {

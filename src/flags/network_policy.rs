@@ -26,7 +26,7 @@ use crate::flags::value_parsers;
 pub struct PolicyFlags {
     /// Admit only members to the peer and election ports. open allows all other ports, isolated
     /// leaves them to the namespace's policies, auto chooses between the two, and true allows only
-    /// the client and metrics ports [default: auto]
+    /// the client and metrics ports
     #[arg(long = "network-policy", id = "network_policy", value_enum, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "MODE", help_heading = "Network options")]
     choice: Option<PolicyChoice>,
     /// Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace,

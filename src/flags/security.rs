@@ -33,7 +33,7 @@ use crate::flags::value_parsers;
 #[derive(Args, Clone, Debug, Default, PartialEq)]
 pub struct SecurityFlags {
     /// Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default
-    /// without a value) also serves plaintext clients, and only does not [default: off]
+    /// without a value) also serves plaintext clients, and only does not
     #[arg(long, value_enum, num_args = 0..=1, require_equals = true, default_missing_value = "both", value_name = "MODE", help_heading = "Security options")]
     tls: Option<TlsMode>,
     /// TLS Secret with the certificate for the client port, such as one of cert-manager
@@ -46,7 +46,7 @@ pub struct SecurityFlags {
     #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "BOOL", help_heading = "Security options")]
     sasl: Option<bool>,
     /// Close the sessions of clients that do not authenticate this way; sasl turns SASL on,
-    /// unless you have your own JAAS file [default: none]
+    /// unless you have your own JAAS file
     #[arg(
         long,
         value_enum,

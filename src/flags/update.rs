@@ -28,28 +28,27 @@ use crate::flags::value_parsers::toleration;
 #[derive(Args, Clone, Debug, Default, PartialEq)]
 pub struct UpdateFlags {
     /// Container image: the official `zookeeper` or a compatible one
-    /// [default: docker.io/library/zookeeper:3.9.7]
     #[arg(long)]
     pub image: Option<String>,
-    /// Image pull policy [default: chosen by Kubernetes]
+    /// Image pull policy
     #[arg(long, value_name = "POLICY", help_heading = "Pod options")]
     pub image_pull_policy: Option<PullPolicyArg>,
     /// Image pull Secret (can be repeated)
     #[arg(long = "image-pull-secret", value_name = "NAME", value_parser = object_name, help_heading = "Pod options")]
     pub image_pull_secrets: Vec<String>,
-    /// Size of each server's disk [default: 8Gi]
+    /// Size of each server's disk
     #[arg(long, value_name = "SIZE", value_parser = quantity::storage)]
     pub storage: Option<Quantity>,
-    /// CPU request of each server, or 0 for none [default: 250m]
+    /// CPU request of each server, or 0 for none
     #[arg(long, value_name = "CPU", value_parser = quantity::cpu_request)]
     pub cpu: Option<Quantity>,
     /// CPU limit of each server
     #[arg(long, value_name = "CPU", value_parser = quantity::cpu, help_heading = "Pod options")]
     pub cpu_limit: Option<Quantity>,
-    /// Memory request and limit of each server [default: 1Gi]
+    /// Memory request and limit of each server
     #[arg(long, value_name = "SIZE", value_parser = quantity::memory)]
     pub memory: Option<Quantity>,
-    /// JVM heap size [default: 60 % of the memory]
+    /// JVM heap size
     #[arg(long, value_name = "SIZE", value_parser = quantity::memory, help_heading = "JVM options")]
     pub heap: Option<Quantity>,
     /// Additional flags for the server's JVM
@@ -66,7 +65,7 @@ pub struct UpdateFlags {
     /// File with zoo.cfg settings, or - for standard input; --config overrides it
     #[arg(long, value_name = "FILE")]
     pub config_file: Option<PathBuf>,
-    /// Type of the client Service [default: internal to the cluster]
+    /// Type of the client Service
     #[arg(
         long,
         value_enum,
@@ -80,7 +79,7 @@ pub struct UpdateFlags {
     /// Source range that may connect to the load balancer (can be repeated)
     #[arg(long = "load-balancer-source-range", value_name = "CIDR", value_parser = cidr, help_heading = "Network options")]
     pub load_balancer_source_ranges: Vec<String>,
-    /// Pod anti-affinity between the servers [default: preferred]
+    /// Pod anti-affinity between the servers
     #[arg(
         long,
         value_enum,
@@ -88,7 +87,7 @@ pub struct UpdateFlags {
         help_heading = "Scheduling options"
     )]
     pub anti_affinity: Option<AntiAffinityArg>,
-    /// Topology key for the anti-affinity (can be repeated) [default: host and zone]
+    /// Topology key for the anti-affinity (can be repeated)
     #[arg(long = "topology-key", value_name = "LABEL", value_parser = label_key, help_heading = "Scheduling options")]
     pub topology_keys: Vec<String>,
     /// Topology key for spreading the servers evenly
@@ -104,7 +103,6 @@ pub struct UpdateFlags {
     #[arg(long, value_name = "NAME", value_parser = object_name, help_heading = "Scheduling options")]
     pub priority_class: Option<String>,
     /// Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up
-    /// [default: 5s]
     #[arg(long, value_name = "DURATION", value_parser = shutdown_delay, help_heading = "Pod options")]
     pub shutdown_delay: Option<u32>,
     /// Label of all objects except the pods, KEY=VALUE (can be repeated)

@@ -22,6 +22,7 @@ use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::backup::BackupReadFlags;
 use crate::flags::create::EnsembleFlags;
+use crate::flags::create::with_default;
 use crate::flags::dry_run::DryRun;
 use crate::flags::dry_run::StepFlags;
 use crate::flags::value_parsers::duration;
@@ -68,6 +69,7 @@ pub const VERB: VerbSpec = VerbSpec {
 /// it keeps the current settings. Disks retained from a deleted ensemble of the same name are
 /// reused with their data, and with the settings that the flags omit.
 #[derive(Args, Debug)]
+#[command(mut_args(with_default))]
 pub struct CreateArgs {
     /// Name of the ensemble
     pub name: EnsembleName,

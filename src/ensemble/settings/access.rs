@@ -45,6 +45,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: TLS,
         kind: Kind::Text,
         flag: Flag::InStruct,
+        default: Some("off"),
         value: |it| json!(it.security.tls),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
@@ -58,6 +59,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: TLS_SECRET,
         kind: Kind::Text,
         flag: Flag::InStruct,
+        default: None,
         value: |it| json!(it.security.tls_secret),
         reset: Reset::To("The plugin's certificate", |it| {
             it.security.tls_secret = None;
@@ -69,6 +71,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: TLS_NAMES,
         kind: Kind::List,
         flag: Flag::InStruct,
+        default: None,
         value: |it| json!(it.security.tls_names),
         reset: Reset::To("None", |it| it.security.tls_names.clear()),
         secrecy: Secrecy::Public,
@@ -78,6 +81,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: SASL,
         kind: Kind::Boolean,
         flag: Flag::InStruct,
+        default: None,
         value: |it| json!(it.security.has_sasl()),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
@@ -90,6 +94,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: REQUIRE_AUTH,
         kind: Kind::Text,
         flag: Flag::InStruct,
+        default: Some("none"),
         value: |it| json!(it.security.require_auth.map_or("none", AuthScheme::as_str)),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
@@ -102,6 +107,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: SERVICE_TYPE,
         kind: Kind::Text,
         flag: Flag::InStruct,
+        default: Some("internal to the cluster"),
         value: |it| json!(it.service.kind),
         reset: Reset::To("Only inside the cluster", |it| {
             it.service.kind = ServiceType::default();
@@ -116,6 +122,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: Name::plural("service-annotation"),
         kind: Kind::Map,
         flag: Flag::InStruct,
+        default: None,
         value: |it| json!(it.service.annotations),
         reset: Reset::To("None", |it| it.service.annotations.clear()),
         secrecy: Secrecy::Confidential("/service/annotations"),
@@ -130,6 +137,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: LOAD_BALANCER_SOURCE_RANGES,
         kind: Kind::List,
         flag: Flag::InStruct,
+        default: None,
         value: |it| json!(it.service.source_ranges),
         reset: Reset::To("None", |it| it.service.source_ranges.clear()),
         secrecy: Secrecy::Public,
@@ -155,6 +163,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             value_name: "NAME=PORT",
             set: set_node_ports,
         },
+        default: None,
         value: |it| {
             let ports = it.extension().routing().node_ports.iter();
             ports.map(|(name, port)| (name, port.to_string())).collect()
@@ -169,7 +178,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: EXTERNAL_TRAFFIC_POLICY,
         kind: Kind::Text,
         flag: Flag::Generated {
-            help: "Cluster, or Local to keep external clients' addresses [default: Cluster]",
+            help: "Cluster, or Local to keep external clients' addresses",
             heading: "Network options",
             value_name: "POLICY",
             set: |it, values| {
@@ -179,6 +188,7 @@ pub(super) const SETTINGS: &[Setting] = &[
                 Ok(())
             },
         },
+        default: Some("Cluster"),
         value: |it| json!(it.extension().routing().external_traffic_policy),
         reset: Reset::To("Cluster", |it| {
             it.extension_mut().routing_mut().external_traffic_policy = None;
@@ -202,6 +212,7 @@ pub(super) const SETTINGS: &[Setting] = &[
                 Ok(())
             },
         },
+        default: None,
         value: |it| json!(it.extension().routing().ip_family_policy),
         reset: Reset::To("The Service keeps its families", |it| {
             it.extension_mut().routing_mut().ip_family_policy = None;
@@ -213,6 +224,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: NETWORK_POLICY,
         kind: Kind::Text,
         flag: Flag::InStruct,
+        default: Some("auto"),
         value: |it| match it.network_policy_mode {
             Some(mode) if it.network_policy => json!(mode),
             _ => json!(it.network_policy.to_string()),
@@ -236,6 +248,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: ALLOW_FROM,
         kind: Kind::List,
         flag: Flag::InStruct,
+        default: None,
         value: |it| it.allow_from.iter().cloned().map(client_source).collect(),
         reset: Reset::To("None", |it| it.allow_from.clear()),
         secrecy: Secrecy::Public,
@@ -248,7 +261,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: METRICS,
         kind: Kind::Boolean,
         flag: Flag::Generated {
-            help: "Serve Prometheus metrics; without them, the servers are faster [default: true]",
+            help: "Serve Prometheus metrics; without them, the servers are faster",
             heading: "Network options",
             value_name: "BOOL",
             set: |it, values| {
@@ -256,6 +269,7 @@ pub(super) const SETTINGS: &[Setting] = &[
                 Ok(())
             },
         },
+        default: Some("true"),
         value: |it| json!(it.extension().wants_metrics()),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,

@@ -12,6 +12,8 @@ pub(crate) struct Setting {
     pub(crate) name: Name,
     pub(crate) kind: Kind,
     pub(crate) flag: Flag,
+    /// What a new ensemble gets without the flag, as the help of `create` describes it.
+    pub(crate) default: Option<&'static str>,
     /// Returns the value as a file states it, which `export` and plans print.
     pub(crate) value: fn(&Ensemble) -> Value,
     pub(crate) reset: Reset,

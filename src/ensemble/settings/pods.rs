@@ -29,6 +29,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: ANTI_AFFINITY,
         kind: Kind::Text,
         flag: Flag::InStruct,
+        default: Some("preferred"),
         value: |it| json!(it.placement.anti_affinity),
         reset: Reset::To("Preferred", |it| {
             it.placement.anti_affinity = AntiAffinity::default();
@@ -40,6 +41,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: TOPOLOGY_KEYS,
         kind: Kind::List,
         flag: Flag::InStruct,
+        default: Some("host and zone"),
         value: |it| json!(it.placement.topology_keys),
         reset: Reset::To("Host and zone", |it| {
             it.placement.topology_keys = Placement::default().topology_keys;
@@ -51,6 +53,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: Name::of("topology-spread"),
         kind: Kind::Text,
         flag: Flag::InStruct,
+        default: None,
         value: |it| json!(it.placement.topology_spread),
         reset: Reset::To("None", |it| it.placement.topology_spread = None),
         secrecy: Secrecy::Public,
@@ -60,6 +63,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: Name::of("node-selector"),
         kind: Kind::Map,
         flag: Flag::InStruct,
+        default: None,
         value: |it| json!(it.placement.node_selector),
         reset: Reset::To("None", |it| it.placement.node_selector.clear()),
         secrecy: Secrecy::Public,
@@ -69,6 +73,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: Name::plural("toleration"),
         kind: Kind::List,
         flag: Flag::InStruct,
+        default: None,
         value: |it| it.placement.tolerations.iter().map(toleration).collect(),
         reset: Reset::To("None", |it| it.placement.tolerations.clear()),
         secrecy: Secrecy::Public,
@@ -78,6 +83,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: Name::of("priority-class"),
         kind: Kind::Text,
         flag: Flag::InStruct,
+        default: None,
         value: |it| json!(it.placement.priority_class),
         reset: Reset::To("None", |it| it.placement.priority_class = None),
         secrecy: Secrecy::Public,
@@ -87,8 +93,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: DISRUPTION_BUDGET,
         kind: Kind::Boolean,
         flag: Flag::Generated {
-            help: "Create a PodDisruptionBudget; turn it off if another one selects the pods \
-                   [default: true]",
+            help: "Create a PodDisruptionBudget; turn it off if another one selects the pods",
             heading: "Scheduling options",
             value_name: "BOOL",
             set: |it, values| {
@@ -96,6 +101,7 @@ pub(super) const SETTINGS: &[Setting] = &[
                 Ok(())
             },
         },
+        default: Some("true"),
         value: |it| json!(it.extension().wants_budget()),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
@@ -106,6 +112,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: RUN_AS_USER,
         kind: Kind::Text,
         flag: Flag::InStruct,
+        default: Some("none on OpenShift, 1000 elsewhere"),
         value: |it| match it.placement.run_as_user {
             Some(user) => json!(user.to_string()),
             None => json!("none"),
@@ -118,6 +125,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: SHUTDOWN_DELAY,
         kind: Kind::Text,
         flag: Flag::InStruct,
+        default: Some("5s"),
         value: |it| json!(it.shutdown_delay_seconds.map(|it| format!("{it}s"))),
         reset: Reset::To("5s", |it| {
             it.shutdown_delay_seconds = Some(DEFAULT_SHUTDOWN_DELAY);
@@ -129,6 +137,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: Name::plural("label"),
         kind: Kind::Map,
         flag: Flag::InStruct,
+        default: None,
         value: |it| json!(it.labels),
         reset: Reset::To("None", |it| it.labels.clear()),
         secrecy: Secrecy::Public,
@@ -138,6 +147,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: Name::plural("annotation"),
         kind: Kind::Map,
         flag: Flag::InStruct,
+        default: None,
         value: |it| json!(it.annotations),
         reset: Reset::To("None", |it| it.annotations.clear()),
         secrecy: Secrecy::Confidential("/annotations"),
@@ -147,6 +157,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: Name::plural("pod-label"),
         kind: Kind::Map,
         flag: Flag::InStruct,
+        default: None,
         value: |it| json!(it.pod_labels),
         reset: Reset::To("None", |it| it.pod_labels.clear()),
         secrecy: Secrecy::Public,
@@ -156,6 +167,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: Name::plural("pod-annotation"),
         kind: Kind::Map,
         flag: Flag::InStruct,
+        default: None,
         value: |it| json!(it.pod_annotations),
         reset: Reset::To("None", |it| it.pod_annotations.clear()),
         secrecy: Secrecy::Confidential("/podAnnotations"),
@@ -166,6 +178,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: Name::of("service-account"),
         kind: Kind::Text,
         flag: Flag::InStruct,
+        default: None,
         value: |_| json!(null),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
@@ -175,6 +188,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: POD_TEMPLATE,
         kind: Kind::Object,
         flag: Flag::InStruct,
+        default: None,
         value: |it| json!(it.pod_template),
         reset: Reset::To("None", |it| it.pod_template = None),
         secrecy: Secrecy::Confidential("/podTemplate"),

@@ -10,6 +10,7 @@ use serde_json::json;
 
 use crate::ensemble::settings;
 use crate::ensemble::settings::definition::Kind;
+use crate::flags::create::with_default;
 use crate::flags::ensemble_file::arguments;
 use crate::flags::ensemble_file::kubernetes_forms;
 use crate::flags::ensemble_file::spec::Document;
@@ -38,7 +39,7 @@ pub(super) static SHAPE: LazyLock<Value> = LazyLock::new(|| {
         "A partial Kubernetes pod template to add to the pods.".into();
     for flag in arguments::command().get_arguments() {
         if let Some(field) = fields.get_mut(arguments::field_of(flag)) {
-            describe(field, flag);
+            describe(field, &with_default(flag.clone()));
         }
     }
     fields["tolerations"]["items"][PLACEHOLDER] = "KEY=VALUE:EFFECT".into();
