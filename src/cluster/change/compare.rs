@@ -1,6 +1,8 @@
 //! Compares an ensemble's objects with their desired state, without changing them. A dry run shows
 //! what the API server would store, so its defaults do not count as differences.
 
+use futures::FutureExt as _;
+use futures::future::join_all;
 use k8s_openapi::api::apps::v1::ControllerRevision;
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::PodTemplateSpec;
@@ -104,29 +106,45 @@ impl Cluster {
             config,
             stateful_sets,
         } = manifest::build(desired);
-        let mut compared = vec![if desired.extension().wants_budget() {
-            self.compare_one(&budget, by, naming).await?
-        } else {
-            Box::pin(self.unwanted_budget(&desired.name, by)).await?
-        }];
-        let policy = match &network_policy {
-            Some(policy) => self.compare_one(policy, by, naming).await,
-            None => self.unwanted_policy(&desired.name).await,
+        let budget = async {
+            if desired.extension().wants_budget() {
+                self.compare_one(&budget, by, naming).await
+            } else {
+                self.unwanted_budget(&desired.name, by).await
+            }
         };
-        match (policy, by) {
-            (Err(fault), CompareMethod::Reading) if fault.is_forbidden() => {}
-            (policy, _) => compared.push(policy?),
-        }
-        for service in &services {
-            compared.push(self.compare_one(service, by, naming).await?);
-        }
-        compared.push(self.compare_one(&config, by, naming).await?);
-        compared.push(self.compare_addresses(desired, by, naming).await?);
+        let policy = async {
+            let policy = match &network_policy {
+                Some(policy) => self.compare_one(policy, by, naming).await,
+                None => self.unwanted_policy(&desired.name).await,
+            };
+            match (policy, by) {
+                (Err(fault), CompareMethod::Reading) if fault.is_forbidden() => Ok(None),
+                (policy, _) => policy,
+            }
+        };
+        let mut objects = vec![budget.boxed(), policy.boxed()];
+        objects.extend(
+            services
+                .iter()
+                .map(|it| self.compare_one(it, by, naming).boxed()),
+        );
+        objects.push(self.compare_one(&config, by, naming).boxed());
+        objects.push(self.compare_addresses(desired, by, naming).boxed());
         let with_secret = matches!(by, CompareMethod::DryRun { .. });
-        let unapplied = Box::pin(self.create_once_objects(desired, with_secret)).await?;
-        compared.extend(unapplied.into_iter().map(|it| metadata_diff(it, desired)));
-        for set in stateful_sets {
-            compared.push(self.compare_set(set, by, naming).await?);
+        let sets = stateful_sets
+            .into_iter()
+            .map(|it| self.compare_set(it, by, naming));
+        let (objects, unapplied, sets) = futures::join!(
+            join_all(objects),
+            Box::pin(self.create_once_objects(desired, with_secret)),
+            join_all(sets)
+        );
+        // The first error in this order is reported, whichever response came first.
+        let mut compared: Vec<_> = objects.into_iter().collect::<Result<_, _>>()?;
+        compared.extend(unapplied?.into_iter().map(|it| metadata_diff(it, desired)));
+        for set in sets {
+            compared.push(set?);
         }
         Ok(compared.into_iter().flatten().collect())
     }
