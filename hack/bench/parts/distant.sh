@@ -4,15 +4,20 @@
 distant_pods() { kube get pods "$slow"; }
 distant_status() { zk status bench "$slow"; }
 distant_ls() { zk znode ls bench / "$slow"; }
+distant_check() { zk check bench "$slow"; }
+distant_apply() { zk apply --filename "$scratch/ensemble.yaml" "$slow"; }
 distant_exec() { zk exec bench ruok "$slow"; }
 
 part_distant() {
     need_ensemble
     slow_link 100
-    alternate distant_pods distant_status distant_ls distant_exec
+    zk export bench >"$scratch/ensemble.yaml"
+    alternate distant_pods distant_status distant_ls distant_exec distant_check distant_apply
     row ms distant_status '`status` at 100 ms' distant_pods '`kubectl get pods`'
     row ms distant_ls '`znode ls` at 100 ms' distant_pods '`kubectl get pods`'
     row ms distant_exec '`exec ruok` at 100 ms' distant_pods '`kubectl get pods`'
+    row ms distant_check '`check` at 100 ms' distant_pods '`kubectl get pods`'
+    row ms distant_apply '`apply` of an unchanged file at 100 ms' distant_pods '`kubectl get pods`'
 }
 
 part_distant_changes() {

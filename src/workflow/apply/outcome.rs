@@ -46,20 +46,33 @@ const RECORD_TIMEOUT: Duration = Duration::from_secs(10);
 /// An object's annotations are limited in size.
 const MAX_MESSAGE_CHARS: usize = 1000;
 
-/// Prints the findings of `status`, and fails on those that `health::outage` names.
+/// Observes the ensemble as `status` does.
+pub(super) async fn observe_health(
+    context: &Context<'_>,
+    name: &EnsembleName,
+) -> Result<Observed, Error> {
+    Box::pin(observation_for_reports::observe(
+        context,
+        name,
+        Depth::Status,
+    ))
+    .await
+}
+
+/// Prints the findings of `status`, and fails on those that `health::outage` names. `recent` is a
+/// result of `observe_health` since which the run has changed nothing.
 pub(super) async fn check_health(
     context: &Context<'_>,
     flags: &ApplyFlags,
     name: &EnsembleName,
+    mut recent: Option<Observed>,
 ) -> Result<Observed, Error> {
     let (ui, began) = (context.ui, Instant::now());
     let (seen, findings, reasons) = loop {
-        let seen = Box::pin(observation_for_reports::observe(
-            context,
-            name,
-            Depth::Status,
-        ))
-        .await?;
+        let seen = match recent.take() {
+            Some(seen) => seen,
+            None => observe_health(context, name).await?,
+        };
         let findings = health::assess(&seen).findings;
         let reasons = outage::reasons(&seen, &findings, flags.scheduled);
         let lasting = LASTING + seconds(seen.allowance().snapshot);
@@ -99,7 +112,7 @@ pub(super) async fn record_success(
     seen: &Observed,
     has_changed: bool,
 ) {
-    edit_record(context, &seen.name, |record| {
+    let edit = |record: &mut AppliedRecord| {
         let history = &mut record.history;
         let now = context.cluster.api_time();
         let is_awaited = history.scheduled_file.is_some() && history.last_success < Some(now - DAY)
@@ -114,8 +127,12 @@ pub(super) async fn record_success(
                 .disk_sizes
                 .extend(seen.ensemble().and_then(grown_disks::size_of));
         }
-    })
-    .await;
+    };
+    let mut edited = seen.applied_record().cloned();
+    edited.iter_mut().for_each(edit);
+    if edited.as_ref() != seen.applied_record() {
+        edit_record(context, &seen.name, edit).await;
+    }
 }
 
 /// Adds the renewals to `done`. A manual run that has not begun leaves no record, because a refusal

@@ -6,6 +6,7 @@ mod steps;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use futures::future::OptionFuture;
 use tokio::time::Instant;
 
 use crate::cluster::Fault;
@@ -79,6 +80,7 @@ pub(crate) async fn run(
         consented: None,
         forcible: Vec::new(),
         held: None,
+        health: None,
         began: Instant::now(),
     };
     let mut result = run.converge().await;
@@ -142,6 +144,8 @@ struct Run<'a> {
     forcible: Vec<String>,
     /// The failure to report after the upkeep.
     held: Option<Error>,
+    /// The observation for the final health check, if this round has found nothing to change.
+    health: Option<Observed>,
     began: Instant,
 }
 
@@ -176,7 +180,8 @@ impl Run<'_> {
     }
 
     async fn conclude(&mut self) -> Result<(), Error> {
-        let health = outcome::check_health(self.context, self.flags, &self.file.name).await;
+        let recent = self.health.take();
+        let health = outcome::check_health(self.context, self.flags, &self.file.name, recent).await;
         if let Some(held) = self.held.take() {
             return Err(health.err().filter(is_stopped).unwrap_or(held));
         }
@@ -295,6 +300,7 @@ impl Run<'_> {
             flags,
             ..
         } = *self;
+        self.health = None;
         let seen = observe(context, &file.name).await?;
         let stored = seen.as_ref().and_then(Observed::applied_record);
         self.known_file = self
@@ -334,7 +340,18 @@ impl Run<'_> {
             seen.as_ref(),
         ))
         .await?;
-        let survey = Box::pin(Survey::take(context, file, seen, mode)).await?;
+        // A file that was applied before most likely changes nothing.
+        let is_known = self.known_file == Some(desired::hash(&file.spec));
+        let health = (is_known && self.checked.is_none() && !flags.is_dry_run())
+            .then(|| outcome::observe_health(context, &file.name));
+        let (survey, health) = futures::join!(
+            Box::pin(Survey::take(context, file, seen, mode)),
+            OptionFuture::from(health)
+        );
+        let survey = survey?;
+        self.health = health
+            .and_then(Result::ok)
+            .filter(|it| survey.changes_nothing(it));
         self.check_superseded(&survey)?;
         self.forcible = survey.forcible();
         // Only the flags of an unattended run stay in Git.

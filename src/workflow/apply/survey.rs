@@ -279,6 +279,11 @@ impl Survey {
         .flatten()
     }
 
+    /// Whether applying the file leaves both the ensemble and the record in `seen` as they are.
+    pub(super) fn changes_nothing(&self, seen: &Observed) -> bool {
+        self.changes(Naming::Stored).is_empty() && seen.applied_record() == Some(&self.record)
+    }
+
     /// Returns all changes, in order.
     pub(super) fn changes(&self, naming: Naming) -> Vec<Change> {
         let stages = self.stages.iter().map(|it| self.describe(*it, naming));

@@ -14,6 +14,7 @@ use tokio::runtime::Builder;
 use tokio::runtime::Runtime;
 
 use crate::adopt::committed;
+use crate::apply::document;
 use crate::conventions::assert_none;
 use crate::fake::Outcome;
 use crate::fake::World;
@@ -86,7 +87,7 @@ pub(super) struct Fixture {
 }
 
 impl Fixture {
-    fn new(cluster: &str) -> Self {
+    pub(super) fn new(cluster: &str) -> Self {
         let zk = Self {
             runtime: Builder::new_current_thread()
                 .enable_all()
@@ -120,6 +121,10 @@ impl Fixture {
             "secure" => {
                 run("create zk --tls --sasl");
                 run("user create zk app --yes");
+            }
+            "applied" => {
+                fs::write(zk.directory.path().join("zk.yaml"), document("")).unwrap();
+                run("apply -f DIR/zk.yaml");
             }
             "adopting" => {
                 run("create zk");

@@ -1,7 +1,8 @@
-//! The sequential round trips of each command that only reads. From a laptop, each costs 20 to 100 ms.
-//! Before you accept a higher number, try to send the new request beside an existing one.
+//! The sequential round trips of each command that only reads, and of an `apply` that changes nothing.
+//! From a laptop, each costs 20 to 100 ms. Before you accept a higher number, try to send the new request beside an existing one.
 
 use crate::conventions::fixture::Effect;
+use crate::conventions::fixture::Fixture;
 use crate::conventions::fixture::run_cases;
 
 #[test]
@@ -15,6 +16,8 @@ fn reading_commands_keep_their_number() {
         }
         Ok(())
     });
+    let count = Fixture::new("applied").round_trips("apply -f DIR/zk.yaml");
+    rows.push(format!("apply of an unchanged file: {count}"));
     insta::assert_snapshot!(rows.join("\n"), @r"
     tls status NAME: 17
     user list NAME: 14
