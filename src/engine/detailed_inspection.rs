@@ -78,9 +78,9 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
         pod.admin_port = context.cluster.admin_port_of(&seen.namespace, pod).await;
     });
     join_all(ports).await;
-    let mut quotas = None;
-    let (znodes, admins, managed_by, metrics) = join!(
-        znodes(context, seen, &mut quotas),
+    let (znodes, mut quotas, admins, managed_by, metrics) = join!(
+        Box::pin(in_session(context, seen, scan_top_levels)),
+        Box::pin(in_session(context, seen, hard_quotas)),
         query_serving(context, seen, async |server, said| admin_report(
             server, said, seen
         )
@@ -99,7 +99,7 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
         quotas.is_enforced = settings.values().map(|it| it.enforces_quotas).max();
     }
     seen.extension_mut().hard_quotas = quotas;
-    seen.znodes = znodes;
+    seen.znodes = znodes.map_or(Fact::Unknown, Fact::Known);
     seen.admins = Fact::Known(with_client_pod_names(context, admins).await);
     let (managed_by, ineffective_login) = managed_by.unzip();
     seen.maker = managed_by;
@@ -219,35 +219,37 @@ async fn with_client_pod_names(
     reports
 }
 
-/// Reads the quotas, and scans the znodes near the root. Without a quorum, no session can be opened.
-async fn znodes(
+/// Reads something in a session of its own. Without a quorum, no session can be opened.
+async fn in_session<T>(
     context: &Context<'_>,
     seen: &Observed,
-    quotas: &mut Option<HardQuotas>,
-) -> Fact<Znodes> {
+    read: impl AsyncFnOnce(&mut ServerSession) -> Result<T, SessionError>,
+) -> Option<T> {
     if seen.leader().is_none()
         && (seen.external_members().is_empty() || !seen.follows_unseen_leader())
     {
-        return Fact::Unknown;
+        return None;
     }
     let patience = context.cluster.deadline();
     let look = async {
-        let mut session = open_any_session(context, seen, &Login::default(), patience)
-            .await
-            .ok()?;
-        let stored = StoredQuotas::read(&mut session, &ZnodePath::default()).await;
-        *quotas = stored.ok().map(|it| HardQuotas {
-            limits: it.hard_limits().collect(),
-            is_complete: it.refused.is_empty(),
-            is_enforced: None,
-        });
-        let znodes = scan_top_levels(&mut session).await.ok();
+        let login = Login::default();
+        let opened = Box::pin(open_any_session(context, seen, &login, patience));
+        let mut session = opened.await.ok()?;
+        let result = read(&mut session).await.ok();
         // A failure to close the session does not affect the result.
         let _ = session.close().await;
-        znodes
+        result
     };
-    let looked = timeout(2 * patience + MAX_SCAN_TIME, look).await;
-    looked.ok().flatten().map_or(Fact::Unknown, Fact::Known)
+    timeout(2 * patience + MAX_SCAN_TIME, look).await.ok()?
+}
+
+async fn hard_quotas(session: &mut ServerSession) -> Result<HardQuotas, SessionError> {
+    let stored = StoredQuotas::read(session, &ZnodePath::default()).await?;
+    Ok(HardQuotas {
+        limits: stored.hard_limits().collect(),
+        is_complete: stored.refused.is_empty(),
+        is_enforced: None,
+    })
 }
 
 /// Reads the znodes at one depth of the tree, and only the names of their children.

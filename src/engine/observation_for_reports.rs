@@ -7,10 +7,12 @@ use std::time::Duration;
 use futures::StreamExt as _;
 use futures::future::OptionFuture;
 use futures::join;
+use tokio::sync::oneshot;
 use tokio::time::Instant;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::backup_schedule::runs_of;
 use crate::cluster::observe::identity_secret::FetchedIdentity;
 use crate::cluster::observe::identity_secret::UneditedIdentities;
 use crate::cluster::observe::lists::Scope;
@@ -105,12 +107,32 @@ pub(crate) async fn observe(
     refresh(context, name, depth, &mut None).await
 }
 
+/// Like [`observe`], but first sends the basic observation, so that other work can begin.
+pub(crate) async fn observe_and_share(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    depth: Depth,
+    basic: oneshot::Sender<Observed>,
+) -> Result<Observed, Error> {
+    observe_named(context, name, depth, &mut None, Some(basic)).await
+}
+
 /// Like [`observe`], but reuses a recent search for room.
 pub(crate) async fn refresh(
     context: &Context<'_>,
     name: &EnsembleName,
     depth: Depth,
     search: &mut Option<RoomSearch>,
+) -> Result<Observed, Error> {
+    observe_named(context, name, depth, search, None).await
+}
+
+async fn observe_named(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    depth: Depth,
+    search: &mut Option<RoomSearch>,
+    basic: Option<oneshot::Sender<Observed>>,
 ) -> Result<Observed, Error> {
     let cluster = context.cluster;
     let backups = (depth >= Depth::Diagnostics).then(|| cluster.backups(&cluster.namespace, name));
@@ -126,6 +148,9 @@ pub(crate) async fn refresh(
     let Some((mut seen, tls, nodes)) = seen? else {
         return Err(not_found(context, name).await);
     };
+    if let Some(basic) = basic {
+        drop(basic.send(seen.clone()));
+    }
     if let Some(Ok(policies)) = policies {
         Box::pin(cluster.add_policies(slice::from_mut(&mut seen), policies)).await;
     }
@@ -309,47 +334,18 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
     cluster.add_stalled(all).await;
     // In a list, the digests would cost another connection to every follower.
     let is_single = all.len() == 1;
-    let each =
-        futures::stream::iter(all.iter_mut()).for_each_concurrent(CONCURRENCY, |seen| async move {
-            let logins = if depth < Depth::Diagnostics {
-                Logins::InDoubt
-            } else {
-                Logins::All
-            };
-            Box::pin(cluster.add_users(seen, logins)).await;
-            Box::pin(pod_references::add_to(cluster, seen)).await;
-            Box::pin(cluster.add_old_members(seen)).await;
-            let rejections =
-                (depth >= Depth::Diagnostics).then(|| Box::pin(cluster.rejections(seen)));
-            let (data, stalled, rejections) = join!(
-                Box::pin(cluster.compare_data(seen, is_single && seen.is_managed())),
-                Box::pin(cluster.stalled_learners(seen)),
-                OptionFuture::from(rejections)
-            );
-            seen.extension_mut().rejections = rejections;
-            seen.extension_mut().stalled_learners = stalled;
-            seen.extension_mut().data = data;
-            let state =
-                Box::pin(cluster.security_state(seen, depth >= Depth::Diagnostics, tls)).await;
-            if state.is_some() {
-                seen.extension_mut().security = state;
-            }
-            if depth >= Depth::Status {
-                if seen.applied_record().is_some() {
-                    let runs = cluster.runs_of(seen, EnsembleName::apply_job).await;
-                    seen.extension_mut().daily_runs = Some(runs);
-                }
-                Box::pin(cluster.add_rejected_secrets(seen, depth >= Depth::Diagnostics)).await;
-            }
-        });
-    each.await;
+    let each = |seen| Box::pin(add_server_details(cluster, seen, depth, tls, is_single));
+    futures::stream::iter(all.iter_mut())
+        .for_each_concurrent(CONCURRENCY, each)
+        .await;
     if depth >= Depth::Status {
         cluster.add_exceptions(all).await;
     }
     if let (Prefetched::Named { backups, .. }, [seen]) = (prefetched, &mut *all) {
         if !seen.is_third_party() {
             if seen.has_backup_schedule() {
-                seen.backups = cluster.runs_of(seen, EnsembleName::backup_job).await;
+                let job = cluster.cron_job_of(seen, EnsembleName::backup_job).await;
+                seen.backups = runs_of(seen, job);
             }
             seen.evictions = Box::pin(cluster.evictions(seen)).await;
         }
@@ -388,5 +384,46 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
         {
             seen.extension_mut().can_expand_disks = Box::pin(cluster.can_expand_disks(seen)).await;
         }
+    }
+}
+
+/// Adds the logins, data and certificates of one ensemble's servers.
+async fn add_server_details(
+    cluster: &Cluster,
+    seen: &mut Observed,
+    depth: Depth,
+    tls: Option<&PrefetchedTls>,
+    is_single: bool,
+) {
+    let logins = if depth < Depth::Diagnostics {
+        Logins::InDoubt
+    } else {
+        Logins::All
+    };
+    Box::pin(cluster.add_users(seen, logins)).await;
+    Box::pin(pod_references::add_to(cluster, seen)).await;
+    Box::pin(cluster.add_old_members(seen)).await;
+    let daily_job = (depth >= Depth::Status && seen.applied_record().is_some())
+        .then(|| Box::pin(cluster.cron_job_of(seen, EnsembleName::apply_job)));
+    let rejections = (depth >= Depth::Diagnostics).then(|| Box::pin(cluster.rejections(seen)));
+    let (data, stalled, daily_job, rejections) = join!(
+        Box::pin(cluster.compare_data(seen, is_single && seen.is_managed())),
+        Box::pin(cluster.stalled_learners(seen)),
+        OptionFuture::from(daily_job),
+        OptionFuture::from(rejections)
+    );
+    if let Some(job) = daily_job {
+        let runs = runs_of(seen, job);
+        seen.extension_mut().daily_runs = Some(runs);
+    }
+    seen.extension_mut().rejections = rejections;
+    seen.extension_mut().stalled_learners = stalled;
+    seen.extension_mut().data = data;
+    let state = Box::pin(cluster.security_state(seen, depth >= Depth::Diagnostics, tls)).await;
+    if state.is_some() {
+        seen.extension_mut().security = state;
+    }
+    if depth >= Depth::Status {
+        Box::pin(cluster.add_rejected_secrets(seen, depth >= Depth::Diagnostics)).await;
     }
 }

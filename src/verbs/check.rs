@@ -1,12 +1,13 @@
 //! `check`: reports the result of every health check, including those that pass.
 
 use clap::Args;
+use tokio::sync::oneshot;
 
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::observation_for_reports::Depth;
-use crate::engine::observation_for_reports::observe;
+use crate::engine::observation_for_reports::observe_and_share;
 use crate::engine::server_log::down_server_warnings;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::suggestion::command;
@@ -102,13 +103,22 @@ pub(crate) async fn execute(context: &Context<'_>, args: CheckArgs) -> Result<Ex
             args.fails.fails_preflight(&view),
         );
     }
-    let mut seen = observe(context, &name, Depth::Volumes { always: args.df }).await?;
-    let servers = seen.clone();
-    let (trial, ()) = futures::join!(
-        Box::pin(pod_admission::try_restart(context, &servers)),
-        Box::pin(helper_admission::add_to(context, &mut seen))
+    let (sender, servers) = oneshot::channel();
+    let depth = Depth::Volumes { always: args.df };
+    let trials = async {
+        let servers = servers.await.ok()?;
+        Some(futures::join!(
+            Box::pin(pod_admission::try_restart(context, &servers)),
+            Box::pin(helper_admission::try_existing(context, &servers))
+        ))
+    };
+    let (seen, trials) = futures::join!(
+        Box::pin(observe_and_share(context, &name, depth, sender)),
+        trials
     );
-    seen.extension_mut().next_pod_trial = trial;
+    let mut seen = seen?;
+    let extension = seen.extension_mut();
+    (extension.next_pod_trial, extension.helper_trials) = trials.unwrap_or_default();
     let (reviewed, mut health) = (review(&seen), assess(&seen));
     let found = reviewed.iter().filter_map(|it| match &it.outcome {
         Outcome::Found(findings) => Some(findings.clone()),

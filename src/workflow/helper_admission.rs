@@ -28,10 +28,8 @@ use crate::workflow::pod_admission::trial_pod;
 use crate::workflow::pod_admission::unknown;
 
 /// Tries the pods of an existing ensemble, with its schedule if it has one.
-pub(crate) async fn add_to(context: &Context<'_>, seen: &mut Observed) {
-    let Some(ensemble) = seen.ensemble() else {
-        return;
-    };
+pub(crate) async fn try_existing(context: &Context<'_>, seen: &Observed) -> Option<HelperTrials> {
+    let ensemble = seen.ensemble()?;
     let job = context
         .cluster
         .schedule_cron_job(&seen.namespace, &seen.name)
@@ -47,7 +45,7 @@ pub(crate) async fn add_to(context: &Context<'_>, seen: &mut Observed) {
     {
         trials.backup = unknown(&fault);
     }
-    seen.extension_mut().helper_trials = Some(trials);
+    Some(trials)
 }
 
 pub(crate) async fn try_both(

@@ -176,19 +176,26 @@ impl Cluster {
         job.map_or(Fact::Unknown, |job| Fact::Known(job.map(backups)))
     }
 
-    /// Like `backups`, for any CronJob of the ensemble. Notes if it is from another namespace.
-    pub(crate) async fn runs_of(
+    /// Reads a CronJob of the ensemble, for [`runs_of`].
+    pub(crate) async fn cron_job_of(
         &self,
-        seen: &mut Observed,
+        seen: &Observed,
         named: fn(&EnsembleName) -> String,
-    ) -> Fact<Option<Backups>> {
+    ) -> Result<Option<CronJob>, Fault> {
         let jobs: Api<CronJob> = Api::namespaced(self.client.clone(), &seen.namespace);
-        let job = jobs.get_opt(&named(&seen.name)).await;
-        if let Some(original) = job.iter().flatten().find_map(copied_namespace::of_cron_job) {
-            seen.extension_mut().copied_from = Some(original);
-        }
-        job.map_or(Fact::Unknown, |job| Fact::Known(job.map(backups)))
+        Ok(jobs.get_opt(&named(&seen.name)).await?)
     }
+}
+
+/// Returns the runs of a CronJob, and notes if it is from another namespace.
+pub(crate) fn runs_of(
+    seen: &mut Observed,
+    job: Result<Option<CronJob>, Fault>,
+) -> Fact<Option<Backups>> {
+    if let Some(original) = job.iter().flatten().find_map(copied_namespace::of_cron_job) {
+        seen.extension_mut().copied_from = Some(original);
+    }
+    job.map_or(Fact::Unknown, |job| Fact::Known(job.map(backups)))
 }
 
 fn backups(job: CronJob) -> Backups {

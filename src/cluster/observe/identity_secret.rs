@@ -9,6 +9,7 @@ use kube::Api;
 use kube::core::ObjectMeta;
 
 use crate::cluster::Cluster;
+use crate::cluster::observe::backup_schedule::runs_of;
 use crate::cluster::observe::lists::Scope;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -106,7 +107,8 @@ impl Cluster {
             }
             seen.evictions = self.evictions(seen).await;
             if seen.has_backup_schedule() {
-                seen.backups = self.runs_of(seen, EnsembleName::backup_job).await;
+                let job = self.cron_job_of(seen, EnsembleName::backup_job).await;
+                seen.backups = runs_of(seen, job);
             }
         });
         each.await;
