@@ -237,6 +237,7 @@ impl ZnodeCommand {
     fn workload(&self) -> Workload {
         match self {
             Self::Get(_) | Self::Stat(_) => Workload::OneRead,
+            Self::Ls(it) if list::is_one_list(it) => Workload::OneList,
             Self::Cp(it)
                 if CopyOperands::parse(it)
                     .is_ok_and(|it| matches!(it.to, CopyLocation::Local(_))) =>

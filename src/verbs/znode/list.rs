@@ -56,8 +56,26 @@ fn max_depth(args: &TreeArgs) -> usize {
 }
 
 pub(super) async fn ls(client: &mut ZnodeClient<'_>, args: &ListArgs) -> Result<(), Error> {
-    let is_recursive = args.recursive || args.tree.depth.is_some();
-    list(client, &args.tree, is_recursive).await
+    if !is_one_list(args) {
+        return list(client, &args.tree, is_recursive(args)).await;
+    }
+    let (mut lines, path) = (LinePrinter::new(client.context.ui), &args.tree.path);
+    for name in client.children(path).await? {
+        lines.print(&match args.tree.output {
+            Format::Name => format!("{}/{name}", path.prefix()),
+            _ => name,
+        })?;
+    }
+    lines.flush()
+}
+
+/// Whether the command prints only the names of one znode's children.
+pub(super) fn is_one_list(args: &ListArgs) -> bool {
+    !is_recursive(args) && matches!(args.tree.output, Format::Table | Format::Name)
+}
+
+fn is_recursive(args: &ListArgs) -> bool {
+    args.recursive || args.tree.depth.is_some()
 }
 
 async fn list(
@@ -79,7 +97,6 @@ async fn list(
         &options,
         &mut |znode| match args.output {
             _ if znode.depth == 0 => Ok(()),
-            Format::Table if !is_recursive => lines.print(znode.path.name()),
             _ if names_suffice => lines.print(znode.path.as_str()),
             _ => {
                 znodes.push((znode.path, znode.stat));

@@ -7,6 +7,7 @@ use futures::FutureExt as _;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
+use crate::engine::client_session::announce_huge_list;
 use crate::engine::client_session::first_session;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Pod;
@@ -29,6 +30,9 @@ use crate::zookeeper::message::stat_and_acl::Stat;
 use crate::zookeeper::message::watch_event::WatchEvent;
 
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// A child list of this length costs the leader less than a second session would cost the user.
+const SHORT_LIST: u64 = 1_000;
 
 pub(crate) struct ZnodeClient<'a> {
     pub(crate) context: &'a Context<'a>,
@@ -102,7 +106,19 @@ impl<'a> ZnodeClient<'a> {
             server_choice::candidates(context, &self.seen, self.flags.id, self.workload).await?;
         let failure = format!("cannot open a session with ensemble {name}");
         let open = async |pod: &Pod| credentials.open(context, pod).await;
-        let (session, pod) = first_session(context, &self.seen, servers, failure, open).await?;
+        let has_standalone = async {
+            self.workload == Workload::OneList
+                && server_choice::has_standalone(context, &servers).await
+        };
+        let (opened, has_standalone) = futures::join!(
+            first_session(context, &self.seen, servers.clone(), failure, open),
+            has_standalone
+        );
+        let (session, pod) = opened?;
+        if has_standalone {
+            (self.workload, self.session) = (Workload::ManyReads, Some(session));
+            return self.connect().boxed_local().await;
+        }
         self.pod.clone_from(pod);
         Ok(session)
     }
@@ -142,6 +158,25 @@ impl<'a> ZnodeClient<'a> {
             it.exists(path).await?.ok_or(Code::NoNode.into())
         })
         .await
+    }
+
+    /// Returns the names of a znode's children, sorted.
+    pub(crate) async fn children(&mut self, path: &ZnodePath) -> Result<Vec<String>, Error> {
+        let stat = self.stat(path).await?;
+        if stat.children() == 0 {
+            return Ok(Vec::new());
+        }
+        if self.workload == Workload::OneList && SHORT_LIST < stat.children() {
+            self.workload = Workload::ManyReads;
+            self.close().await;
+        }
+        announce_huge_list(self.context.ui, path, &stat);
+        let listed = self.request(Action::Read, path, async |it, path| {
+            it.get_children2(path).await
+        });
+        let (mut names, _) = listed.await?;
+        names.sort_unstable();
+        Ok(names)
     }
 
     pub(crate) async fn data(

@@ -25,6 +25,8 @@ const GRACE: Duration = Duration::from_millis(200);
 pub(crate) enum Workload {
     /// It costs a server less than finding the leader would.
     OneRead,
+    /// One child list. Any server will do, unless the list is long or a server runs standalone.
+    OneList,
     ManyReads,
     Writes,
 }
@@ -41,7 +43,7 @@ pub(crate) async fn candidates<'a>(
         .into_iter()
         .filter_map(|id| Some((id, seen.members.get(&id)?.pod.as_ref()?)))
         .collect();
-    let modes = if workload == Workload::OneRead || servers.len() == 1 {
+    let modes = if matches!(workload, Workload::OneRead | Workload::OneList) || servers.len() == 1 {
         BTreeMap::new()
     } else {
         modes(context, &servers).await
@@ -69,6 +71,15 @@ pub(crate) async fn candidates<'a>(
     };
     servers.sort_by_key(|(id, pod)| (pod.deleting, rank(id), !pod.ready));
     Ok(servers)
+}
+
+/// Whether one of several servers has a tree of its own.
+pub(super) async fn has_standalone(context: &Context<'_>, servers: &[(ServerId, &Pod)]) -> bool {
+    1 < servers.len()
+        && modes(context, servers)
+            .await
+            .values()
+            .any(|it| *it == Mode::Standalone)
 }
 
 async fn modes(context: &Context<'_>, servers: &[(ServerId, &Pod)]) -> BTreeMap<ServerId, Mode> {

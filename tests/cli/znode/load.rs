@@ -84,7 +84,7 @@ fn an_observer_is_preferred_then_a_follower() {
     let zk = Fixture::new(&["/a"]);
     let servers = &zk.world.servers;
     let uses = |id: u8, flags: &str| {
-        for line in ["ls zk /", "set zk /a x"] {
+        for line in ["ls zk / -R", "set zk /a x"] {
             let before = servers.queries().len();
             zk.ok(&format!("{line} {flags}"));
             let mut asked = servers.queries().split_off(before);
@@ -107,6 +107,37 @@ fn an_observer_is_preferred_then_a_follower() {
     servers.set_behaviour(2, Behaviour::Refuses);
     uses(1, "");
     zk.fails("ls zk / --id 2", "cannot open a session");
+}
+
+#[test]
+fn only_a_long_list_leaves_the_leader() {
+    for (children, expected) in [(1000, "zk-server-1-0"), (1001, "zk-server-2-0")] {
+        let zk = Fixture::new(&[]);
+        zk.fill("/a", children, 4);
+        zk.world.servers.size(3);
+        assert_eq!(zk.ok("ls zk /a").lines().count(), children);
+        let mut asked = zk.world.servers.queries();
+        asked.retain(|it| it.ends_with(" session"));
+        assert_eq!(asked.last(), Some(&format!("{expected} session")));
+    }
+}
+
+#[test]
+fn a_list_avoids_a_standalone_server() {
+    let zk = Fixture::new(&["/a"]);
+    zk.world.servers.size(3);
+    zk.world
+        .servers
+        .change("zk-server-1-0", |it| it.is_standalone = true);
+    let said = zk.run("ls zk /").stderr;
+    assert_eq!(
+        said.matches("server 1 runs standalone").count(),
+        1,
+        "{said}"
+    );
+    let mut asked = zk.world.servers.queries();
+    asked.retain(|it| it.ends_with(" session"));
+    assert_eq!(asked.last().unwrap(), "zk-server-2-0 session");
 }
 
 #[test]
