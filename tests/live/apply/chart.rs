@@ -1,6 +1,7 @@
 //! The Helm chart: as a dependency, as rendered YAML, its daily run, and the recipe in `docs/git.md`.
 
 use std::fs;
+use std::path::Path;
 use std::time::Instant;
 
 use serde_json::Value;
@@ -10,6 +11,7 @@ use tempfile::TempDir;
 use crate::harness::admission::Policies;
 use crate::harness::failure_log::DataCheck;
 use crate::harness::namespace::Namespace;
+use crate::harness::previous_plugin;
 use crate::harness::s3::KEYS;
 use crate::harness::s3::S3;
 use crate::harness::subprocess::Run;
@@ -96,6 +98,37 @@ fn dependency(helm: &str) {
     assert_eq!((zk.identity(), zk.uids()), (identity, pods));
     let _check = DataCheck;
     zk.verify(&written);
+}
+
+#[live_test(tier = soak, area = releases, minutes = 15)]
+fn an_installation_of_the_previous_version_is_upgraded() {
+    let previous = Path::new(previous_plugin::path());
+    testbed::load_plugin_as("localhost/kubectl-zk:previous", previous);
+    let user = Checkout::new("chart-previous", "4");
+    let zk = user.namespace.ensemble("shop-zk");
+    let values = "spec.replicas=3 spec.tls=both spec.sasl=true spec.users[0].name=app";
+    let commit = previous_plugin::COMMIT;
+    user.run(&format!(
+        "use_chart_of {commit}; release install {values} image.tag=previous"
+    ))
+    .ok();
+    let (identity, pods, login) = (zk.identity(), zk.uids(), password(&zk, "app"));
+    let writers = zk.start_writers(1..=3);
+
+    user.run(&format!("use_current_chart; release upgrade {values}"))
+        .ok();
+    assert_eq!(zk.uids(), pods);
+    writers.lap("the new chart and plugin");
+
+    user.run(&format!(
+        "release upgrade {values} spec.config.maxClientCnxns=90"
+    ))
+    .ok();
+    assert!(zk.uids().iter().all(|(id, uid)| pods[id] != *uid));
+    writers.lap("the new start script");
+    zk.await_healthy();
+    assert_eq!((zk.identity(), password(&zk, "app")), (identity, login));
+    writers.stop("an upgrade from the previous version");
 }
 
 #[live_test(tier = full, area = apply, minutes = 3)]

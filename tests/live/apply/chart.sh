@@ -17,7 +17,18 @@ check_out() {
     kubectl create rolebinding team --clusterrole=admin --user=team
     cp -R "$ROOT/tests/live/apply/parent" .
     mkdir parent/charts
+    use_current_chart
+}
+
+use_current_chart() {
+    rm -rf parent/charts/kubectl-zk
     cp -R "$CHART" parent/charts/kubectl-zk
+}
+
+# use_chart_of COMMIT
+use_chart_of() {
+    rm -rf parent/charts/kubectl-zk
+    git -C "$ROOT" archive --prefix=kubectl-zk/ "$1:chart" | tar -xC parent/charts
 }
 
 # release install|upgrade VALUE...

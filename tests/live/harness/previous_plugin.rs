@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use crate::harness::subprocess::command_within;
 use crate::harness::subprocess::run;
 
-const COMMIT: &str = "a5971786";
+pub(crate) const COMMIT: &str = "a5971786";
 
 static PATH: LazyLock<String> =
     LazyLock::new(|| std::env::var("PREVIOUS_PLUGIN").unwrap_or_else(|_| build()));

@@ -291,16 +291,21 @@ pub(crate) fn load_plugin() -> &'static str {
 
 fn make_plugin_image() -> &'static str {
     const IMAGE: &str = "localhost/kubectl-zk:test";
+    load_plugin_as(IMAGE, stripped_plugin());
+    IMAGE
+}
+
+/// Builds an image of any build of the plugin, and loads it on every node.
+pub(crate) fn load_plugin_as(image: &str, plugin: &Path) {
     let archive = testbed(&["image", "archive"]).ok();
     let made = NamedTempFile::new().unwrap();
     let mut build = command(concat!(env!("CARGO_MANIFEST_DIR"), "/image/plugin/build"));
     // The script asks cargo for the dependencies' licences.
     build.envs(std::env::vars_os());
-    build.arg(stripped_plugin()).arg(IMAGE);
+    build.arg(plugin).arg(image);
     build.arg(made.path()).arg(archive.trim());
     run(build, None).ok();
     testbed(&["image", "load", made.path().to_str().unwrap()]).ok();
-    IMAGE
 }
 
 /// A stripped copy of the plugin under test. A release build would take minutes.
