@@ -21,12 +21,8 @@ impl Cluster {
             namespace: seen.namespace.clone(),
             ..self.clone()
         };
-        let pods = seen
-            .members
-            .values()
-            .filter_map(|it| Some((it.id, it.pod.as_ref()?)));
-        let reads = pods
-            .filter(|(_, pod)| pod.running && pod.node_trouble.is_none())
+        let reads = seen
+            .pods_with_logs()
             .map(async |(id, pod)| (id, cluster.logged_rejections(id, pod).await));
         let (mut logged, mut found) = (Vec::new(), Rejections::default());
         for (id, read) in join_all(reads).await {

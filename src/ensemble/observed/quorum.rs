@@ -11,6 +11,7 @@ use crate::ensemble::formatting::join;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::voter_count;
 use crate::ensemble::membership::Role;
+use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::zxid;
@@ -53,6 +54,15 @@ impl Observed {
         self.members
             .values()
             .filter_map(|member| Some((member, member.answer()?)))
+    }
+
+    /// Returns the pods whose current log the API server can fetch.
+    pub(crate) fn pods_with_logs(&self) -> impl Iterator<Item = (ServerId, &Pod)> {
+        let pods = self
+            .members
+            .values()
+            .filter_map(|it| Some((it.id, it.pod.as_ref()?)));
+        pods.filter(|(_, pod)| pod.running && pod.node_trouble.is_none())
     }
 
     /// Returns the servers that claim to be the leader. During a handover there may briefly be more

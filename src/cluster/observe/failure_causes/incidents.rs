@@ -21,21 +21,15 @@ impl Cluster {
         if is_steady || seen.members.len() < 2 {
             return;
         }
-        let pods = seen
-            .members
-            .values()
-            .filter_map(|it| Some((it.id, it.pod.as_ref()?)));
-        let reads = pods
-            .filter(|(_, pod)| pod.running && pod.node_trouble.is_none())
-            .map(|(id, pod)| async move {
-                let mut scanner = IncidentScanner::default();
-                let search = self.search_log(pod, Some(Since::Ago(recent)), |_, line| {
-                    scanner.add(line);
-                    None::<()>
-                });
-                let read = tokio::time::timeout(self.deadline() * 2, search).await;
-                (id, read.ok().flatten().map(|_| scanner.found))
+        let reads = seen.pods_with_logs().map(|(id, pod)| async move {
+            let mut scanner = IncidentScanner::default();
+            let search = self.search_log(pod, Some(Since::Ago(recent)), |_, line| {
+                scanner.add(line);
+                None::<()>
             });
+            let read = tokio::time::timeout(self.deadline() * 2, search).await;
+            (id, read.ok().flatten().map(|_| scanner.found))
+        });
         seen.extension_mut().incidents = join_all(reads).await.into_iter().collect();
     }
 }
