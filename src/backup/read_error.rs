@@ -64,7 +64,7 @@ pub(crate) enum ReadError {
     ManifestForeign,
     #[error("its folder {0} has no data, and {1} looks like older data that was put aside")]
     OnlyOldData(String, String),
-    #[error("its manifest.json is of version {0:?}, which this release does not know")]
+    #[error("its manifest.json is of version {0:?}, which this plugin version does not know")]
     ManifestVersion(String),
     #[error("its manifest.json is damaged or was edited: its checksum is wrong")]
     ManifestChecksum,
@@ -195,7 +195,7 @@ impl ReadError {
                 "copy the server's dataDir as well as its dataLogDir, and name the folder that has both"
             }
             Self::ManifestVersion(_) => {
-                "if a later release wrote it, upgrade: kubectl krew upgrade zk"
+                "if a later plugin version wrote it, upgrade: kubectl krew upgrade zk"
             }
             Self::ManifestChecksum => {
                 "use another copy; if you edited it, remove its field \"checksum\""

@@ -157,7 +157,7 @@ fn rule_for(mine: &ChangeGoal, theirs: &ChangeGoal, state: ChangeState) -> Resol
         _ if driven => Refused("one change at a time"),
 
         // A newer release may have left state that this one does not understand.
-        (_, Operation::Other) => Refused("this release does not know what it left behind"),
+        (_, Operation::Other) => Refused("this plugin version does not know what it left behind"),
         // A syncing server is down, so no other may be taken down while waiting is an option.
         (_, Operation::Replace) if state == ChangeState::Settling && !mine.verb.reseeds_data() => {
             Refused("a server with an empty disk must get in sync first")

@@ -66,7 +66,7 @@ pub(super) fn exemption(message: &str) -> Option<String> {
         ))
     } else if is_by_policy && has(&["same selector"]) {
         Some(
-            "Services that an adoption inherits, and those of earlier releases, share their \
+            "Services that an adoption inherits, and those of earlier plugin versions, share their \
              selectors: an administrator must exempt the namespace from this rule"
                 .to_owned(),
         )

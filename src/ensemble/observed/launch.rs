@@ -53,7 +53,7 @@ impl Launches {
         let was_kept = launch.security.has_sasl && line.loggers == log_lines::SERVER;
         let is_earlier = self.with_earlier_logback.contains(&launch.config_map);
         (is_earlier && line.level < launch.log_level && !was_kept)
-            .then(|| format!("{LOG_LEVEL}, with the scripts of an earlier release,"))
+            .then(|| format!("{LOG_LEVEL}, with the scripts of an earlier plugin version,"))
     }
 }
 

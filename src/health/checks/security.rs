@@ -197,7 +197,7 @@ fn bad_external(seen: &Observed) -> Option<Case> {
     let effect = match (seen.has_earlier_tls_script(), secret) {
         (true, None) => "no pod can start",
         (true, _) => {
-            "the pods of an earlier release can lose their certificate, at the latest when they restart"
+            "the pods of an earlier plugin version can lose their certificate, at the latest when they restart"
         }
         _ => {
             "running servers keep their last certificate, but a new pod falls back to the plugin's, which clients of your CA reject"

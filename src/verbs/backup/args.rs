@@ -119,7 +119,7 @@ pub(super) struct ScheduleArgs {
     #[arg(long, value_name = "PLACE", requires = "at", value_parser = backup_schedule::store)]
     pub(super) to: Option<Store>,
     /// Image of the backup jobs, which must contain kubectl-zk; required in a build from source
-    /// [default: the schedule's custom image, or else this release's image]
+    /// [default: the schedule's custom image, or else this plugin version's image]
     #[arg(
         long,
         value_name = "IMAGE",

@@ -71,7 +71,7 @@ pub(super) async fn run(
                      old to encrypt",
                 )
                 .hint(format!(
-                    "add --image with an image of this release; the schedule has {}",
+                    "add --image with an image of this plugin version; the schedule has {}",
                     image.name()
                 )));
             }

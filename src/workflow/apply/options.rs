@@ -35,8 +35,8 @@ pub(crate) struct ApplyFlags {
     /// Allow replacing the disks whose class or size cannot be changed in place
     #[arg(long)]
     pub(super) replace_disks: bool,
-    /// Allow weakening TLS, logins or the NetworkPolicy, or only one object, such as tls, user/NAME or
-    /// allowFrom/NAMESPACE (can be repeated)
+    /// Allow weakening TLS, logins or the NetworkPolicy, or only one object, such as tls, backup,
+    /// user/NAME or allowFrom/NAMESPACE (can be repeated)
     #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = ANY, value_name = "OBJECT")]
     weaken_security: Vec<String>,
     /// Continue even if connected clients are cut off, or the data is too large or cannot be examined,
@@ -54,8 +54,8 @@ pub(crate) struct ApplyFlags {
     /// undo, and fail on any critical finding
     #[arg(long)]
     pub(super) scheduled: bool,
-    /// Name of this deployment, such as a commit: wait for Secrets, revert an update whose first server
-    /// fails, and let no retry or rollback reuse a consent [default: $KUBECTL_ZK_RELEASE]
+    /// Name of this deployment, such as a commit: wait for Secrets, revert an update with which no
+    /// server serves, and let no retry or rollback reuse a consent [default: $KUBECTL_ZK_RELEASE]
     #[arg(long, value_name = "ID", value_parser = NonEmptyStringValueParser::new())]
     #[expect(clippy::doc_markdown, reason = "this is help text")]
     pub(crate) release: Option<String>,

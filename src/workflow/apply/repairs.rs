@@ -122,7 +122,7 @@ pub(crate) fn changes(repairs: &Repairs) -> Vec<Change> {
         (
             &repairs.outdated,
             Action::Update,
-            "its ConfigMap of another release is missing, so the next update restarts the server",
+            "its ConfigMap of another plugin version is missing, so the next update restarts the server",
         ),
         (
             &repairs.unmarked,

@@ -45,7 +45,9 @@ impl<'a> JobImage<'a> {
     pub(crate) fn notice(self) -> Option<String> {
         match self {
             Self::Flag(_) => None,
-            Self::Release(name) => Some(format!("the jobs use this release's image, {name}")),
+            Self::Release(name) => {
+                Some(format!("the jobs use this plugin version's image, {name}"))
+            }
             Self::Kept(name) => Some(format!(
                 "the jobs keep their image, {name}; use {IMAGE} to change it"
             )),

@@ -128,7 +128,8 @@ pub(crate) fn require_tidy(
     let Some(why) = secret.untidiness.filter(|_| seen.has_earlier_tls_script()) else {
         return Ok(());
     };
-    let text = format!("Secret {name} {why}, which the pods of an earlier release cannot load");
+    let text =
+        format!("Secret {name} {why}, which the pods of an earlier plugin version cannot load");
     let update = context.in_namespace(&command!("kubectl zk update {}", seen.name));
     Err(Error::new(Kind::Refused, text)
         .hint(format!("to replace them with pods that can: {update}")))

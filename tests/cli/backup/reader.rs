@@ -268,8 +268,8 @@ async fn each_kind_of_backup_damage_is_named() {
     hint: use the compressed file that backup wrote, whose checksum covers the manifest
     exit 1
     $ sed -i 's,zk/v1,zk/v2,' in/manifest.json
-    error: cannot read the backup out: its manifest.json is of version "kubectl-zk/v2", which this release does not know
-    hint: if a later release wrote it, upgrade: kubectl krew upgrade zk
+    error: cannot read the backup out: its manifest.json is of version "kubectl-zk/v2", which this plugin version does not know
+    hint: if a later plugin version wrote it, upgrade: kubectl krew upgrade zk
     exit 2
     "#);
 }

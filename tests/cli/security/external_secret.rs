@@ -448,7 +448,7 @@ async fn user_and_rotate_notice_a_renewal_that_earlier_pods_cannot_load() {
         &world,
         &[("tls.crt", &(company.middle.clone() + &company.leaf))],
     );
-    let text = "the pods of an earlier release cannot load";
+    let text = "the pods of an earlier plugin version cannot load";
     let said = refusal(&world, "user create zk app").await;
     assert!(said.contains(text), "{said}");
     let said = says(&world, "tls rotate zk --dry-run", text).await;
