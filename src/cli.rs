@@ -31,6 +31,7 @@ use crate::cluster::Env;
 use crate::cluster::ProbeTimeout;
 use crate::cluster::connect;
 use crate::engine::invocation::Invocation;
+use crate::ensemble::shell::Shell;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -40,6 +41,9 @@ use crate::verbs::Command;
 
 /// Runs a command line and returns the exit status.
 pub fn main(arguments: impl IntoIterator<Item = OsString>) -> Exit {
+    if cfg!(windows) {
+        Shell::on_windows(|name| std::env::var_os(name).is_some()).select();
+    }
     let arguments: Vec<OsString> = arguments.into_iter().collect();
     if let Some(question) = CompletionRequest::parse(&arguments) {
         return question.respond(connect_without_prompts);

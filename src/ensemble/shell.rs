@@ -1,32 +1,71 @@
 //! Shell quoting for suggested commands.
 
+use std::sync::OnceLock;
+
 /// The characters that cmd interprets outside double quotes.
 const CMD_OPERATORS: [char; 7] = ['&', '|', '<', '>', '^', '(', ')'];
 
-/// The family of shells into which a command is pasted.
+/// The characters that cmd or PowerShell interprets within double quotes.
+const NEVER_LITERAL: [char; 7] = ['"', '%', '$', '`', '“', '”', '„'];
+
+const POWERSHELL_SINGLE_QUOTES: [char; 5] = ['\'', '‘', '’', '‚', '‛'];
+
+static CURRENT: OnceLock<Shell> = OnceLock::new();
+
+/// The shell into which a command is pasted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Platform {
+pub(crate) enum Shell {
     /// POSIX shells and fish.
-    Unix,
-    /// cmd and, as far as it agrees with cmd, PowerShell.
-    Windows,
+    Posix,
+    Cmd,
+    Pwsh,
 }
 
-impl Platform {
-    /// The unit tests expect the same messages on every system.
-    pub(crate) const CURRENT: Self = if cfg!(all(windows, not(test))) {
-        Self::Windows
-    } else {
-        Self::Unix
-    };
-}
-
-/// Quotes `text` as one word for the shells of this machine, if necessary.
-pub(crate) fn quote(text: &str) -> String {
-    match Platform::CURRENT {
-        Platform::Unix => quote_posix(text),
-        Platform::Windows => quote_windows(text),
+impl Shell {
+    /// Recognises a shell on Windows by the variables that it exports.
+    pub(crate) fn on_windows(is_set: impl Fn(&str) -> bool) -> Self {
+        if is_set("MSYSTEM") {
+            Self::Posix
+        } else if is_set("PROMPT") {
+            Self::Cmd
+        } else {
+            Self::Pwsh
+        }
     }
+
+    /// Makes this the shell of the whole process. Only the first call counts.
+    pub(crate) fn select(self) {
+        CURRENT.get_or_init(|| self);
+    }
+
+    pub(crate) fn current() -> Self {
+        CURRENT.get().copied().unwrap_or(Self::Posix)
+    }
+
+    fn quote(self, text: &str) -> String {
+        let is_special = text.contains(NEVER_LITERAL);
+        match self {
+            Self::Posix => quote_posix(text),
+            _ if is_plain(text) && !is_special => text.to_owned(),
+            Self::Pwsh if is_special => {
+                let doubled = text.chars().flat_map(|c| {
+                    POWERSHELL_SINGLE_QUOTES
+                        .contains(&c)
+                        .then_some(c)
+                        .into_iter()
+                        .chain([c])
+                });
+                format!("'{}'", doubled.collect::<String>())
+            }
+            // Any other word works in both, in case the shell was not recognised.
+            Self::Cmd | Self::Pwsh => quote_cmd(text),
+        }
+    }
+}
+
+/// Quotes `text` as one word for the user's shell, if necessary.
+pub(crate) fn quote(text: &str) -> String {
+    Shell::current().quote(text)
 }
 
 /// Like `quote`, for a POSIX shell, such as the one in a pod.
@@ -43,21 +82,17 @@ pub(crate) fn is_plain(text: &str) -> bool {
     !text.is_empty() && !text.starts_with('=') && text.chars().all(plain)
 }
 
-fn quote_windows(text: &str) -> String {
-    if is_plain(text) && !text.contains('%') {
-        return text.to_owned();
-    }
+fn quote_cmd(text: &str) -> String {
     // The program splits its own command line. Backslashes escape only if a double quote follows.
     let parts = text.split('"').map(|part| {
         let backslashes = &part[part.trim_end_matches('\\').len()..];
         format!("{part}{backslashes}")
     });
-    let word = format!("\"{}\"", Vec::from_iter(parts).join("\\\""));
-    // For cmd, an escaped quote ends the quoted text. Within quotes, cmd still expands `%`, and
-    // PowerShell `$` and the backtick.
+    let word = format!("\"{}\"", parts.collect::<Vec<_>>().join("\\\""));
+    // For cmd, an escaped quote ends the quoted text. Within quotes, it still expands `%`.
     let quotes = text.matches('"').count();
     let exposes = quotes % 2 == 1 || 0 < quotes && text.contains(CMD_OPERATORS);
-    if !exposes && !text.contains(['%', '$', '`']) {
+    if !exposes && !text.contains('%') {
         return word;
     }
     let escaped = word.chars().flat_map(|c| {
@@ -70,20 +105,6 @@ fn quote_windows(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    const FOR_WINDOWS: [(&str, &str); 11] = [
-        ("/a/b=c", "/a/b=c"),
-        ("", r#""""#),
-        (r"C:\h\.kube\config", r#""C:\h\.kube\config""#),
-        (r"C:\My Files\", r#""C:\My Files\\""#),
-        ("it's a&b", r#""it's a&b""#),
-        (r#"{"a":"b c"}"#, r#""{\"a\":\"b c\"}""#),
-        (r#"a\"b""#, r#""a\\\"b\"""#),
-        (r#"5" disk"#, r#"^"5\^" disk^""#),
-        (r#""a&b""#, r#"^"\^"a^&b\^"^""#),
-        ("%PATH%", r#"^"^%PATH^%^""#),
-        ("/$(id)", r#"^"/$^(id^)^""#),
-    ];
 
     #[test]
     fn only_plain_words_are_left_unquoted() {
@@ -99,9 +120,43 @@ mod tests {
     }
 
     #[test]
-    fn windows_gets_double_quotes() {
-        for (text, quoted) in FOR_WINDOWS {
-            assert_eq!(quote_windows(text), quoted);
+    fn an_ordinary_word_is_quoted_alike_for_cmd_and_powershell() {
+        for (text, quoted) in [
+            ("/a/b=c", "/a/b=c"),
+            ("", r#""""#),
+            (r"C:\h\.kube\config", r#""C:\h\.kube\config""#),
+            (r"C:\My Files\", r#""C:\My Files\\""#),
+            ("it's a&b", r#""it's a&b""#),
+        ] {
+            assert_eq!(
+                [Shell::Cmd, Shell::Pwsh].map(|it| it.quote(text)),
+                [quoted; 2]
+            );
         }
+    }
+
+    #[test]
+    fn neither_cmd_nor_powershell_runs_or_expands_a_word() {
+        for (text, cmd, powershell) in [
+            (r#"{"a":"b c"}"#, r#""{\"a\":\"b c\"}""#, r#"'{"a":"b c"}'"#),
+            (r#"a\"b""#, r#""a\\\"b\"""#, r#"'a\"b"'"#),
+            (r#"5" disk"#, r#"^"5\^" disk^""#, r#"'5" disk'"#),
+            (r#""a&b""#, r#"^"\^"a^&b\^"^""#, r#"'"a&b"'"#),
+            ("%PATH%", r#"^"^%PATH^%^""#, "'%PATH%'"),
+            ("it's $(id)", r#""it's $(id)""#, "'it''s $(id)'"),
+            ("”;’", r#""”;’""#, "'”;’’'"),
+        ] {
+            assert_eq!(
+                [Shell::Cmd, Shell::Pwsh].map(|it| it.quote(text)),
+                [cmd, powershell]
+            );
+        }
+    }
+
+    #[test]
+    fn git_bash_is_recognised_also_if_cmd_started_it() {
+        let shell = |set: &[&str]| Shell::on_windows(|name| set.contains(&name));
+        assert_eq!(shell(&["MSYSTEM", "PROMPT"]), Shell::Posix);
+        assert_eq!([shell(&["PROMPT"]), shell(&[])], [Shell::Cmd, Shell::Pwsh]);
     }
 }

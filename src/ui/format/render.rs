@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::ensemble::shell::Platform;
+use crate::ensemble::shell::Shell;
 use crate::ui::format::Format;
 use crate::ui::format::serialize::RenderError;
 use crate::ui::format::serialize::json;
@@ -21,7 +21,7 @@ pub(crate) struct TextOptions {
     pub color: bool,
     /// The terminal width, if the output is a terminal.
     pub width: Option<usize>,
-    pub platform: Platform,
+    pub shell: Shell,
 }
 
 impl TextOptions {
@@ -63,7 +63,7 @@ pub(crate) fn render(
         headers,
         color,
         width,
-        platform: Platform::CURRENT,
+        shell: Shell::current(),
     };
     Ok(match format {
         Format::Table => view.text(look(false)),

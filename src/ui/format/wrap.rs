@@ -1,7 +1,7 @@
 //! Wraps text to the terminal width. Prose breaks between words, and commands break so that a shell
 //! parses them unchanged. Piped output is not wrapped.
 
-use crate::ensemble::shell::Platform;
+use crate::ensemble::shell::Shell;
 use crate::ui::terminal::escape;
 
 /// The minimum wrap width, however narrow the terminal.
@@ -21,20 +21,15 @@ pub(crate) fn prose(first: &str, next: &str, text: &str, width: Option<usize>) -
     format!("{lines}{lead}{rest}\n")
 }
 
-/// Escapes a command, and wraps it if the shells of this machine can continue a line.
+/// Escapes a command, and wraps it if the user's shell can continue a line.
 pub fn command(indent: &str, text: &str, width: Option<usize>) -> String {
-    command_for(Platform::CURRENT, indent, text, width)
+    command_for(Shell::current(), indent, text, width)
 }
 
-/// Like `command`, for the shells of `platform`.
-pub(crate) fn command_for(
-    platform: Platform,
-    indent: &str,
-    text: &str,
-    width: Option<usize>,
-) -> String {
+/// Like `command`, for another shell.
+pub(crate) fn command_for(shell: Shell, indent: &str, text: &str, width: Option<usize>) -> String {
     // cmd and PowerShell have no common line continuation.
-    let width = width.filter(|_| platform == Platform::Unix);
+    let width = width.filter(|_| shell == Shell::Posix);
     let (mut lines, mut rest, mut lead) = (String::new(), escape::line(text), indent.to_owned());
     while overflow(&rest, &lead, width).is_some() {
         let cut = LineBreak::within(&rest, available_width(&lead, width) - 2);

@@ -1,7 +1,7 @@
 //! The configuration formats of client software, with their limits and usage notes.
 
 use crate::ensemble::ConnectString;
-use crate::ensemble::shell::quote;
+use crate::ensemble::shell::quote_posix;
 use crate::view::connection::client_security::ClientSecurity;
 use crate::view::connection::client_security::PASSWORD_VARIABLE;
 use crate::view::connection::client_security::PasswordLogin;
@@ -158,7 +158,7 @@ fn notes(software: Software, string: &ConnectString) -> Vec<String> {
         (Software::Solr, Some(path)) => Some(format!(
             "for solr.in.sh; Solr does not create the znode {path}: --create-chroot does, or solr \
              zk mkroot {}",
-            quote(path)
+            quote_posix(path)
         )),
         (Software::Solr, None) => Some("for solr.in.sh".to_owned()),
         (Software::Hbase, Some(_)) => Some(
