@@ -104,7 +104,8 @@ fn files(env: &Env) -> Vec<PathBuf> {
 
 /// Reads one file, or returns `None` if it does not exist.
 fn read(path: &Path) -> Result<Option<Kubeconfig>, BadConfig> {
-    if !path.exists() {
+    // An inaccessible file must not give way to the cluster of the next one.
+    if path.try_exists().is_ok_and(|exists| !exists) {
         return Ok(None);
     }
     let unreadable = |why| BadConfig::Unreadable {

@@ -42,7 +42,7 @@ impl Allowed {
 ///
 /// Names are compared after resolution through `PATH`. An unreadable kuberc denies all plugins.
 pub(crate) fn allow(command: &str, env: &Env) -> Result<(), BadCredentials> {
-    let Some(path) = kuberc(env).filter(|path| path.exists()) else {
+    let Some(path) = kuberc(env) else {
         return Ok(());
     };
     let denied = |why: String| Err(BadCredentials::Denied(why));
@@ -91,6 +91,7 @@ pub(crate) fn allow(command: &str, env: &Env) -> Result<(), BadCredentials> {
     }
 }
 
+/// Only the default file may be missing.
 fn kuberc(env: &Env) -> Option<PathBuf> {
     let gate = env.any(&["KUBECTL_KUBERC"]);
     if gate.is_some_and(|it| it.eq_ignore_ascii_case("false")) {
@@ -99,7 +100,7 @@ fn kuberc(env: &Env) -> Option<PathBuf> {
     match env.any(&["KUBERC"]) {
         Some("off") => None,
         Some(path) => Some(PathBuf::from(path)),
-        None => Some(env.default_kubeconfig()?.with_file_name("kuberc")),
+        None => Some(env.default_kubeconfig()?.with_file_name("kuberc")).filter(|it| it.exists()),
     }
 }
 
@@ -111,6 +112,14 @@ fn look_up(command: &str, env: &Env) -> PathBuf {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_the_default_file_may_be_missing() {
+        let home = tempfile::tempdir().unwrap();
+        let named = home.path().join("kuberc");
+        allow("login", &Env::of([("HOME", home.path().to_str().unwrap())])).unwrap();
+        allow("login", &Env::of([("KUBERC", named.to_str().unwrap())])).unwrap_err();
+    }
 
     #[test]
     fn the_policy_is_read_as_kubectl_reads_it() {

@@ -125,3 +125,13 @@ fn absolute_paths_and_bare_commands_are_kept() {
     assert_eq!(user.token_file, some("/t"));
     assert_eq!(user.exec.unwrap().command, some("aws"));
 }
+
+#[cfg(unix)]
+#[test]
+fn an_inaccessible_file_is_not_skipped() {
+    let folder = tempfile::tempdir().unwrap();
+    let link = folder.path().join("config");
+    assert!(read(&link).unwrap().is_none());
+    std::os::unix::fs::symlink(&link, &link).unwrap();
+    assert!(matches!(read(&link), Err(BadConfig::Unreadable { .. })));
+}
