@@ -18,6 +18,7 @@ pub(crate) enum Shell {
     /// POSIX shells and fish.
     Posix,
     Cmd,
+    /// PowerShell.
     Pwsh,
 }
 
@@ -36,10 +37,6 @@ impl Shell {
     /// Makes this the shell of the whole process. Only the first call counts.
     pub(crate) fn select(self) {
         CURRENT.get_or_init(|| self);
-    }
-
-    pub(crate) fn current() -> Self {
-        CURRENT.get().copied().unwrap_or(Self::Posix)
     }
 
     fn quote(self, text: &str) -> String {
@@ -65,7 +62,7 @@ impl Shell {
 
 /// Quotes `text` as one word for the user's shell, if necessary.
 pub(crate) fn quote(text: &str) -> String {
-    Shell::current().quote(text)
+    CURRENT.get().unwrap_or(&Shell::Posix).quote(text)
 }
 
 /// Like `quote`, for a POSIX shell, such as the one in a pod.

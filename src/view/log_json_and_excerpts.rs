@@ -69,7 +69,7 @@ pub(crate) fn finding_details(
     log: &[String],
     look: TextOptions,
 ) -> String {
-    let fix = fix.map(|fix| wrap::command_for(look.shell, indent, fix, look.width));
+    let fix = fix.map(|fix| wrap::command_for(look.platform, indent, fix, look.width));
     let (first, next) = (format!("{indent}| "), format!("{indent}|   "));
     let log = log
         .iter()

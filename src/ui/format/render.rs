@@ -2,13 +2,13 @@
 
 use serde::Serialize;
 
-use crate::ensemble::shell::Shell;
 use crate::ui::format::Format;
 use crate::ui::format::serialize::RenderError;
 use crate::ui::format::serialize::json;
 use crate::ui::format::serialize::yaml;
 use crate::ui::format::table::Table;
 use crate::ui::format::table::TableStyle;
+use crate::ui::format::wrap::Platform;
 use crate::ui::terminal::escape;
 
 /// Options for human-readable output.
@@ -21,7 +21,7 @@ pub(crate) struct TextOptions {
     pub color: bool,
     /// The terminal width, if the output is a terminal.
     pub width: Option<usize>,
-    pub shell: Shell,
+    pub platform: Platform,
 }
 
 impl TextOptions {
@@ -63,7 +63,7 @@ pub(crate) fn render(
         headers,
         color,
         width,
-        shell: Shell::current(),
+        platform: Platform::CURRENT,
     };
     Ok(match format {
         Format::Table => view.text(look(false)),

@@ -1,7 +1,6 @@
 //! Wraps text to the terminal width. Prose breaks between words, and commands break so that a shell
 //! parses them unchanged. Piped output is not wrapped.
 
-use crate::ensemble::shell::Shell;
 use crate::ui::terminal::escape;
 
 /// The minimum wrap width, however narrow the terminal.
@@ -21,15 +20,36 @@ pub(crate) fn prose(first: &str, next: &str, text: &str, width: Option<usize>) -
     format!("{lines}{lead}{rest}\n")
 }
 
-/// Escapes a command, and wraps it if the user's shell can continue a line.
-pub fn command(indent: &str, text: &str, width: Option<usize>) -> String {
-    command_for(Shell::current(), indent, text, width)
+/// The family of shells into which a command is pasted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Platform {
+    /// POSIX shells and fish continue a line after a backslash.
+    Unix,
+    /// cmd and PowerShell have no common line continuation, so a command stays on one line.
+    Windows,
 }
 
-/// Like `command`, for another shell.
-pub(crate) fn command_for(shell: Shell, indent: &str, text: &str, width: Option<usize>) -> String {
-    // cmd and PowerShell have no common line continuation.
-    let width = width.filter(|_| shell == Shell::Posix);
+impl Platform {
+    pub(crate) const CURRENT: Self = if cfg!(unix) {
+        Self::Unix
+    } else {
+        Self::Windows
+    };
+}
+
+/// Escapes a command, and wraps it if the shells of this machine can continue a line.
+pub fn command(indent: &str, text: &str, width: Option<usize>) -> String {
+    command_for(Platform::CURRENT, indent, text, width)
+}
+
+/// Like `command`, for the shells of `platform`.
+pub(crate) fn command_for(
+    platform: Platform,
+    indent: &str,
+    text: &str,
+    width: Option<usize>,
+) -> String {
+    let width = width.filter(|_| platform == Platform::Unix);
     let (mut lines, mut rest, mut lead) = (String::new(), escape::line(text), indent.to_owned());
     while overflow(&rest, &lead, width).is_some() {
         let cut = LineBreak::within(&rest, available_width(&lead, width) - 2);
@@ -151,6 +171,8 @@ mod tests {
     fn a_command_in_a_message_stays_one() {
         let text = "it is kept: `kubectl zk delete zk --delete-data -n demo` deletes it, or: kubectl zk create zk";
         let broken = "hint: it is kept:\n    kubectl zk delete zk \\\n      --delete-data -n demo\n  deletes it, or:\n    kubectl zk create zk\n";
+        #[cfg(windows)]
+        let broken = broken.replace("\\\n      ", "");
         assert_eq!(message("hint: ", text, Some(30)), broken);
         assert_eq!(message("hint: ", text, None), format!("hint: {text}\n"));
     }

@@ -3,28 +3,28 @@
 use std::collections::BTreeSet;
 
 use crate::ensemble::Observed;
-use crate::ensemble::shell::Shell;
 use crate::health::assess;
 use crate::health::rule_outcomes::review;
 use crate::plan::incident;
 use crate::ui::TextOptions;
 use crate::ui::View as _;
+use crate::ui::format::wrap::Platform;
 use crate::view::check::CheckView;
 use crate::view::status::EnsembleStatus;
 
-/// Asserts that the findings fit as `status` and `check` render them for each shell. On Windows,
+/// Asserts that the findings fit as `status` and `check` render them on each platform. On Windows,
 /// only a whole command may be longer, because it could not be pasted otherwise.
 pub(super) fn fits_80_columns(seen: &Observed) {
     let health = assess(seen);
     let status = EnsembleStatus::new(seen, &health);
     let check = CheckView::new(seen, &health.summary, &review(seen));
-    let [unix, windows] = [Shell::Posix, Shell::Cmd].map(|shell| {
+    let [unix, windows] = [Platform::Unix, Platform::Windows].map(|platform| {
         let look = TextOptions {
             wide: true,
             headers: true,
             color: false,
             width: Some(80),
-            shell,
+            platform,
         };
         status.text(look) + &check.text(look)
     });
