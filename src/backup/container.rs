@@ -132,14 +132,20 @@ impl<'a> Container<'a> {
         mut read: impl FnMut(&Entry, Format, &mut dyn Read) -> Result<T, ReadError>,
     ) -> Result<Vec<T>, ReadError> {
         let mut results = Vec::new();
+        self.visit_all(entries, &mut |entry, format, content| {
+            read(entry, format, content).map(|result| results.push(result))
+        })?;
+        Ok(results)
+    }
+
+    /// The body of `read_all`, which is compiled only once because it is not generic.
+    fn visit_all(&self, entries: &[&Entry], read: &mut Visitor<'_>) -> Result<(), ReadError> {
         let mut visit = |entry: &Entry, stored: &mut dyn Read| {
             let content = decompress(Metered::new(self.ui, stored));
             match content.and_then(|(format, mut content)| read(entry, format, &mut content)) {
-                Ok(result) => results.push(result),
-                Err(error) if self.is_single_file() => return Err(error),
-                Err(error) => return Err(error.in_file(&entry.path)),
+                Err(error) if !self.is_single_file() => Err(error.in_file(&entry.path)),
+                result => result,
             }
-            Ok(())
         };
         let mut pending: BTreeMap<usize, &Entry> = BTreeMap::new();
         for entry in entries {
@@ -184,9 +190,11 @@ impl<'a> Container<'a> {
             }
             Kind::Tar(..) | Kind::Folder => {}
         }
-        pending.is_empty().then_some(results).ok_or_else(changed)
+        pending.is_empty().then_some(()).ok_or_else(changed)
     }
 }
+
+type Visitor<'a> = dyn FnMut(&Entry, Format, &mut dyn Read) -> Result<(), ReadError> + 'a;
 
 fn rewound(mut file: &File) -> io::Result<&File> {
     file.rewind().map(|()| file)

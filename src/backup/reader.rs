@@ -206,7 +206,7 @@ impl<'a> Dataset<'a> {
 
     /// Visits the sessions, the ACLs and the znodes. The checksums come last: nothing is certain before this returns.
     pub(crate) fn scan(&self, mut visit: impl FnMut(Part)) -> Result<Summary, ReadError> {
-        self.try_scan(|part| {
+        self.try_scan(&mut |part| {
             visit(part);
             Ok(())
         })
@@ -215,7 +215,7 @@ impl<'a> Dataset<'a> {
     /// Like [`Self::scan`], but stops when `visit` fails.
     pub(crate) fn try_scan(
         &self,
-        mut visit: impl FnMut(Part) -> io::Result<()>,
+        visit: &mut dyn FnMut(Part) -> io::Result<()>,
     ) -> Result<Summary, ReadError> {
         let mut tally = self.manifest.as_ref().map(Tally::new).unwrap_or_default();
         let mut highest_zxid = self.snapshot.zxid().unwrap_or(0);

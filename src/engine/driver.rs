@@ -82,14 +82,16 @@ const MAX_OBSERVATION_AGE: Duration = Duration::from_secs(PERSIST_DELAY.unsigned
 /// Returns the progress of an update for each real observation, or an error that ends the run.
 pub(crate) type Track<'a> = &'a dyn Fn(&Observed, &Run) -> Result<Option<UpdateProgress>, Error>;
 
+/// Boxed, so that the driver is compiled once and not for each planner.
+type Planner<'a> = Box<dyn Fn(&Observed, &Run) -> Next + 'a>;
+
 /// Previews or runs a planner against one ensemble.
-pub(crate) struct Drive<'a, N> {
+pub(crate) struct Drive<'a> {
     pub(crate) context: &'a Context<'a>,
     pub(crate) name: &'a EnsembleName,
     /// The operation's wording and hints for error messages.
     pub(crate) attempt: Attempt<'a>,
-    /// The planner.
-    pub(crate) next: N,
+    pub(crate) next: Planner<'a>,
     /// Derives the desired state from the current one.
     pub(crate) desired: &'a dyn Fn(&Ensemble) -> Ensemble,
     pub(crate) apply_options: ApplyOptions<'a>,
@@ -103,7 +105,7 @@ pub(crate) fn is_idle(seen: &Observed, plan: &Plan) -> bool {
     plan.steps.is_empty() && plan.waits.is_none() && seen.change.is_none() && !seen.updating
 }
 
-impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
+impl<'a> Drive<'a> {
     /// Simulates the plan from `seen` to its goal, assuming that no step fails. Observes again
     /// after a transient refusal.
     pub(crate) async fn preview(
@@ -302,8 +304,8 @@ impl DriveResult {
 }
 
 /// One run of a `Drive`.
-struct EnsembleReconciler<'a, N, C> {
-    drive: &'a Drive<'a, N>,
+struct EnsembleReconciler<'a, C> {
+    drive: &'a Drive<'a>,
     is_cleared: C,
     track: Track<'a>,
     /// The progress that this run has stored last. A partial observation may not show it yet.
@@ -320,7 +322,7 @@ struct EnsembleReconciler<'a, N, C> {
     began: Instant,
 }
 
-impl<N, C> EnsembleReconciler<'_, N, C> {
+impl<C> EnsembleReconciler<'_, C> {
     /// Returns whether `next` may take effect. After an attempt it may not, because a server can
     /// have failed meanwhile.
     async fn check_clients(&mut self, seen: &Observed, next: &Next) -> Result<bool, Error> {
@@ -398,9 +400,8 @@ impl<N, C> EnsembleReconciler<'_, N, C> {
     }
 }
 
-impl<N, C> Reconciler for EnsembleReconciler<'_, N, C>
+impl<C> Reconciler for EnsembleReconciler<'_, C>
 where
-    N: Fn(&Observed, &Run) -> Next,
     C: AsyncFn(&Observed, &Step) -> Result<bool, Error>,
 {
     /// The ensemble, and the time at which it was observed.

@@ -177,7 +177,7 @@ async fn repair_addresses(context: &Context<'_>, args: RepairArgs) -> Result<Exi
         context,
         name: &args.name,
         attempt: Attempt::members(),
-        next,
+        next: Box::new(next),
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout: args.timeout,

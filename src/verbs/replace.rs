@@ -36,7 +36,6 @@ use crate::flags::value_parsers;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::replace;
 use crate::plan::rolling::replace::Goal;
-use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 use crate::poll;
@@ -130,13 +129,13 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
             stuck_hint: "once the cause is fixed, run the same command again".to_owned(),
             resume_hint: RUN_AGAIN.to_owned(),
         },
-        next: |seen: &Observed, run: &Run| {
+        next: Box::new(|seen, run| {
             // The server may have begun to lead while the prompt was open.
             if is_unsaved.get() && run.emptied.is_none() && seen.is_split() {
                 return Next::Refuse(Refusal::NoQuorum(seen.no_quorum_reason()));
             }
             replace::next_with_size(goal(seen), size.as_ref(), seen, run)
-        },
+        }),
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout: args.how.timeout,

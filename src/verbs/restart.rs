@@ -17,7 +17,6 @@ use crate::engine::rolling_flags::warn_of_drift;
 use crate::engine::rolling_flags::warn_of_outage;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
@@ -27,7 +26,6 @@ use crate::flags::value_parsers;
 use crate::plan::guard::restarts;
 use crate::plan::rolling::restart;
 use crate::plan::rolling::restart::Targets;
-use crate::plan::run_state::Run;
 use crate::rights::groups::AWAIT_RESTART;
 use crate::rights::groups::HOLD_LEASE;
 use crate::rights::groups::LIST_OBJECTS;
@@ -124,7 +122,7 @@ pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error
             stuck_hint: "once the cause is fixed, run the same command again".to_owned(),
             resume_hint: RUN_AGAIN.to_owned(),
         },
-        next: |seen: &Observed, run: &Run| restart::next(&targets, seen, run),
+        next: Box::new(|seen, run| restart::next(&targets, seen, run)),
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout: args.how.timeout,

@@ -23,8 +23,6 @@ use crate::flags::dry_run::DryRun;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
 use crate::plan::members::unfinished::has_pending_joiner;
-use crate::plan::run_state::Run;
-use crate::plan::step::Next;
 use crate::ui::Format;
 use crate::ui::render;
 use crate::workflow::create::apply::apply_objects;
@@ -66,7 +64,7 @@ pub(crate) async fn converge(
 pub(crate) async fn check(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
     let found = context
         .cluster
-        .preflight(&ensemble.name, |_| ensemble.clone())
+        .preflight(&ensemble.name, &|_| ensemble.clone())
         .await?;
     if found.terminating.is_empty() {
         reserve_name::plan_creation(context, &found).await?;
@@ -201,9 +199,9 @@ async fn add_missing_members(
     };
     let drive = Drive {
         context,
-        name: &seen.name,
+        name: &seen.name.clone(),
         attempt: Attempt::members(),
-        next: move |seen: &Observed, run: &Run| -> Next { scale::next(&goal, seen, run) },
+        next: Box::new(move |seen, run| scale::next(&goal, seen, run)),
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout,

@@ -40,8 +40,6 @@ use crate::plan::guard::count_connections;
 use crate::plan::guard::election::Election;
 use crate::plan::guard::restarts;
 use crate::plan::guard::review;
-use crate::plan::run_state::Run;
-use crate::plan::step::Next;
 use crate::plan::step::Step;
 use crate::workflow::guard::served_data::Examined;
 use crate::workflow::guard::verdict::Route;
@@ -244,7 +242,7 @@ impl<'a> Guard<'a> {
     /// until the last server has restarted, clients can still write what needs it.
     pub(crate) async fn run(
         &self,
-        drive: &Drive<'_, impl Fn(&Observed, &Run) -> Next>,
+        drive: &Drive<'_>,
         lease: &ChangeLease<'_>,
     ) -> Result<DriveResult, Error> {
         self.run_tracked(drive, lease, &|_, _| Ok(None)).await
@@ -253,7 +251,7 @@ impl<'a> Guard<'a> {
     /// Like `run`, and records the progress of an update.
     pub(crate) async fn run_tracked(
         &self,
-        drive: &Drive<'_, impl Fn(&Observed, &Run) -> Next>,
+        drive: &Drive<'_>,
         lease: &ChangeLease<'_>,
         track: Track<'_>,
     ) -> Result<DriveResult, Error> {

@@ -63,7 +63,7 @@ async fn missing_objects(
 ) -> Result<(Vec<Usage>, Vec<Pod>), Fault> {
     let cluster = context.cluster;
     let found = cluster
-        .preflight(&ensemble.name, |_| ensemble.clone())
+        .preflight(&ensemble.name, &|_| ensemble.clone())
         .await?;
     let classes = cluster.storage_classes().await.unwrap_or_default();
     let mut defaults = classes

@@ -37,9 +37,7 @@ use crate::plan::create::scheduling;
 use crate::plan::create::start_resume_or_refuse;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
-use crate::plan::run_state::Run;
 use crate::plan::simulate::Plan;
-use crate::plan::step::Next;
 use crate::plan::step::Step;
 use crate::ui::Format;
 use crate::ui::PromptError;
@@ -253,12 +251,12 @@ fn drive<'a>(
     context: &'a Context<'a>,
     options: &'a ScaleOptions,
     desired: &'a dyn Fn(&Ensemble) -> Ensemble,
-) -> Drive<'a, impl Fn(&Observed, &Run) -> Next> {
+) -> Drive<'a> {
     Drive {
         context,
         name: &options.name,
         attempt: Attempt::members(),
-        next: move |seen: &Observed, run: &Run| scale::next(&options.goal, seen, run),
+        next: Box::new(move |seen, run| scale::next(&options.goal, seen, run)),
         desired,
         apply_options: ApplyOptions {
             force: options.force_conflicts,
@@ -291,7 +289,7 @@ async fn check_name_conflicts(
     let wished = desired(current);
     let preflight = context
         .cluster
-        .preflight(&seen.name, |_| wished.clone())
+        .preflight(&seen.name, &|_| wished.clone())
         .await?;
     match start_resume_or_refuse::object_conflict(&wished, &preflight.existing) {
         Some(found) => Err(create::conflicting_objects_error(

@@ -109,9 +109,7 @@ pub(crate) async fn run_without_output(
         context,
         name: &options.name,
         attempt: attempt(context, options, first.updating),
-        next: |seen: &Observed, run: &Run| {
-            next(&planned.borrow(), &old_disks, &options.limits, seen, run)
-        },
+        next: Box::new(|seen, run| next(&planned.borrow(), &old_disks, &options.limits, seen, run)),
         desired: &|stored| stored.with_kept_config(desired.kept_config()),
         apply_options: ApplyOptions {
             force: options.force_conflicts,
@@ -216,7 +214,7 @@ pub(crate) async fn check(
         context,
         name: &options.name,
         attempt: attempt(context, options, seen.updating),
-        next: |seen: &Observed, run: &Run| next(&found, &old_disks, &options.limits, seen, run),
+        next: Box::new(|seen, run| next(&found, &old_disks, &options.limits, seen, run)),
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout: options.how.timeout,
@@ -264,7 +262,7 @@ fn may_start_pods(plan: &Plan) -> bool {
 
 /// Drives one pass after another. `planned` is the input of the drive's planner.
 async fn run_passes(
-    (drive, guard): (&Drive<'_, impl Fn(&Observed, &Run) -> Next>, &Guard<'_>),
+    (drive, guard): (&Drive<'_>, &Guard<'_>),
     lease: &ChangeLease<'_>,
     options: &UpdateOptions,
     planned: &RefCell<Pass>,

@@ -74,7 +74,7 @@ impl Cluster {
     pub(crate) async fn preflight(
         &self,
         name: &EnsembleName,
-        desired: impl Fn(&Intent) -> Ensemble,
+        desired: &dyn Fn(&Intent) -> Ensemble,
     ) -> Result<Preflight, Fault> {
         let intent: Option<ConfigMap> = self.get(&name.intent()).await?;
         let ours = intent

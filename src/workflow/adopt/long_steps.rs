@@ -25,7 +25,6 @@ use crate::manifest::adoption::trials::image_puller;
 use crate::observation::object_facts;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
-use crate::plan::run_state::Run;
 use crate::poll;
 use crate::ui::Format;
 use crate::workflow::adopt::options::AdoptOptions;
@@ -211,7 +210,7 @@ pub(super) async fn resize(
         context,
         name: &ensemble.name,
         attempt: Attempt::members(),
-        next: |seen: &Observed, run: &Run| scale::next(&goal, seen, run),
+        next: Box::new(|seen, run| scale::next(&goal, seen, run)),
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout: options.timeout,

@@ -460,7 +460,7 @@ async fn name_conflict(
         return Ok(Some(conflict));
     }
     let (cluster, name) = (context.cluster, &ensemble.name);
-    let found = cluster.preflight(name, |_| ensemble.clone()).await?;
+    let found = cluster.preflight(name, &|_| ensemble.clone()).await?;
     if let Some(conflict) = naming::conflict(ensemble, found.existing) {
         return Ok(Some(conflict));
     }
@@ -484,7 +484,7 @@ async fn check_new_objects(context: &Context<'_>, ensemble: &Ensemble) -> Result
     required_secrets::check(context, ensemble).await?;
     let mut found = context
         .cluster
-        .preflight(&ensemble.name, |_| ensemble.clone())
+        .preflight(&ensemble.name, &|_| ensemble.clone())
         .await?;
     let adoption = ensemble.adoption_record();
     // The quota must also have room for the servers that exist only during the adoption.

@@ -230,7 +230,7 @@ pub(super) async fn check_bootstrap(
 
     let found = context
         .cluster
-        .preflight(name, |_| Ensemble::new(name.clone()))
+        .preflight(name, &|_| Ensemble::new(name.clone()))
         .await?;
     let has_data = found
         .existing

@@ -86,13 +86,13 @@ async fn retained_intent(
     name: &EnsembleName,
 ) -> Result<Option<Ensemble>, Error> {
     let retained = RefCell::new(None);
-    let read = context.cluster.preflight(name, |intent| {
+    let desired = |intent: &Intent| {
         if let Intent::Known(it) = intent {
             retained.replace(Some((**it).clone()));
         }
         Ensemble::new(name.clone())
-    });
-    Box::pin(read).await?;
+    };
+    Box::pin(context.cluster.preflight(name, &desired)).await?;
     Ok(retained.into_inner())
 }
 

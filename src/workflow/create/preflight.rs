@@ -75,7 +75,7 @@ pub(crate) async fn run_checks(
             existing,
         )
     };
-    let (found, hidden) = match context.cluster.preflight(&desired.name, meant).await {
+    let (found, hidden) = match context.cluster.preflight(&desired.name, &meant).await {
         Ok(found) => {
             let remembered = remembered.replace(Intent::Absent);
             let kept = retained_settings::keep(context, found, &flags, &remembered);

@@ -312,7 +312,7 @@ async fn preflight(
             let desired = with_existing_defaults(desired, options.omitted, existing);
             start_resume_or_refuse::effective_ensemble(&desired, options.name_only, existing)
         };
-        let found = context.cluster.preflight(&desired.name, meant).await?;
+        let found = context.cluster.preflight(&desired.name, &meant).await?;
         if found.terminating.is_empty() {
             require_restored_disk(context, &found, options)?;
             require_retained_tls_mode(context, &found, options, &remembered.borrow())?;

@@ -39,7 +39,7 @@ pub(super) async fn keep(
     let merged = flags.over_retained(&found.ensemble, retained);
     if found.existing.intent != Intent::Absent {
         if merged.is_ok_and(|it| it == **retained) && has_kept_settings(context, retained).await? {
-            return Ok(cluster.preflight(name, |_| (**retained).clone()).await?);
+            return Ok(cluster.preflight(name, &|_| (**retained).clone()).await?);
         }
         return Ok(found);
     }
@@ -59,7 +59,7 @@ pub(super) async fn keep(
         "keeping the deleted ensemble's settings that the flags omit: {}",
         differing_fields(&found.ensemble, &merged)
     ));
-    let mut found = cluster.preflight(name, |_| merged.clone()).await?;
+    let mut found = cluster.preflight(name, &|_| merged.clone()).await?;
     let annotations = found
         .objects
         .intent

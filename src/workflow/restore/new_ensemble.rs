@@ -99,7 +99,7 @@ async fn restore_first_disk(
     ensemble.warnings().iter().for_each(|it| ui.warning(it));
     let mut preflight = context
         .cluster
-        .preflight(name, |existing| {
+        .preflight(name, &|existing| {
             with_existing_defaults(&ensemble, omitted, existing)
         })
         .await?;
@@ -206,7 +206,7 @@ pub(crate) async fn preview_start(
     require_permissions(context, ensemble, &[CREATE_NEEDS], role).await?;
     let objects = context
         .cluster
-        .preflight(&ensemble.name, |_| ensemble.clone())
+        .preflight(&ensemble.name, &|_| ensemble.clone())
         .await?;
     Box::pin(check_admission(context, &objects)).await?;
     Box::pin(check_can_start(context, ensemble)).await?;

@@ -118,7 +118,7 @@ pub(super) async fn check_can_start(
 ) -> Result<(), Error> {
     let preflight = context
         .cluster
-        .preflight(&ensemble.name, |_| ensemble.clone())
+        .preflight(&ensemble.name, &|_| ensemble.clone())
         .await?;
     if let Some(refusal) = object_conflict(ensemble, &preflight.existing) {
         return Err(create_refusal_error(context, ensemble, true, refusal));

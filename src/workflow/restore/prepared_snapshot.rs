@@ -86,7 +86,7 @@ impl PreparedSnapshot {
         let mut acls = AclUsage::default();
         let ((mut summary, digest), output) = checksum::write_hashed(TempFile::new()?, |output| {
             let mut stripper = SessionStripper::new(output);
-            let summary = dataset.try_scan(|part| {
+            let summary = dataset.try_scan(&mut |part| {
                 profiler.add(&part);
                 acls.add(&part);
                 stripper.add(part)

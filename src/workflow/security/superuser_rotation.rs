@@ -38,7 +38,6 @@ use crate::manifest::identity_secret::PASSWORD;
 use crate::manifest::user_records::IdentityRecords;
 use crate::plan::guard::restarts;
 use crate::plan::rolling::restart;
-use crate::plan::run_state::Run;
 use crate::poll::cancellation::interruptible;
 use crate::ui::Format;
 use crate::workflow::guard::Guard;
@@ -71,7 +70,7 @@ pub(crate) async fn rotate(
             stuck_hint: RUN_AGAIN.to_owned(),
             resume_hint: RUN_AGAIN.to_owned(),
         },
-        next: |seen: &Observed, run: &Run| restart::next(&restart::Targets::All, seen, run),
+        next: Box::new(|seen, run| restart::next(&restart::Targets::All, seen, run)),
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout,

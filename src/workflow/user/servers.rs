@@ -28,6 +28,7 @@ use crate::plan::rolling::restart::Targets;
 use crate::plan::rolling::update::Changes;
 use crate::plan::rolling::update::next;
 use crate::plan::run_state::Run;
+use crate::plan::step::Next;
 use crate::plan::user::UserStep;
 use crate::ui::Format;
 use crate::workflow::guard::Guard;
@@ -40,12 +41,12 @@ use crate::workflow::update::options::UpdateOptions;
 use crate::workflow::user::account::Account;
 use crate::workflow::user::account::attempt;
 
-fn drive<'a, N>(account: &Account<'a>, next: N) -> Drive<'a, N> {
+fn drive<'a>(account: &Account<'a>, next: impl Fn(&Observed, &Run) -> Next + 'a) -> Drive<'a> {
     Drive {
         context: account.context,
         name: &account.change.name,
         attempt: attempt(),
-        next,
+        next: Box::new(next),
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout: account.change.timeout,
