@@ -22,17 +22,17 @@ fn reading_commands_keep_their_number() {
     tls status NAME: 17
     user list NAME: 14
     status NAME: 7
-    check NAME: 26
+    check NAME: 18
     logs NAME: 2
     top NAME: 7
     connection-string NAME --chroot PATH: 1
     exec NAME ruok: 3
-    report NAME -o /dev/null: 44
+    report NAME -o /dev/null: 38
     export NAME: 8
-    diff NAME: 49
+    diff NAME: 8
     monitoring NAME: 3
     backup diff DIR/zk.tgz NAME: 12
-    znode ls NAME PATH: 9
+    znode ls NAME PATH: 7
     znode tree NAME PATH: 10
     znode get NAME PATH: 6
     znode stat NAME PATH: 7
@@ -42,5 +42,6 @@ fn reading_commands_keep_their_number() {
     znode acl audit NAME PATH: 16
     znode quota get NAME PATH: 15
     version: 1
+    apply of an unchanged file: 15
     ");
 }
