@@ -17,6 +17,7 @@ static CURRENT: OnceLock<Shell> = OnceLock::new();
 pub(crate) enum Shell {
     /// POSIX shells and fish.
     Posix,
+    GitBash,
     Cmd,
     /// PowerShell.
     Pwsh,
@@ -26,7 +27,7 @@ impl Shell {
     /// Recognises a shell on Windows by the variables that it exports.
     pub(crate) fn on_windows(is_set: impl Fn(&str) -> bool) -> Self {
         if is_set("MSYSTEM") {
-            Self::Posix
+            Self::GitBash
         } else if is_set("PROMPT") {
             Self::Cmd
         } else {
@@ -44,6 +45,7 @@ impl Shell {
         match self {
             Self::Posix => quote_posix(text),
             _ if is_plain(text) && !is_special => text.to_owned(),
+            Self::GitBash if is_special || text.contains(['\\', '!']) => quote_posix(text),
             Self::Pwsh if is_special => {
                 let doubled = text.chars().flat_map(|c| {
                     POWERSHELL_SINGLE_QUOTES
@@ -54,8 +56,8 @@ impl Shell {
                 });
                 format!("'{}'", doubled.collect::<String>())
             }
-            // Any other word works in both, in case the shell was not recognised.
-            Self::Cmd | Self::Pwsh => quote_cmd(text),
+            // An ordinary word works in all three, because a shell inherits the variables of another.
+            Self::GitBash | Self::Cmd | Self::Pwsh => quote_cmd(text),
         }
     }
 }
@@ -87,9 +89,10 @@ fn quote_cmd(text: &str) -> String {
     });
     let word = format!("\"{}\"", parts.collect::<Vec<_>>().join("\\\""));
     // For cmd, an escaped quote ends the quoted text. Within quotes, it still expands `%`.
+    // The carets also keep a PowerShell that was taken for cmd from running `$(…)`.
     let quotes = text.matches('"').count();
     let exposes = quotes % 2 == 1 || 0 < quotes && text.contains(CMD_OPERATORS);
-    if !exposes && !text.contains('%') {
+    if !exposes && !text.contains(['%', '$']) {
         return word;
     }
     let escaped = word.chars().flat_map(|c| {
@@ -140,7 +143,7 @@ mod tests {
             (r#"5" disk"#, r#"^"5\^" disk^""#, r#"'5" disk'"#),
             (r#""a&b""#, r#"^"\^"a^&b\^"^""#, r#"'"a&b"'"#),
             ("%PATH%", r#"^"^%PATH^%^""#, "'%PATH%'"),
-            ("it's $(id)", r#""it's $(id)""#, "'it''s $(id)'"),
+            ("it's $(id)", r#"^"it's $^(id^)^""#, "'it''s $(id)'"),
             ("”;’", r#""”;’""#, "'”;’’'"),
         ] {
             assert_eq!(
@@ -153,7 +156,9 @@ mod tests {
     #[test]
     fn git_bash_is_recognised_also_if_cmd_started_it() {
         let shell = |set: &[&str]| Shell::on_windows(|name| set.contains(&name));
-        assert_eq!(shell(&["MSYSTEM", "PROMPT"]), Shell::Posix);
+        assert_eq!(shell(&["MSYSTEM", "PROMPT"]), Shell::GitBash);
+        let quoted = ["a&b", r"C:\a", "`a`"].map(|it| Shell::GitBash.quote(it));
+        assert_eq!(quoted, [r#""a&b""#, r"'C:\a'", "'`a`'"]);
         assert_eq!([shell(&["PROMPT"]), shell(&[])], [Shell::Cmd, Shell::Pwsh]);
     }
 }
