@@ -3,12 +3,14 @@
 use std::time::Duration;
 
 use futures::FutureExt as _;
+use futures::future::try_join;
 
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::engine::client_session::announce_huge_list;
 use crate::engine::client_session::first_session;
+use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::znode_path::ZnodePath;
@@ -41,6 +43,8 @@ pub(crate) struct ZnodeClient<'a> {
     /// Whether changes are only checked and described.
     pub(crate) is_dry_run: bool,
     workload: Workload,
+    /// Whether the session for one list may be with the leader, although another server could serve it.
+    may_lead: bool,
     credentials: Option<SessionCredentials>,
     /// The server of the last session.
     pub(crate) pod: Pod,
@@ -60,6 +64,7 @@ impl<'a> ZnodeClient<'a> {
             flags,
             workload,
             is_dry_run: false,
+            may_lead: false,
             credentials: None,
             pod: Pod::default(),
             session: None,
@@ -106,19 +111,23 @@ impl<'a> ZnodeClient<'a> {
             server_choice::candidates(context, &self.seen, self.flags.id, self.workload).await?;
         let failure = format!("cannot open a session with ensemble {name}");
         let open = async |pod: &Pod| credentials.open(context, pod).await;
-        let has_standalone = async {
-            self.workload == Workload::OneList
-                && server_choice::has_standalone(context, &servers).await
+        let opening = first_session(context, &self.seen, servers.clone(), failure, open);
+        // The session opens while the servers are probed, and is abandoned if they must be ranked.
+        let probe = async {
+            if self.workload != Workload::OneList || servers.len() < 2 {
+                return Ok(None);
+            }
+            server_choice::mode_of_first(context, &servers)
+                .await
+                .map(Some)
+                .ok_or(())
         };
-        let (opened, has_standalone) = futures::join!(
-            first_session(context, &self.seen, servers.clone(), failure, open),
-            has_standalone
-        );
-        let (session, pod) = opened?;
-        if has_standalone {
-            (self.workload, self.session) = (Workload::ManyReads, Some(session));
+        let Ok((opened, mode)) = try_join(opening.map(Ok), probe).await else {
+            self.workload = Workload::ManyReads;
             return self.connect().boxed_local().await;
-        }
+        };
+        let (session, pod) = opened?;
+        self.may_lead = mode.is_some_and(|it| it == Mode::Leader || servers[0].1.name != pod.name);
         self.pod.clone_from(pod);
         Ok(session)
     }
@@ -166,7 +175,7 @@ impl<'a> ZnodeClient<'a> {
         if stat.children() == 0 {
             return Ok(Vec::new());
         }
-        if self.workload == Workload::OneList && SHORT_LIST < stat.children() {
+        if self.may_lead && SHORT_LIST < stat.children() {
             self.workload = Workload::ManyReads;
             self.close().await;
         }

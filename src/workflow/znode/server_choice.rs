@@ -25,7 +25,7 @@ const GRACE: Duration = Duration::from_millis(200);
 pub(crate) enum Workload {
     /// It costs a server less than finding the leader would.
     OneRead,
-    /// One child list. Any server will do, unless the list is long or a server runs standalone.
+    /// One child list. The first server will do, unless it leads and the list is long.
     OneList,
     ManyReads,
     Writes,
@@ -73,13 +73,17 @@ pub(crate) async fn candidates<'a>(
     Ok(servers)
 }
 
-/// Whether one of several servers has a tree of its own.
-pub(super) async fn has_standalone(context: &Context<'_>, servers: &[(ServerId, &Pod)]) -> bool {
-    1 < servers.len()
-        && modes(context, servers)
-            .await
-            .values()
-            .any(|it| *it == Mode::Standalone)
+/// Returns the mode of the first server, or `None` if it does not answer or any runs standalone.
+pub(super) async fn mode_of_first(
+    context: &Context<'_>,
+    servers: &[(ServerId, &Pod)],
+) -> Option<Mode> {
+    let modes = modes(context, servers).await;
+    let mode = modes.get(&servers.first()?.0)?;
+    modes
+        .values()
+        .all(|it| *it != Mode::Standalone)
+        .then_some(*mode)
 }
 
 async fn modes(context: &Context<'_>, servers: &[(ServerId, &Pod)]) -> BTreeMap<ServerId, Mode> {

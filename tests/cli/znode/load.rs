@@ -123,6 +123,21 @@ fn only_a_long_list_leaves_the_leader() {
 }
 
 #[test]
+fn a_list_does_not_wait_for_a_hung_server() {
+    let zk = Fixture::new(&["/a"]);
+    zk.world.servers.size(3);
+    zk.world.servers.set_behaviour(1, Behaviour::Hangs);
+    let now = || zk.runtime.block_on(async { tokio::time::Instant::now() });
+    let began = now();
+    assert_eq!(zk.ok("ls zk /"), "a\nzookeeper\n");
+    assert!(
+        now() - began < Duration::from_secs(2),
+        "{:?}",
+        now() - began
+    );
+}
+
+#[test]
 fn a_list_avoids_a_standalone_server() {
     let zk = Fixture::new(&["/a"]);
     zk.world.servers.size(3);
