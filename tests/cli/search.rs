@@ -477,7 +477,7 @@ fn stall_and_wake(pairs: &[&str], before: &str, after: &str) {
         let mut meetings = 0;
         for stall in sample(3, requests(run(&schedule), 0, before)) {
             schedule.switches = vec![stall];
-            for request in sample(2, requests(run(&schedule), 1, after)) {
+            for request in sample(3, requests(run(&schedule), 1, after)) {
                 schedule.switches = vec![stall, request + 1];
                 run(&schedule);
                 meetings += 1;

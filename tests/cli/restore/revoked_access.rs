@@ -77,7 +77,7 @@ async fn the_users_are_named_first_and_the_secrets_win() {
 async fn a_resumed_restore_sends_the_same_acls() {
     let (whole, from) = changed("").await;
     run(&whole.world, &format!("{IN_PLACE} {from}")).await;
-    for at in sample(2, changes(&whole.world).into_iter().step_by(3)) {
+    for at in sample(3, changes(&whole.world).into_iter().step_by(3)) {
         let (source, from) = changed("").await;
         let (world, line) = (&source.world, format!("{IN_PLACE} {from}"));
         world.api.fault(Trigger::After(at), ApiFault::Drop);

@@ -156,7 +156,7 @@ async fn answers_are_lost(case: Case) {
     let whole = begun(&case).await;
     whole.zk(case.line).await.succeeded();
     let [way, _] = turning_points(&whole);
-    for number in sample(2, way) {
+    for number in sample(3, way) {
         let world = begun(&case).await;
         world
             .api

@@ -98,7 +98,7 @@ async fn every_change_of_mode_does_what_its_dry_run_says() {
 }
 
 async fn resumes(from: &str, to: &str, words: &[&str]) {
-    for number in sample(2, changes(from, to, words).await) {
+    for number in sample(3, changes(from, to, words).await) {
         let (world, when) = (
             cut_off(from, to, number - 1).await,
             format!("cut off before request {number}"),
@@ -134,7 +134,7 @@ async fn turning_tls_off_resumes_at_each_restart() {
 #[tokio::test(start_paused = true)]
 async fn undo_after_any_restart_returns_to_the_first_mode() {
     for (from, to) in [("off", "only"), ("only", "off")] {
-        for number in sample(1, changes(from, to, &["/eviction"]).await) {
+        for number in sample(3, changes(from, to, &["/eviction"]).await) {
             let world = cut_off(from, to, number).await;
             world.zk("update zk --undo --force -q").await.succeeded();
             assert_arrived(
