@@ -66,8 +66,8 @@ pub(super) fn exemption(message: &str) -> Option<String> {
         ))
     } else if is_by_policy && has(&["same selector"]) {
         Some(
-            "Services that an adoption inherits, and those of earlier plugin versions, share their \
-             selectors: an administrator must exempt the namespace from this rule"
+            "Services that an adoption inherits, and those of earlier plugin versions, share \
+             their selectors: an administrator must exempt the namespace from this rule"
                 .to_owned(),
         )
     } else {
