@@ -13,6 +13,7 @@ mod reader;
 pub(crate) mod samples;
 pub(crate) mod schedule;
 mod schedule_access;
+mod schedule_claim;
 
 use std::collections::BTreeMap;
 use std::io::Read as _;

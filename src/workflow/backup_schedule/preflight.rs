@@ -1,5 +1,8 @@
 //! The checks that precede writing a backup schedule.
 
+use crate::ensemble::suggestion::Suggestion;
+use serde_json::json;
+
 use crate::cluster::change::backup_schedule::ScheduleObject;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
@@ -11,27 +14,55 @@ use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::manifest::scheduled_backup_record::ACCOUNT_ANNOTATIONS;
 
-/// Fails if the claim or the Secret of the jobs is missing.
+/// Fails if the claim or the Secret of the jobs is missing, and warns if the claim is a server's.
 pub(crate) async fn require_dependencies(
     context: &Context<'_>,
     schedule: &Schedule<'_>,
 ) -> Result<(), Error> {
     if let Some(missing) = context.cluster.missing_schedule_dependency(schedule).await {
         let text = format!("{missing} not found in namespace {:?}", schedule.namespace);
-        let hint = match (schedule.store, schedule.secret) {
-            (Store::Bucket(_), Some(secret)) => {
-                command!("kubectl create secret generic {} --from-env-file s3.env", secret).purpose(
-                    "write AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION to s3.env as KEY=VALUE lines, and create it",
-                )
-            }
-            _ => command!("kubectl get persistentvolumeclaims")
-                .purpose("create it with room for all kept backups, or choose an existing one"),
-        };
         return Err(Error::new(Kind::NotFound, text)
             .caused_by(Setback::MissingDependency)
-            .hint(context.in_namespace(&hint)));
+            .hint(context.in_namespace(&creation_command(schedule))));
+    }
+    if let Store::Claim(claim) = schedule.store
+        && let Some(id) = claim.rsplit('-').nth(1).and_then(|it| it.parse().ok())
+        && schedule.ensemble.claim(id) == *claim
+    {
+        context.ui.warning(&format!(
+            "{claim} is the disk of server {id}: the backups can fill it, and are lost with it; \
+             give them a claim of their own"
+        ));
     }
     Ok(())
+}
+
+fn creation_command(schedule: &Schedule<'_>) -> Suggestion {
+    match schedule.store {
+        Store::Bucket(_) => {
+            let secret = schedule.secret.unwrap_or_default();
+            command!("kubectl create secret generic {}", secret)
+                .flag("--from-env-file", ["s3.env"])
+                .purpose(
+                    "write AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION to s3.env as \
+                     KEY=VALUE lines, and create it",
+                )
+        }
+        Store::Claim(name) => {
+            let claim = json!({
+                "apiVersion": "v1",
+                "kind": "PersistentVolumeClaim",
+                "metadata": {"name": name},
+                "spec": {
+                    "accessModes": ["ReadWriteOnce"],
+                    "resources": {"requests": {"storage": "10Gi"}},
+                },
+            });
+            command!("kubectl create -f claim.json").purpose(format!(
+                "write {claim} to claim.json, with room for all kept backups, and create it"
+            ))
+        }
+    }
 }
 
 /// Returns the schedule's existing objects. Fails if an unrelated object has one of their names.
