@@ -1,11 +1,11 @@
 //! The checks that precede writing a backup schedule.
 
-use crate::ensemble::suggestion::Suggestion;
 use serde_json::json;
 
 use crate::cluster::change::backup_schedule::ScheduleObject;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
