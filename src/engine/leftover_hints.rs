@@ -112,7 +112,7 @@ pub(crate) async fn retained_volume_hints(
     name: &EnsembleName,
 ) -> Option<Vec<String>> {
     let (cluster, namespace) = (context.cluster, &context.cluster.namespace);
-    let volumes = cluster.server_volumes(namespace, name).await;
+    let volumes = cluster.server_volumes(namespace, name).await.ok()?;
     let remains = Remains::of(&volumes)?;
     Some(
         remains

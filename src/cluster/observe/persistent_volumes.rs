@@ -13,6 +13,7 @@ use kube::api::ListParams;
 use tokio::time::timeout;
 
 use crate::cluster::Cluster;
+use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists::list;
 use crate::cluster::observe::logs;
 use crate::cluster::observe::logs::Container;
@@ -53,7 +54,8 @@ impl Cluster {
         let is_down = is_idle && seen.sealed.is(&true) && seen.serving().next().is_none();
         let mut volumes = self.volumes_of_deleted_claims(seen).await;
         if is_down && seen.members.values().any(is_unmarked) {
-            volumes.extend(self.server_volumes(&seen.namespace, &seen.name).await);
+            let listed = self.server_volumes(&seen.namespace, &seen.name).await;
+            volumes.extend(listed.unwrap_or_default());
         }
         // A reattached volume has the data, although its claim is new.
         for volume in volumes.iter().filter(|it| it.is_reattached) {
@@ -70,18 +72,22 @@ impl Cluster {
         }
     }
 
-    /// Lists the volumes that refer to the claims of an ensemble, which need not exist.
+    /// Lists the volumes that refer to the claims of an ensemble, which need not exist. The list is
+    /// empty if the API server does not show volumes to the user, or has too many to list in time.
     pub(crate) async fn server_volumes(
         &self,
         namespace: &str,
         name: &EnsembleName,
-    ) -> Vec<ServerVolume> {
+    ) -> Result<Vec<ServerVolume>, Fault> {
         let (api, params) = (
             Api::<PersistentVolume>::all(self.client.clone()),
             ListParams::default(),
         );
-        let all = timeout(DEADLINE, Box::pin(list(&api, &params))).await;
-        let all = all.ok().and_then(Result::ok).unwrap_or_default();
+        let all = match timeout(DEADLINE, Box::pin(list(&api, &params))).await {
+            Ok(Err(fault)) if fault.is_forbidden() || fault.is_not_found() => Vec::new(),
+            Ok(listed) => listed?,
+            Err(_) => Vec::new(),
+        };
         let own: Vec<_> = all
             .iter()
             .filter_map(|it| Some((it, server_volume(it, namespace, name)?)))
@@ -94,7 +100,8 @@ impl Cluster {
                 .ok()
                 .and_then(Result::ok);
         }
-        own.into_iter()
+        Ok(own
+            .into_iter()
             .map(|(volume, facts)| ServerVolume {
                 is_stranded: is_local(volume)
                     && nodes
@@ -102,7 +109,7 @@ impl Cluster {
                         .is_some_and(|all| !all.iter().any(|it| can_mount(volume, it))),
                 ..facts
             })
-            .collect()
+            .collect())
     }
 
     pub(crate) async fn is_namespace_missing(&self) -> bool {

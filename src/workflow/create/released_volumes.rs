@@ -16,7 +16,7 @@ pub(super) async fn check(
     dry_run: DryRun,
 ) -> Result<(), Error> {
     let (name, namespace) = (&ensemble.name, &context.cluster.namespace);
-    let volumes = context.cluster.server_volumes(namespace, name).await;
+    let volumes = context.cluster.server_volumes(namespace, name).await?;
     let Some(remains) = Remains::of(&volumes) else {
         return Ok(());
     };

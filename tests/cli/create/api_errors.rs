@@ -31,6 +31,16 @@ async fn a_missing_right_is_named() {
     world.zk("create zk").await.succeeded();
 }
 
+/// The volumes may hold the data of an earlier ensemble, but no Role grants the right to list them.
+#[tokio::test(start_paused = true)]
+async fn a_failed_list_of_volumes_stops_create_unless_it_is_forbidden() {
+    let list = Trigger::Always("list persistentvolumes ");
+    let (world, outcome) = created(list.clone(), ApiFault::Status(500, "InternalError")).await;
+    outcome.failed();
+    assert_eq!(world.api.applied_changes(), "");
+    created(list, ApiFault::Forbidden).await.1.succeeded();
+}
+
 /// If existing objects cannot be read, nothing is created.
 #[tokio::test(start_paused = true)]
 async fn without_having_looked_nothing_is_made() {
