@@ -72,8 +72,7 @@ impl Cluster {
         }
     }
 
-    /// Lists the volumes that refer to the claims of an ensemble, which need not exist. The list is
-    /// empty if the API server does not show volumes to the user, or has too many to list in time.
+    /// Lists the volumes that refer to the claims of an ensemble, which need not exist.
     pub(crate) async fn server_volumes(
         &self,
         namespace: &str,
@@ -83,11 +82,11 @@ impl Cluster {
             Api::<PersistentVolume>::all(self.client.clone()),
             ListParams::default(),
         );
-        let all = match timeout(DEADLINE, Box::pin(list(&api, &params))).await {
-            Ok(Err(fault)) if fault.is_forbidden() || fault.is_not_found() => Vec::new(),
-            Ok(listed) => listed?,
-            Err(_) => Vec::new(),
-        };
+        let listed = timeout(DEADLINE, Box::pin(list(&api, &params))).await;
+        let all = listed.map_err(|_| Fault::Deadline {
+            what: "listing the persistent volumes".to_owned(),
+            after: DEADLINE,
+        })??;
         let own: Vec<_> = all
             .iter()
             .filter_map(|it| Some((it, server_volume(it, namespace, name)?)))

@@ -1,6 +1,8 @@
 //! Keeps `create` from founding an empty ensemble unnoticed beside the volumes of an earlier one.
 
+use crate::cluster::fault::Fault;
 use crate::engine::Context;
+use crate::engine::pod_references::skipped;
 use crate::ensemble::Ensemble;
 use crate::error::Error;
 use crate::error::Kind;
@@ -16,7 +18,13 @@ pub(super) async fn check(
     dry_run: DryRun,
 ) -> Result<(), Error> {
     let (name, namespace) = (&ensemble.name, &context.cluster.namespace);
-    let volumes = context.cluster.server_volumes(namespace, name).await?;
+    let volumes = match context.cluster.server_volumes(namespace, name).await {
+        Err(fault) if is_lasting(&fault) => {
+            context.ui.warning(&skipped("retained volumes", &fault));
+            return Ok(());
+        }
+        listed => listed?,
+    };
     let Some(remains) = Remains::of(&volumes) else {
         return Ok(());
     };
@@ -45,4 +53,9 @@ pub(super) async fn check(
         }
     };
     Err(step.hints().into_iter().fold(error, Error::hint))
+}
+
+/// Whether the API server does not show volumes to the user, or has too many to list in time.
+fn is_lasting(fault: &Fault) -> bool {
+    fault.is_forbidden() || fault.is_not_found() || matches!(fault, Fault::Deadline { .. })
 }

@@ -38,7 +38,9 @@ async fn a_failed_list_of_volumes_stops_create_unless_it_is_forbidden() {
     let (world, outcome) = created(list.clone(), ApiFault::Status(500, "InternalError")).await;
     outcome.failed();
     assert_eq!(world.api.applied_changes(), "");
-    created(list, ApiFault::Forbidden).await.1.succeeded();
+    let (_, outcome) = created(list, ApiFault::Forbidden).await;
+    let skipped = "retained volumes is skipped: access was denied (list persistentvolumes)";
+    assert!(outcome.succeeded().stderr.contains(skipped), "{outcome}");
 }
 
 /// If existing objects cannot be read, nothing is created.

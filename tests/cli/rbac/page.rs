@@ -48,6 +48,7 @@ const NOTES: &str = "
 - `update --replace-disks` needs the rights of `update`, `replace` and `restore` together. With `list` on `storageclasses` and `persistentvolumes`, it recognizes a class without a provisioner. With `get` and `patch` on `persistentvolumes`, it has the volume of its trial deleted even if the class retains volumes.
 - With `create` on `pods`, which their Roles do not grant, `restart`, `replace` and `user` [try the new pod](safety.md#admission-of-new-pods) as `update` does.
 - The [checks before a server stops](pod-template.md#checks-before-a-server-stops) use `get` on the Secrets and ConfigMaps that the pod template names. To tell whether a pod fits a node, they use the cluster-wide rights `list nodes` and `get persistentvolumes`, which no Role grants.
+- Without `list` on `persistentvolumes`, which no Role grants, `create` warns that it skips the check of [retained volumes](recovery.md#the-volumes-were-retained).
 - `create --discard-data` deletes, so it also needs the rights of `delete`.
 - Tab completion silently omits the names that you may not list. It needs `list pods` for ensembles and servers.
 - With `list` on `pods` in all namespaces, `top --by client` also names the clients in other namespaces. With `list` on `prometheuses.monitoring.coreos.com` in all namespaces, `monitoring` says whether a Prometheus selects its objects. No printed Role grants the latter.
