@@ -1,20 +1,26 @@
 //! The steps for an ensemble's deleted or edited objects.
 
 use crate::ensemble::Member;
+use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::Announcement;
+use crate::ensemble::intent::labels;
 use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::observed::known_or_hidden::Fact;
+use crate::ensemble::suggestion::command;
+use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
 use crate::plan::incident::commands;
 use crate::plan::incident::findings;
 use crate::plan::incident::next_step::NextStep;
 
 const RECREATE: &str = "create the missing objects again, which keeps all data";
+const RELABEL: &str = "restore the labels";
 
 /// Every other command needs the intent, and finds the objects by their labels.
 pub(super) fn unusable_intent(seen: &Observed) -> Option<NextStep> {
-    findings::step(seen, &["relabelled"], "restore the labels")
+    findings::step(seen, &["relabelled"], RELABEL)
+        .or_else(|| unlabelled_stateful_sets(seen))
         .or_else(|| start_over(seen))
         .or_else(|| {
             let action = "correct that first, because no other command works";
@@ -24,6 +30,27 @@ pub(super) fn unusable_intent(seen: &Observed) -> Option<NextStep> {
             }
             Some(step)
         })
+}
+
+/// A deleted StatefulSet either takes its pod with it or orphans it, so one that controls a pod exists.
+fn unlabelled_stateful_sets(seen: &Observed) -> Option<NextStep> {
+    seen.ensemble().filter(|_| seen.missing_rights.is_empty())?;
+    let unlisted = |member: &Member| {
+        let pod = member.pod.as_ref().filter(|it| !it.deleting)?;
+        let name = seen.name.stateful_set(member.id);
+        let set = ObjectRef::new("statefulset", &name).to_string();
+        (member.workload.is_none() && pod.owner.as_ref() == Some(&set)).then_some(set)
+    };
+    let sets: Vec<String> = seen.members.values().filter_map(unlisted).collect();
+    if sets.is_empty() {
+        return None;
+    }
+    let cause = format!("the ensemble's labels are missing on {}", sets.join(", "));
+    let label = command!("kubectl label --overwrite")
+        .args(sets)
+        .args(labels::query(&labels::common(&seen.name)).split(','));
+    let step = NextStep::new(cause, RELABEL).command(in_namespace(seen, &label));
+    Some(step.explains(&["no-statefulset"]))
 }
 
 /// `create` cannot tell a majority of disks that was never created from one that was deleted.

@@ -300,9 +300,10 @@ fn pod(name: &str, object: &Value, fate: &PodOutcome) -> Value {
         );
     }
     let status = status(&spec["containers"][0]["name"], fate);
+    let owner = json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "name": object["metadata"]["name"], "uid": object["metadata"]["uid"], "controller": true});
     json!({
         "apiVersion": "v1", "kind": "Pod", "spec": spec,
-        "metadata": {"name": name, "labels": labels, "annotations": template["metadata"]["annotations"]},
+        "metadata": {"name": name, "labels": labels, "annotations": template["metadata"]["annotations"], "ownerReferences": [owner]},
         "status": status,
     })
 }

@@ -50,6 +50,22 @@ async fn a_stray_claim_does_not_hide_that_the_only_disk_is_being_deleted() {
     );
 }
 
+/// `create` would refuse, because the name is taken.
+#[tokio::test(start_paused = true)]
+async fn a_stateful_set_that_lost_its_labels_is_not_called_missing() {
+    for edit in ["managed-by=Helm", "managed-by-"] {
+        let world = ensemble(3, 0).await;
+        let sets = "statefulset/zk-server-2 statefulset/zk-server-3";
+        let edit = format!("label --overwrite {sets} app.kubernetes.io/{edit}");
+        run_commands(&world, &[&edit]);
+        let said = refused(&world, "restart zk --id 3 --yes").await;
+        let advice = said.split_once("restore the labels: kubectl ");
+        let (cure, _) = advice.and_then(|it| it.1.split_once(" -n ")).expect(&said);
+        run_commands(&world, &[cure]);
+        world.zk("restart zk --id 3 --yes").await.succeeded();
+    }
+}
+
 /// An earlier release could announce the UID of a copy as that of the disk to delete.
 #[tokio::test(start_paused = true)]
 async fn replace_deletes_a_damaged_disk_whichever_claim_was_announced() {
