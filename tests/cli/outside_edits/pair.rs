@@ -100,9 +100,15 @@ async fn follow_advice(cluster: &impl Cluster, line: &mut String, error: &str) {
         *line = line.replace("zk.yaml", "zk-without-budget.yaml");
         return;
     }
+    // The other way out is a restore from copies of the disks, which the incident tests follow.
+    if let Some((_, rest)) = error.split_once("to give up its data, add server ") {
+        let (id, _) = rest.split_once(" to --lost").unwrap();
+        return line.extend([" --lost ", id]);
+    }
     let hints = error
         .lines()
-        .filter(|it| it.starts_with("hint: ") && !it.contains("--undo"));
+        .filter(|it| it.starts_with("hint: ") && !it.contains("--undo"))
+        .filter(|it| !it.starts_with("hint: if its node is gone"));
     let mut cures: Vec<String> = hints.filter_map(changing_command).collect();
     if cures.is_empty() && error.contains("--force-conflicts") {
         line.push_str(" --force-conflicts");
