@@ -15,7 +15,7 @@ pub(crate) fn a_pod_gone(zk: &Ensemble<'_>) {
     assert!(
         status
             .stdout
-            .contains("StatefulSet zk-server-3 was scaled to 0"),
+            .contains("cause: the StatefulSet of server 3 was scaled to 0"),
         "{}",
         status.stdout
     );
