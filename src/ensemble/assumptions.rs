@@ -7,7 +7,6 @@ use std::collections::BTreeSet;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::observed::live_objects::DataMount;
@@ -354,12 +353,8 @@ fn pod_has_its_labels(server: &Server<'_>) -> Broken {
     ))
 }
 
-/// During a change, a pod briefly outlives the StatefulSet that the change has deleted.
 fn pod_has_its_stateful_set(server: &Server<'_>) -> Broken {
-    let verb = server.seen.change.as_ref().map(|it| it.aim.verb);
-    let is_stopping = verb
-        .is_some_and(|it| it.reseeds_data() || matches!(it, Operation::Delete | Operation::Scale));
-    let is_orphan = server.member.workload.is_none() && !is_stopping;
+    let is_orphan = server.member.workload.is_none() && !server.seen.is_deleting_stateful_sets();
     let pod = server
         .member
         .pod

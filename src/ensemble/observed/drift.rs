@@ -6,6 +6,7 @@ use crate::ensemble::Member;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::announcement::Operation;
 use crate::ensemble::intent::image;
 use crate::ensemble::intent::labels;
 use crate::ensemble::suggestion::Suggestion;
@@ -78,6 +79,14 @@ impl Observed {
         let alone = |member: &Member| stands(member) && member.workload.is_none();
         let lacks = !self.is_managed() || self.members.values().any(alone);
         lacks && self.missing_rights.is_empty()
+    }
+
+    /// Whether the announced change deletes StatefulSets, whose pods briefly outlive them.
+    pub(crate) fn is_deleting_stateful_sets(&self) -> bool {
+        let verb = self.change.as_ref().map(|it| it.aim.verb);
+        verb.is_some_and(|it| {
+            it.reseeds_data() || matches!(it, Operation::Delete | Operation::Scale)
+        })
     }
 
     /// Returns the command that restores the instance label of the relabelled objects, if there are

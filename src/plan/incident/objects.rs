@@ -32,9 +32,10 @@ pub(super) fn unusable_intent(seen: &Observed) -> Option<NextStep> {
         })
 }
 
-/// A deleted StatefulSet either takes its pod with it or orphans it, so one that controls a pod exists.
+/// A StatefulSet that controls a pod exists, unless the garbage collector has yet to see its deletion.
 fn unlabelled_stateful_sets(seen: &Observed) -> Option<NextStep> {
-    seen.ensemble().filter(|_| seen.missing_rights.is_empty())?;
+    seen.ensemble()
+        .filter(|_| seen.missing_rights.is_empty() && !seen.is_deleting_stateful_sets())?;
     let unlisted = |member: &Member| {
         let pod = member.pod.as_ref().filter(|it| !it.deleting)?;
         let name = seen.name.stateful_set(member.id);

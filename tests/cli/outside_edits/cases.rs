@@ -66,6 +66,23 @@ async fn a_stateful_set_that_lost_its_labels_is_not_called_missing() {
     }
 }
 
+#[tokio::test(start_paused = true)]
+async fn a_pod_that_outlives_a_delete_is_no_sign_of_lost_labels() {
+    let world = ensemble(3, 0).await;
+    let failure = ApiFault::Status(500, "InternalError");
+    world
+        .api
+        .fault(Trigger::Always("delete statefulsets"), failure);
+    world.zk("delete zk --yes").await.failed();
+    world.api.reset();
+    world
+        .api
+        .store(|it| it.objects.retain(|key, _| key.2 != "zk-server-3"));
+    let status = world.zk("status zk").await;
+    assert!(status.stdout.contains("kubectl zk delete zk"), "{status}");
+    assert!(!status.stdout.contains("restore the labels"), "{status}");
+}
+
 /// An earlier release could announce the UID of a copy as that of the disk to delete.
 #[tokio::test(start_paused = true)]
 async fn replace_deletes_a_damaged_disk_whichever_claim_was_announced() {
