@@ -37,7 +37,7 @@ use crate::plan::create::scheduling::node_problem;
 use crate::plan::durable_majority_checks::rescue_size;
 use crate::plan::quota_room;
 
-/// The timeout for a lookup that only improves advice.
+/// The timeout for a lookup that the command can do without.
 const DEADLINE: Duration = Duration::from_secs(10);
 
 impl Cluster {
