@@ -11,6 +11,12 @@ async fn a_word_off_the_whitelist_is_asked_of_the_admin_server() {
     world.servers.change("zk-server-1-0", |server| {
         server.unlisted = &["srvr", "wchp"];
     });
+    // Without an owner, the pod counts as one that the user configures.
+    world.api.store(|store| {
+        store.change("pods", "zk-server-1-0", |pod| {
+            pod["metadata"]["ownerReferences"] = serde_json::json!([]);
+        });
+    });
     let outcome = world.zk("exec zk srvr --id 1").await;
     insta::assert_snapshot!(outcome.succeeded().stderr, @"server 1: srvr is not in 4lw.commands.whitelist; this is the AdminServer's server_stats instead");
     let json: serde_json::Value = serde_json::from_str(&outcome.stdout).unwrap();
@@ -131,12 +137,6 @@ async fn of_the_plugins_own_pods_the_hint_names_update() {
     world
         .servers
         .change("zk-server-1-0", |server| server.unlisted = &["wchp"]);
-    let owner = serde_json::json!([{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "zk-server-1", "uid": "u", "controller": true}]);
-    world.api.store(|store| {
-        store.change("pods", "zk-server-1-0", |pod| {
-            pod["metadata"]["ownerReferences"] = owner;
-        });
-    });
     let said = world.zk("exec zk wchp --id 1").await;
     let cure = "update zk --config 4lw.commands.whitelist=srvr,mntr,ruok,conf,cons,stat,\
                 envi,dirs,wchs,isro,hash,dump,wchp";
