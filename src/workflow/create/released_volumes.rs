@@ -19,7 +19,7 @@ pub(super) async fn check(
 ) -> Result<(), Error> {
     let (name, namespace) = (&ensemble.name, &context.cluster.namespace);
     let volumes = match context.cluster.server_volumes(namespace, name).await {
-        Err(fault) if is_lasting(&fault) => {
+        Err(fault) if cannot_list_volumes(&fault) => {
             context.ui.warning(&skipped("retained volumes", &fault));
             return Ok(());
         }
@@ -56,6 +56,6 @@ pub(super) async fn check(
 }
 
 /// Whether the API server does not show volumes to the user, or has too many to list in time.
-fn is_lasting(fault: &Fault) -> bool {
+fn cannot_list_volumes(fault: &Fault) -> bool {
     fault.is_forbidden() || fault.is_not_found() || matches!(fault, Fault::Deadline { .. })
 }
