@@ -6,7 +6,7 @@ use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::intent::labels;
+use crate::ensemble::observed::drift::restore_labels_command;
 use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::settings::servers::EPHEMERAL;
 use crate::ensemble::suggestion::command;
@@ -74,10 +74,7 @@ fn lost_labels_hint(
     let is_data =
         |it: &String| it.starts_with("PersistentVolumeClaim ") || it.starts_with("Secret ");
     let command = if objects.iter().all(is_data) {
-        let labels = labels::query(&labels::common(name));
-        command!("kubectl label --overwrite")
-            .args(kubectl_references(objects))
-            .args(labels.split(','))
+        restore_labels_command(name, kubectl_references(objects))
     } else {
         exists.then(|| command!("kubectl zk update {} --force-conflicts", name))?
     };

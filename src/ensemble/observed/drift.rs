@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
@@ -69,6 +70,16 @@ impl Relabelled {
     pub(crate) fn object_ref(&self) -> Option<ObjectRef<'_>> {
         ObjectRef::parse(&self.object)
     }
+}
+
+/// Returns the command that sets the ensemble's common labels on objects such as `secret/zk-identity`.
+pub(crate) fn restore_labels_command(
+    name: &EnsembleName,
+    objects: impl IntoIterator<Item = String>,
+) -> Suggestion {
+    command!("kubectl label --overwrite")
+        .args(objects)
+        .args(labels::query(&labels::common(name)).split(','))
 }
 
 impl Observed {

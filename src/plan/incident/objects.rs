@@ -4,10 +4,9 @@ use crate::ensemble::Member;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::Announcement;
-use crate::ensemble::intent::labels;
 use crate::ensemble::intent::voter_count::quorum;
+use crate::ensemble::observed::drift::restore_labels_command;
 use crate::ensemble::observed::known_or_hidden::Fact;
-use crate::ensemble::suggestion::command;
 use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
 use crate::plan::incident::commands;
@@ -47,9 +46,7 @@ fn unlabelled_stateful_sets(seen: &Observed) -> Option<NextStep> {
         return None;
     }
     let cause = format!("the ensemble's labels are missing on {}", sets.join(", "));
-    let label = command!("kubectl label --overwrite")
-        .args(sets)
-        .args(labels::query(&labels::common(&seen.name)).split(','));
+    let label = restore_labels_command(&seen.name, sets);
     let step = NextStep::new(cause, RELABEL).command(in_namespace(seen, &label));
     Some(step.explains(&["no-statefulset"]))
 }
