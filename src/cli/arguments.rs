@@ -90,10 +90,11 @@ impl Cli {
 
     /// Parses a request for help again, with the layout that other command lines need not build.
     fn help(words: &[OsString]) -> Option<clap::Error> {
-        let mut command = with_help(Self::definition()).mut_subcommands(grouped);
+        let mut command = Self::definition();
         if !words.iter().any(|word| word == "--help") {
             command = command.mut_subcommands(abridged);
         }
+        let command = with_help(command).mut_subcommands(grouped);
         command.try_get_matches_from(words).err()
     }
 

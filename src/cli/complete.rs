@@ -23,7 +23,7 @@ use crate::cli::complete::cluster_lookups::CandidateKind;
 use crate::cli::complete::cursor::PartialLine;
 use crate::cli::complete::cursor::Position;
 use crate::cli::complete::flag_values::ValueSource;
-use crate::cli::help::brief;
+use crate::cli::help::summary;
 use crate::cli::help::with_help_flags;
 use crate::cluster::Cluster;
 use crate::cluster::Connection;
@@ -205,7 +205,7 @@ fn filter_by_prefix(candidates: Vec<Candidate>, typed: &str) -> Vec<Candidate> {
 
 fn verbs(program: &Command) -> Vec<Candidate> {
     let told = program.get_subcommands().filter(|verb| !verb.is_hide_set());
-    told.map(|verb| Candidate::new(verb.get_name(), brief(verb)))
+    told.map(|verb| Candidate::new(verb.get_name(), summary(verb)))
         .collect()
 }
 

@@ -18,7 +18,7 @@ const COMMON: [(&str, &str); 12] = [
     ),
     (
         "create",
-        "replicas storage storage-class cpu memory image tls from dry-run",
+        "replicas storage storage-class cpu memory image tls dry-run",
     ),
     ("diff", "filename image memory config output"),
     ("repair", "addresses quorum data lost dry-run"),

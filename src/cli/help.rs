@@ -54,8 +54,11 @@ pub(crate) fn with_help(command: Command) -> Command {
                 let hyphens = flag.is_allow_hyphen_values_set() || takes_a_number(&flag);
                 flag.allow_hyphen_values(hyphens)
             });
-            let examples = paragraph(for_verb(verb.get_name()));
-            with_help_flag(verb).after_help(format!("{examples}{OPTIONS}"))
+            let end = verb.get_after_help().cloned().unwrap_or_else(|| {
+                let examples = paragraph(for_verb(verb.get_name()));
+                format!("{examples}{OPTIONS}").into()
+            });
+            with_help_flag(verb).after_help(end)
         })
         .disable_help_flag(true)
         .arg(help_flag())
@@ -66,32 +69,21 @@ pub(crate) fn with_help(command: Command) -> Command {
 }
 
 /// Shortens a long help for `-h`: to the summary, the common flags and the first examples.
+/// [`with_help`] completes it.
 pub(crate) fn abridged(verb: Command) -> Command {
     let Some(is_common) = common_flags(&verb) else {
         return verb;
     };
-    let (name, about) = (verb.get_name(), verb.get_about().map(ToString::to_string));
-    let summary = about.and_then(|text| Some(text.lines().next()?.to_owned()));
+    let name = verb.get_name();
     let examples = for_verb(name);
     let examples = paragraph(examples.get(..SHORT_EXAMPLES).unwrap_or(examples));
     let end = format!("{examples}Use \"kubectl zk {name} --help\" for all flags and details.");
-    verb.about(summary.unwrap_or_default())
+    verb.long_about(None::<&str>)
         .after_help(end)
         .mut_args(|flag| {
-            if is_common(&flag) {
-                with_first_sentence(flag)
-            } else {
-                flag.hide(true)
-            }
+            let hidden = flag.is_hide_set() || !is_common(&flag);
+            flag.hide(hidden)
         })
-}
-
-fn with_first_sentence(flag: Arg) -> Arg {
-    let help = flag.get_help().map(ToString::to_string);
-    match help.as_deref().and_then(|text| text.split_once(". ")) {
-        Some((first, _)) => flag.help(first.to_owned()).hide_possible_values(true),
-        None => flag,
-    }
 }
 
 /// Adds `-h, --help` without hiding the global flags, for completion.
@@ -173,18 +165,13 @@ fn group(command: &Command, of: Group) -> Vec<&Command> {
 fn line(command: &Command, verb: &Command) -> String {
     let names = command.get_subcommands().map(Command::get_name);
     let width = names.map(str::len).max().unwrap_or_default();
-    format!("  {:width$}   {}\n", verb.get_name(), brief(verb))
+    format!("  {:width$}   {}\n", verb.get_name(), summary(verb))
 }
 
-/// Returns the first clause of a verb's description.
-pub(crate) fn brief(verb: &Command) -> String {
+/// Returns the summary of a verb. One with a longer description declares it as `about`.
+pub(crate) fn summary(verb: &Command) -> String {
     let about = verb.get_about().map(ToString::to_string);
-    let about = about.unwrap_or_default();
-    about
-        .split([',', ';', ':'])
-        .next()
-        .unwrap_or_default()
-        .to_owned()
+    about.unwrap_or_default()
 }
 
 /// Returns a verb's examples as pairs of description and command line.

@@ -62,6 +62,7 @@ pub const VERB: VerbSpec = VerbSpec {
 /// Covers more than `status`: disks, open files, slow writes, elections, and risky settings. A
 /// group whose checks are all ok or skipped is shown as one line, unless you add -o wide.
 #[derive(Args, Debug)]
+#[command(about = "Check an ensemble", long_about)]
 pub struct CheckArgs {
     /// Name of the ensemble [default: the only one in the namespace]
     #[arg(value_parser = value_parsers::ensemble_or_member)]

@@ -45,6 +45,7 @@ pub const VERB: VerbSpec = VerbSpec {
 /// To complete `kubectl zk`, kubectl runs a program named kubectl_complete-zk; `install` puts it where kubectl finds the plugin.
 /// The shell must have kubectl's own completion enabled: see `kubectl completion --help`.
 #[derive(Args, Debug)]
+#[command(about = "Set up tab completion for `kubectl zk`", long_about)]
 pub(crate) struct CompletionArgs {
     #[command(subcommand)]
     pub(crate) what: CompletionCommand,

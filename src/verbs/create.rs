@@ -70,6 +70,7 @@ pub const VERB: VerbSpec = VerbSpec {
 /// reused with their data, and with the settings that the flags omit.
 #[derive(Args, Debug)]
 #[command(mut_args(with_default))]
+#[command(about = "Create an ensemble", long_about)]
 pub struct CreateArgs {
     /// Name of the ensemble
     pub name: EnsembleName,

@@ -103,6 +103,7 @@ pub const VERB: VerbSpec = VerbSpec {
 ///
 /// `create` with the same name reuses the kept disks and their data.
 #[derive(Args, Debug)]
+#[command(about = "Delete an ensemble", long_about)]
 pub struct DeleteArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]

@@ -91,6 +91,10 @@ pub(crate) const WITH_FILE: VerbSpec = VerbSpec::subcommand("apply.diff", SURVEY
 /// With flags, shows what `update` with the same flags would change. Exits with 0 if nothing differs and with 1 if something
 /// does, like `kubectl diff`. With -f, shows what `apply` would change, and an error exits with more than 1.
 #[derive(Args, Debug)]
+#[command(
+    about = "Compare an ensemble's objects with its desired state",
+    long_about
+)]
 pub struct DiffArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble_or_member, required = false, required_unless_present = "filename")]

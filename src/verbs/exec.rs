@@ -60,6 +60,7 @@ pub const VERB: VerbSpec = VerbSpec {
 ///
 /// Words: ruok srvr stat mntr conf cons envi isro dump wchs wchc wchp dirs hash; srst and crst reset statistics.
 #[derive(Args, Debug)]
+#[command(about = "Send four-letter words to the servers", long_about)]
 pub struct ExecArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble_or_member)]

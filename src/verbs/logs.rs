@@ -71,6 +71,7 @@ pub const VERB: VerbSpec = VerbSpec {
 ///
 /// Each line is prefixed with its server. With --follow, streaming resumes after a server restarts.
 #[derive(Args, Debug)]
+#[command(about = "Print the logs of all servers", long_about)]
 pub struct LogsArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble_or_member)]

@@ -63,6 +63,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 /// Prints a PodMonitor, a PrometheusRule and a ConfigMap for Grafana's sidecar, to pipe into `kubectl apply -f -`.
 /// The rules stay valid when the ensemble is scaled.
 #[derive(Args, Debug)]
+#[command(about = "Print alerts and a dashboard", long_about)]
 pub(crate) struct MonitoringArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble_or_member)]

@@ -55,6 +55,7 @@ const KINDS: [&str; 3] = ["user", "group", "serviceaccount"];
 /// Without VERB, covers everything except adopt, apply, diff -f, znode history, backup --before,
 /// backup --schedule and restore --discard.
 #[derive(Args, Debug)]
+#[command(about = "Print the Role that verbs need", long_about)]
 pub struct RbacArgs {
     /// Verbs to grant permissions for [default: most; the output names the others]
     #[arg(value_name = "VERB")]

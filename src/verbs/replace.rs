@@ -92,6 +92,7 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
 /// guarantees that they have every acknowledged write, except those of a second leader, whose tree
 /// is saved first. If interrupted, run the same command again to continue.
 #[derive(Args, Debug)]
+#[command(about = "Replace a server whose disk or node is gone", long_about)]
 pub struct ReplaceArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]

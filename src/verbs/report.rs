@@ -93,6 +93,7 @@ pub const VERB: VerbSpec = VerbSpec {
 /// `status` and `check`. Secrets and values with password-like names are omitted. Review the file
 /// before you share it.
 #[derive(Args, Debug)]
+#[command(about = "Collect diagnostics for troubleshooting", long_about)]
 pub struct ReportArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble_or_member)]

@@ -89,6 +89,7 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
 /// Servers that are down are restarted first. A serving one is restarted only while all others are in sync. Stops at the first
 /// server that does not come back; the others keep serving. If interrupted, run the same command again to continue.
 #[derive(Args, Debug)]
+#[command(about = "Restart the servers one at a time", long_about)]
 pub struct RestartArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]

@@ -81,6 +81,7 @@ pub const VERB: VerbSpec = VerbSpec {
 /// With --path, restores that znode and its descendants into a running ensemble. Existing znodes
 /// are unchanged unless --overwrite is given.
 #[derive(Args, Debug)]
+#[command(about = "Restore a backup", long_about)]
 pub(crate) struct RestoreArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]

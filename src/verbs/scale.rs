@@ -52,6 +52,7 @@ pub const VERB: VerbSpec = VerbSpec {
 /// stopped, once the others run without them. Their disks are kept unless --delete-data is given. If interrupted, run the same
 /// command again to continue, or run it with the old number to go back.
 #[derive(Args, Debug)]
+#[command(about = "Change the number of voting servers", long_about)]
 pub struct ScaleArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]

@@ -80,6 +80,7 @@ const WATCH_INTERVAL: Duration = Duration::from_secs(2);
 ///
 /// Without NAME, prints a row for every ensemble in the namespace.
 #[derive(Args, Debug)]
+#[command(about = "Show the health of ensembles", long_about)]
 pub struct StatusArgs {
     /// Name of the ensemble [default: all in the namespace]
     #[arg(value_parser = value_parsers::ensemble_or_member)]

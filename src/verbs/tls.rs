@@ -68,6 +68,7 @@ pub(crate) const STATUS: VerbSpec = VerbSpec::subcommand("tls.status", READ_CERT
 ///
 /// To turn TLS on or off, use the --tls flag of `create` or `update`.
 #[derive(Args, Debug)]
+#[command(about = "Show and rotate an ensemble's certificates", long_about)]
 pub(crate) struct TlsArgs {
     #[command(subcommand)]
     command: TlsCommand,

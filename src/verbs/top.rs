@@ -61,6 +61,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 /// On a terminal, the view refreshes until you press q. Into a pipe or with -o, it prints the difference between
 /// two samples once. It never resets the servers' counters.
 #[derive(Args, Debug)]
+#[command(about = "Show the current load", long_about)]
 pub(crate) struct TopArgs {
     /// Name of the ensemble, or pod/NAME or statefulset/NAME of one of its servers
     #[arg(value_parser = value_parsers::ensemble_or_member)]

@@ -73,6 +73,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 /// If the ensemble has --sasl, the same users log in with SASL DIGEST-MD5, and each change restarts
 /// the servers one at a time. If interrupted, run the same command again to continue.
 #[derive(Args, Debug)]
+#[command(about = "Manage the logins of an ensemble's clients", long_about)]
 pub(crate) struct UserArgs {
     #[command(subcommand)]
     command: UserCommand,

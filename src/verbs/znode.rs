@@ -109,6 +109,7 @@ pub(crate) const HISTORY: VerbSpec = VerbSpec::subcommand("znode.history", READ_
 /// The session is anonymous unless --login or --superuser is given. A command that reads a subtree
 /// does not show a picture of one moment, because clients keep writing.
 #[derive(Args, Debug)]
+#[command(about = "Read and change znodes", long_about)]
 pub(crate) struct ZnodeArgs {
     #[command(subcommand)]
     command: AnyCommand,

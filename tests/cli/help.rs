@@ -33,6 +33,8 @@ fn the_short_help_has_the_common_flags_and_points_to_the_others() {
     let (short, long) = (run(&["create", "-h"]), own("create"));
     assert!(short.contains("--tls[") && !short.contains("--allow-inexact"));
     assert!(short.contains("kubectl zk create --help"), "{short}");
+    assert!(short.contains("\nCreate an ensemble\n"), "{short}");
+    assert!(long.contains("\nCreate an ensemble, and wait"), "{long}");
     let places = [
         "--tls[",
         "Security options:",

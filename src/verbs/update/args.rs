@@ -17,6 +17,7 @@ use crate::flags::value_parsers;
 /// interrupted, run the same command again to continue, or run it with only the name. A change of
 /// --tls takes up to three rolling restarts, and --timeout applies to each.
 #[derive(Args, Debug)]
+#[command(about = "Update an ensemble", long_about)]
 pub struct UpdateArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]

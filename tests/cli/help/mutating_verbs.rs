@@ -33,11 +33,6 @@ fn of_create() {
                                             over TLS: both (the default without a value) also serves
                                             plaintext clients, and only does not [default: off]
                                             [possible values: both, only, off]
-          --from <FILE>                     Backup to take the data and settings from; flags override
-                                            its settings. Also accepts s3://BUCKET/KEY, a server's data
-                                            directory, an archive of one, a snapshot, or - for standard
-                                            input. Also requires the permissions of `restore`, and fails
-                                            if the ensemble is already complete
           --dry-run[=<none|client|server>]  Only show what would be created: client (the default without
                                             a value) prints it, server validates it on the API server.
                                             With --from, both check the backup and print the steps
@@ -129,6 +124,10 @@ fn of_create() {
           --pod-annotation <KEY=VALUE>  Annotation of the pods, KEY=VALUE (can be repeated)
 
     Backup options:
+          --from <FILE>          Backup to take the data and settings from; flags override its settings.
+                                 Also accepts s3://BUCKET/KEY, a server's data directory, an archive of
+                                 one, a snapshot, or - for standard input. Also requires the permissions
+                                 of `restore`, and fails if the ensemble is already complete
           --s3-endpoint <URL>    Endpoint for s3:// locations outside AWS [default: resolved as by the
                                  AWS tools]
           --decrypt-with <FILE>  File with the private age key of an encrypted backup, or - for standard
