@@ -127,11 +127,11 @@ impl CompletionRequest {
             } => {
                 let again = typed.value(arg.get_id().as_str()).is_some();
                 // A subcommand can have the name of a verb, as in `tls status`.
-                let verb = program
+                let is_verb = program
                     .get_subcommands()
-                    .find(|it| std::ptr::eq(*it, typed.command));
+                    .any(|it| std::ptr::eq(it, typed.command));
                 let existing =
-                    match flag_values::source_for(verb.map(Command::get_name), arg, again) {
+                    match flag_values::source_for(typed.command.get_name(), is_verb, arg, again) {
                         ValueSource::Files => return (Vec::new(), FILES),
                         ValueSource::Directories => return (Vec::new(), DIRECTORIES),
                         ValueSource::Znodes => znodes(&typed, "", begun, reach).await,

@@ -6,6 +6,7 @@ use clap::ValueHint;
 use crate::cli::complete::cluster_lookups::Candidate;
 use crate::cli::complete::cluster_lookups::CandidateKind;
 use crate::ensemble::Size;
+use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 use crate::verbs;
 use crate::verbs::ALL;
@@ -25,9 +26,9 @@ pub(crate) enum ValueSource {
     Lookup(CandidateKind),
 }
 
-/// Returns the candidate source for an argument of a verb, or of a subcommand if `verb` is `None`.
+/// Returns the candidate source for an argument of `command`, which is a verb or a subcommand.
 /// `again` means that it already has a value.
-pub(crate) fn source_for(verb: Option<&str>, arg: &Arg, again: bool) -> ValueSource {
+pub(crate) fn source_for(command: &str, is_verb: bool, arg: &Arg, again: bool) -> ValueSource {
     let possible = arg.get_possible_values();
     if !possible.is_empty() {
         let known = possible.iter().filter(|value| !value.is_hide_set());
@@ -43,7 +44,7 @@ pub(crate) fn source_for(verb: Option<&str>, arg: &Arg, again: bool) -> ValueSou
         _ => {}
     }
     match arg.get_id().as_str() {
-        "name" if arg.is_positional() => ValueSource::Lookup(ensembles(verb)),
+        "name" if arg.is_positional() => ValueSource::Lookup(ensembles(is_verb.then_some(command))),
         "znode" => ValueSource::Znodes,
         "id" | "ids" => ValueSource::Lookup(CandidateKind::Servers),
         "namespace" | "to_namespace" | "secret_namespace" => {
@@ -56,7 +57,8 @@ pub(crate) fn source_for(verb: Option<&str>, arg: &Arg, again: bool) -> ValueSou
         "words" => ValueSource::Fixed(words()),
         "verbs" => ValueSource::Fixed(names()),
         "replicas" | "current_replicas" => ValueSource::Fixed(sizes()),
-        "output" => ValueSource::Fixed(verb.map_or_else(|| formats_in_help(arg), formats)),
+        "output" if is_verb => ValueSource::Fixed(formats(command)),
+        "output" => ValueSource::Fixed(subcommand_formats(command)),
         "color" => ValueSource::Fixed(plain_candidates(&["auto", "always", "never"])),
         // KIND, and then a name that cannot be completed.
         "holder" if !again => {
@@ -111,14 +113,15 @@ fn formats(verb: &str) -> Vec<Candidate> {
 }
 
 /// The `-o` formats of a subcommand, which can differ from those of its verb.
-fn formats_in_help(arg: &Arg) -> Vec<Candidate> {
-    let help = arg.get_help().map(ToString::to_string).unwrap_or_default();
-    let is_format = |word: &&str| ALL.iter().any(|verb| verb.formats.contains(word));
-    let listed: Vec<&str> = help
-        .split([' ', ',', ';', '.', '…', ']'])
-        .filter(is_format)
-        .collect();
-    plain_candidates(&listed)
+fn subcommand_formats(subcommand: &str) -> Vec<Candidate> {
+    let tables: &[&str] = match subcommand {
+        "watch" => return plain_candidates(&["json"]),
+        "status" => &["table", "wide"],
+        "list" => &["table"],
+        "ls" | "tree" | "find" | "du" | "show" => &["wide"],
+        _ => &[],
+    };
+    plain_candidates(&[tables, STEP_FORMATS].concat())
 }
 
 fn plain_candidates(values: &[&str]) -> Vec<Candidate> {
@@ -146,6 +149,28 @@ mod tests {
             let help = output.get_help().unwrap().to_string();
             for format in formats(verb.get_name()) {
                 assert!(help.contains(&format.value), "{format:?}: {help}");
+            }
+        }
+    }
+
+    /// A subcommand is offered exactly the formats that its help lists.
+    #[test]
+    fn formats_of_subcommands_are_those_of_the_help() {
+        let program = Cli::command();
+        let verbs = program.get_subcommands();
+        let mut commands: Vec<_> = verbs.flat_map(|it| it.get_subcommands()).collect();
+        let is_format = |word: &&str| ALL.iter().any(|verb| verb.formats.contains(word));
+        while let Some(command) = commands.pop() {
+            commands.extend(command.get_subcommands());
+            for output in command.get_arguments().filter(|it| it.get_id() == "output") {
+                let help = output.get_help().unwrap().to_string();
+                let words = help.split([' ', ',', ';', '.', '…', ']']);
+                let mut listed: Vec<_> = words.filter(is_format).collect();
+                let offered = subcommand_formats(command.get_name());
+                let mut offered: Vec<_> = offered.iter().map(|it| it.value.as_str()).collect();
+                listed.sort_unstable();
+                offered.sort_unstable();
+                assert_eq!(offered, listed, "{}", command.get_name());
             }
         }
     }

@@ -46,7 +46,7 @@ async fn names_flags_and_values() {
         ),
         (
             "tls rotate zk -o ",
-            "json yaml jsonpath= custom-columns= name",
+            "json yaml name jsonpath= custom-columns=",
         ),
         ("update zk --tls=", "both only off"),
         ("create zk --tls --require-auth ", "sasl x509 none"),
