@@ -33,14 +33,23 @@ async fn a_missing_right_is_named() {
 
 /// The volumes may hold the data of an earlier ensemble, but no Role grants the right to list them.
 #[tokio::test(start_paused = true)]
-async fn a_failed_list_of_volumes_stops_create_unless_it_is_forbidden() {
+async fn a_failed_list_of_volumes_stops_create_unless_it_is_forbidden_missing_or_slow() {
     let list = Trigger::Always("list persistentvolumes ");
     let (world, outcome) = created(list.clone(), ApiFault::Status(500, "InternalError")).await;
     outcome.failed();
     assert_eq!(world.api.applied_changes(), "");
-    let (_, outcome) = created(list, ApiFault::Forbidden).await;
-    let skipped = "retained volumes is skipped: access was denied (list persistentvolumes)";
-    assert!(outcome.succeeded().stderr.contains(skipped), "{outcome}");
+    for (fault, why) in [
+        (
+            ApiFault::Forbidden,
+            "access was denied (list persistentvolumes)",
+        ),
+        (ApiFault::Status(404, "NotFound"), "(NotFound)"),
+        (ApiFault::Hangs, "did not end within"),
+    ] {
+        let (_, outcome) = created(list.clone(), fault).await;
+        let skips = |line: &str| line.contains("retained volumes is skipped") && line.contains(why);
+        assert!(outcome.succeeded().stderr.lines().any(skips), "{outcome}");
+    }
 }
 
 /// If existing objects cannot be read, nothing is created.
