@@ -67,6 +67,24 @@ async fn a_stateful_set_that_lost_its_labels_is_not_called_missing() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn create_says_how_to_restore_the_labels_of_a_kept_disk_or_secret() {
+    for object in [
+        "persistentvolumeclaim/data-zk-server-2-0",
+        "secret/zk-identity",
+    ] {
+        let world = ensemble(3, 0).await;
+        world.zk("delete zk --yes").await.succeeded();
+        let edit = format!("label --overwrite {object} app.kubernetes.io/managed-by=Helm");
+        run_commands(&world, &[&edit]);
+        let said = refused(&world, "create zk").await;
+        let advice = said.split_once("only lost the ensemble's labels: kubectl ");
+        let (cure, _) = advice.and_then(|it| it.1.split_once(" -n ")).expect(&said);
+        run_commands(&world, &[cure]);
+        world.zk("create zk").await.succeeded();
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_pod_that_outlives_a_delete_is_no_sign_of_lost_labels() {
     let world = ensemble(3, 0).await;
     let failure = ApiFault::Status(500, "InternalError");
