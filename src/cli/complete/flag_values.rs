@@ -135,6 +135,7 @@ fn plain_candidates(values: &[&str]) -> Vec<Candidate> {
 mod tests {
     use super::*;
 
+    use clap::Command;
     use clap::CommandFactory as _;
 
     use crate::cli::arguments::Cli;
@@ -158,7 +159,7 @@ mod tests {
     fn formats_of_subcommands_are_those_of_the_help() {
         let program = Cli::command();
         let verbs = program.get_subcommands();
-        let mut commands: Vec<_> = verbs.flat_map(|it| it.get_subcommands()).collect();
+        let mut commands: Vec<_> = verbs.flat_map(Command::get_subcommands).collect();
         let is_format = |word: &&str| ALL.iter().any(|verb| verb.formats.contains(word));
         while let Some(command) = commands.pop() {
             commands.extend(command.get_subcommands());
