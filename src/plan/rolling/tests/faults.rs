@@ -9,11 +9,15 @@ use crate::plan::rolling::tests::interrupted::assert_no_repeats;
 use crate::plan::rolling::tests::interrupted::every_moment;
 use crate::plan::rolling::tests::interrupted::for_each_scenario;
 use crate::plan::rolling::tests::model::Delays;
+use crate::plan::rolling::tests::model::IMAGE;
+use crate::plan::rolling::tests::model::NEWER;
 use crate::plan::rolling::tests::model::World;
+use crate::plan::rolling::tests::model_server::Server;
 use crate::plan::rolling::tests::request::Request;
 use crate::plan::rolling::tests::request::all_requests;
 use crate::plan::rolling::tests::request::assert_recreated_at_most_once;
 use crate::plan::rolling::tests::request::recreated;
+use crate::plan::rolling::tests::request::update_to;
 use crate::plan::step::Step;
 use crate::plan::tests::TestDriver;
 
@@ -51,6 +55,24 @@ fn a_server_crashes_and_comes_back() {
         });
     });
     println!("{cases} crashes");
+}
+
+/// The servers that an update never reached have tried the template to which it goes back.
+#[test]
+fn going_back_needs_no_canary_during_an_election() {
+    let mut world = World::new(goal(5, 0), id(5));
+    let mut update = TestDriver::new(update_to(NEWER, &world), &world);
+    let is_updated = |it: &&Server| it.made_from.image == NEWER;
+    while world.servers.values().filter(is_updated).count() < 2 || world.seen.verify().is_err() {
+        assert!(update.advance(&mut world).is_none());
+    }
+    let mut back = TestDriver::new(update_to(IMAGE, &world), &world);
+    assert!(back.advance(&mut world).is_none());
+    world.depose(3);
+    back.patience += 4;
+    assert!(back.advance(&mut world).is_none());
+    assert!(world.servers.values().all(|it| it.template.image == IMAGE));
+    back.run_to_goal(&mut world);
 }
 
 #[test]

@@ -16,13 +16,26 @@ pub(crate) struct PendingUpdate {
     changes: Changes,
     /// The servers that served with an old template when the run began.
     served: BTreeSet<ServerId>,
+    /// Whether a server served with the desired image when the run began.
+    was_tried: bool,
+}
+
+fn serves_desired_image(changes: &Changes, seen: &Observed) -> bool {
+    let image = changes.desired.as_ref().map(|it| &it.image);
+    let mut pods = seen.serving().filter_map(|(it, _)| it.pod.as_ref());
+    pods.any(|it| Some(&it.image) == image)
 }
 
 impl PendingUpdate {
     pub(crate) fn new(changes: Changes, seen: &Observed) -> Self {
         let mut served = changes.templates.clone();
         served.retain(|id| seen.response_of(*id).is_some());
-        Self { changes, served }
+        let was_tried = serves_desired_image(&changes, seen);
+        Self {
+            changes,
+            served,
+            was_tried,
+        }
     }
 
     pub(crate) fn did(&mut self, step: &Step) {
@@ -66,9 +79,7 @@ impl PendingUpdate {
                 let told = servers.is_subset(&self.changes.templates) && *same == self.changes.same;
                 holds(told, "whose pods are old is told")?;
                 let reached = &self.served - &(&self.changes.templates - servers);
-                let image = seen.ensemble().map(|it| &it.image);
-                let mut pods = seen.serving().filter_map(|(it, _)| it.pod.as_ref());
-                let has_served = pods.any(|it| Some(&it.image) == image);
+                let has_served = self.was_tried || serves_desired_image(&self.changes, seen);
                 holds(
                     reached.len() <= 1 || has_served,
                     "one serving server tries a template first",
