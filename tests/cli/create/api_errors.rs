@@ -43,12 +43,18 @@ async fn a_failed_list_of_volumes_stops_create_unless_it_is_forbidden_missing_or
             ApiFault::Forbidden,
             "access was denied (list persistentvolumes)",
         ),
-        (ApiFault::Status(404, "NotFound"), "(NotFound)"),
-        (ApiFault::Hangs, "did not end within"),
+        (
+            ApiFault::Status(404, "NotFound"),
+            "Error from server (NotFound)",
+        ),
+        (
+            ApiFault::Hangs,
+            "listing the persistent volumes did not end within 10s",
+        ),
     ] {
         let (_, outcome) = created(list.clone(), fault).await;
-        let skips = |line: &str| line.contains("retained volumes is skipped") && line.contains(why);
-        assert!(outcome.succeeded().stderr.lines().any(skips), "{outcome}");
+        let skipped = format!("retained volumes is skipped: {why}");
+        assert!(outcome.succeeded().stderr.contains(&skipped), "{outcome}");
     }
 }
 
