@@ -32,6 +32,15 @@ async fn refused(world: &World, line: &str) -> String {
     outcome.failed().stderr.clone()
 }
 
+/// Asserts that `line` is refused, and succeeds after the kubectl command that follows `hint`.
+async fn assert_hint_cures(world: &World, line: &str, hint: &str) {
+    let said = refused(world, line).await;
+    let advice = said.split_once(&format!("{hint}: kubectl "));
+    let (cure, _) = advice.and_then(|it| it.1.split_once(" -n ")).expect(&said);
+    run_commands(world, &[cure]);
+    world.zk(line).await.succeeded();
+}
+
 #[tokio::test(start_paused = true)]
 async fn a_stray_claim_does_not_hide_that_the_only_disk_is_being_deleted() {
     let world = ensemble(1, 0).await;
@@ -58,11 +67,7 @@ async fn a_stateful_set_that_lost_its_labels_is_not_called_missing() {
         let sets = "statefulset/zk-server-2 statefulset/zk-server-3";
         let edit = format!("label --overwrite {sets} app.kubernetes.io/{edit}");
         run_commands(&world, &[&edit]);
-        let said = refused(&world, "restart zk --id 3 --yes").await;
-        let advice = said.split_once("restore the labels: kubectl ");
-        let (cure, _) = advice.and_then(|it| it.1.split_once(" -n ")).expect(&said);
-        run_commands(&world, &[cure]);
-        world.zk("restart zk --id 3 --yes").await.succeeded();
+        assert_hint_cures(&world, "restart zk --id 3 --yes", "restore the labels").await;
     }
 }
 
@@ -76,11 +81,7 @@ async fn create_says_how_to_restore_the_labels_of_a_kept_disk_or_secret() {
         world.zk("delete zk --yes").await.succeeded();
         let edit = format!("label --overwrite {object} app.kubernetes.io/managed-by=Helm");
         run_commands(&world, &[&edit]);
-        let said = refused(&world, "create zk").await;
-        let advice = said.split_once("only lost the ensemble's labels: kubectl ");
-        let (cure, _) = advice.and_then(|it| it.1.split_once(" -n ")).expect(&said);
-        run_commands(&world, &[cure]);
-        world.zk("create zk").await.succeeded();
+        assert_hint_cures(&world, "create zk", "only lost the ensemble's labels").await;
     }
 }
 
