@@ -16,13 +16,14 @@ pub(crate) struct PendingUpdate {
     changes: Changes,
     /// The servers that served with an old template when the run began.
     served: BTreeSet<ServerId>,
-    /// Whether a server served with the desired image when the run began.
+    /// Whether a server served clients with the desired image when the run began.
     was_tried: bool,
 }
 
 fn serves_desired_image(changes: &Changes, seen: &Observed) -> bool {
     let image = changes.desired.as_ref().map(|it| &it.image);
-    let mut pods = seen.serving().filter_map(|(it, _)| it.pod.as_ref());
+    let serving = seen.members.values().filter(|it| it.serves_clients());
+    let mut pods = serving.filter_map(|it| it.pod.as_ref());
     pods.any(|it| Some(&it.image) == image)
 }
 
