@@ -280,6 +280,7 @@ async fn run_passes(
             );
             return Err(error.caused_by(Setback::RecoveredServer));
         }
+        planned.borrow_mut().look(seen);
         Ok(planned.borrow().progress(seen, run))
     };
     loop {

@@ -23,6 +23,9 @@ pub(crate) struct CanaryPlan {
     old_revisions: BTreeMap<ServerId, Option<String>>,
     /// The servers that keep their templates until a canary has served.
     withheld: BTreeSet<ServerId>,
+    /// Whether the StatefulSet controller has yet to report a revision for any withheld template.
+    /// Only a change of such a revision shows that these templates have been replaced.
+    awaits_revision: bool,
     /// The servers that are down through no fault of this or an unfinished update.
     down_before: BTreeSet<ServerId>,
 }
@@ -72,10 +75,26 @@ impl CanaryPlan {
             !seen.updating || stored.is_some_and(|update| update.down_before.contains(&it.id))
         };
         let down = seen.members.values().filter(|it| is_down(it));
+        let mut waiting = old.iter().filter(|it| withheld.contains(&it.id));
         Self {
+            awaits_revision: waiting
+                .all(|it| it.workload.is_some() && it.template_revision().is_none()),
             down_before: down.filter(is_unrelated).map(|it| it.id).collect(),
             old_revisions: old_revisions.collect(),
             withheld,
+        }
+    }
+
+    /// Records the revisions of the withheld templates, if the pass began before any was known.
+    pub(super) fn look(&mut self, seen: &Observed) {
+        if !self.awaits_revision {
+            return;
+        }
+        for id in &self.withheld {
+            if let Some(revision) = seen.members.get(id).and_then(Member::template_revision) {
+                self.old_revisions.insert(*id, Some(revision.clone()));
+                self.awaits_revision = false;
+            }
         }
     }
 
@@ -86,8 +105,9 @@ impl CanaryPlan {
             workload.is_none_or(|it| it.revision.is_some() && it.revision == self.old_revisions[id])
         };
         let all = self.old_revisions.keys().copied();
-        all.filter(|id| !run.applied || self.withheld.contains(id) && is_old(id))
-            .collect()
+        let is_withheld =
+            |id: &ServerId| self.withheld.contains(id) && (self.awaits_revision || is_old(id));
+        all.filter(|id| !run.applied || is_withheld(id)).collect()
     }
 
     pub(super) fn progress(&self, seen: &Observed, run: &Run) -> UpdateProgress {
@@ -122,6 +142,9 @@ impl CanaryPlan {
             ..*all
         };
         if canaries.target_members().any(serves_latest_template) {
+            if let Some(id) = self.withheld.first().filter(|_| self.awaits_revision) {
+                return Some(Next::Wait(Reason::Template(*id)));
+            }
             return Some(Next::Do(Step::Apply {
                 objects: self.withheld_objects(all.seen),
                 servers: self.withheld.clone(),

@@ -81,6 +81,11 @@ impl Pass {
         Self { changes, canaries }
     }
 
+    /// Records an observation that the planner has seen.
+    pub(crate) fn look(&mut self, seen: &Observed) {
+        self.canaries.look(seen);
+    }
+
     /// Returns `None` until the pass has stored its settings, and has anything to record about them.
     pub(crate) fn progress(&self, seen: &Observed, run: &Run) -> Option<UpdateProgress> {
         let Changes {

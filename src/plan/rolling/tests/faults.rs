@@ -75,6 +75,23 @@ fn going_back_needs_no_canary_during_an_election() {
     back.run_to_goal(&mut world);
 }
 
+/// A restart has marked the templates, but the StatefulSet controller has yet to report their revisions.
+#[test]
+fn an_update_that_begins_before_the_controller_has_caught_up_reaches_every_server() {
+    for late in [1, 20] {
+        let mut world = World::new(goal(3, 0), id(3));
+        for server in world.servers.values_mut() {
+            server.renew(late, |template| template.mark += 1);
+        }
+        world.observe();
+        let before = world.servers.clone();
+        let mut update = TestDriver::new(update_to(NEWER, &world), &world);
+        update.patience += usize::from(late);
+        update.run_to_goal(&mut world);
+        assert_recreated_at_most_once(&before, &world);
+    }
+}
+
 #[test]
 fn another_one_leads() {
     let mut cases = 0;
