@@ -60,6 +60,23 @@ fn a_bad_image_costs_no_disk_and_a_failed_server_only_its_own() {
     }
 }
 
+/// Without its annotation, a disk cannot be told from one that a failed move has created.
+#[test]
+fn a_server_that_fails_on_an_unmarked_disk_costs_only_that_disk() {
+    let mut world = World::new(goal(5, 0), id(1));
+    for server in world.servers.values_mut() {
+        server.disk.marked = false;
+    }
+    world.bad = Some(StartupFailure::Next(id(2)));
+    world.observe();
+    for _ in 0..2 {
+        let mut plan = TestDriver::new(move_with(NEWER, &world), &world);
+        assert_ne!(plan.drive(&mut world), RunOutcome::Done);
+        assert_eq!(new_disks(&world), 1);
+        assert_ne!(world.servers[&id(2)].disk.uid, 1);
+    }
+}
+
 #[test]
 fn a_terminating_claim_goes_first_even_if_its_server_leads() {
     let mut world = World::new(goal(3, 0), id(3));

@@ -200,6 +200,10 @@ fn moves(seen: &Observed, id: ServerId) -> InvariantResult {
     if member.claim.as_ref().is_some_and(|it| it.deleting) {
         return Ok(());
     }
+    // A failed move leaves such a disk, and the update would wait for its server for ever.
+    if member.claim.as_ref().is_some_and(|it| !it.marked) && member.is_stuck(seen) {
+        return holds(is_uncounted(seen, id), "nobody counts it");
+    }
     holds(!seen.members.values().any(is_old), "restarts come first")?;
     let left = seen
         .members
