@@ -23,9 +23,8 @@ pub(crate) struct CanaryPlan {
     old_revisions: BTreeMap<ServerId, Option<String>>,
     /// The servers that keep their templates until a canary has served.
     withheld: BTreeSet<ServerId>,
-    /// Whether the StatefulSet controller has yet to report a revision for any withheld template.
-    /// Only a change of such a revision shows that these templates have been replaced.
-    awaits_revision: bool,
+    /// The withheld servers for whose templates the StatefulSet controller has yet to report a revision.
+    unreported: BTreeSet<ServerId>,
     /// The servers that are down through no fault of this or an unfinished update.
     down_before: BTreeSet<ServerId>,
 }
@@ -75,39 +74,47 @@ impl CanaryPlan {
             !seen.updating || stored.is_some_and(|update| update.down_before.contains(&it.id))
         };
         let down = seen.members.values().filter(|it| is_down(it));
-        let mut waiting = old.iter().filter(|it| withheld.contains(&it.id));
+        let unreported = withheld.iter().filter(|id| is_unreported(seen, **id));
         Self {
-            awaits_revision: waiting
-                .all(|it| it.workload.is_some() && it.template_revision().is_none()),
+            unreported: unreported.copied().collect(),
             down_before: down.filter(is_unrelated).map(|it| it.id).collect(),
             old_revisions: old_revisions.collect(),
             withheld,
         }
     }
 
-    /// Records the revisions of the withheld templates, if the pass began before any was known.
+    /// Records the revisions that are reported late, for as long as the templates are withheld.
     pub(super) fn look(&mut self, seen: &Observed) {
-        if !self.awaits_revision {
+        let mut known = self.withheld.difference(&self.unreported);
+        if !self.awaits_revision() && !known.any(|id| self.is_old(seen, *id)) {
             return;
         }
-        for id in &self.withheld {
-            if let Some(revision) = seen.members.get(id).and_then(Member::template_revision) {
-                self.old_revisions.insert(*id, Some(revision.clone()));
-                self.awaits_revision = false;
+        for id in &self.unreported {
+            let revision = seen.members.get(id).and_then(Member::template_revision);
+            if revision.is_some() {
+                self.old_revisions.insert(*id, revision.cloned());
             }
         }
+        self.unreported.retain(|id| is_unreported(seen, *id));
+    }
+
+    /// Only a change of revision shows that the withheld templates have been replaced, so they stay
+    /// until one of their revisions is known.
+    fn awaits_revision(&self) -> bool {
+        self.unreported == self.withheld
+    }
+
+    fn is_old(&self, seen: &Observed, id: ServerId) -> bool {
+        let workload = seen.members.get(&id).and_then(|it| it.workload.as_ref());
+        workload.is_none_or(|it| it.revision.is_some() && it.revision == self.old_revisions[&id])
     }
 
     /// Returns the servers whose StatefulSets have yet to get the new template.
     pub(super) fn pending(&self, seen: &Observed, run: &Run) -> BTreeSet<ServerId> {
-        let is_old = |id: &ServerId| {
-            let workload = seen.members.get(id).and_then(|it| it.workload.as_ref());
-            workload.is_none_or(|it| it.revision.is_some() && it.revision == self.old_revisions[id])
-        };
+        let is_old = |id: &ServerId| self.awaits_revision() || self.is_old(seen, *id);
         let all = self.old_revisions.keys().copied();
-        let is_withheld =
-            |id: &ServerId| self.withheld.contains(id) && (self.awaits_revision || is_old(id));
-        all.filter(|id| !run.applied || is_withheld(id)).collect()
+        all.filter(|id| !run.applied || self.withheld.contains(id) && is_old(id))
+            .collect()
     }
 
     pub(super) fn progress(&self, seen: &Observed, run: &Run) -> UpdateProgress {
@@ -142,7 +149,7 @@ impl CanaryPlan {
             ..*all
         };
         if canaries.target_members().any(serves_latest_template) {
-            if let Some(id) = self.withheld.first().filter(|_| self.awaits_revision) {
+            if let Some(id) = self.withheld.first().filter(|_| self.awaits_revision()) {
                 return Some(Next::Wait(Reason::Template(*id)));
             }
             return Some(Next::Do(Step::Apply {
@@ -157,6 +164,11 @@ impl CanaryPlan {
             .or_else(|| canaries.wait_until_settled())
             .or(unready.map(Next::Wait))
     }
+}
+
+fn is_unreported(seen: &Observed, id: ServerId) -> bool {
+    let workload = seen.members.get(&id).and_then(|it| it.workload.as_ref());
+    workload.is_some_and(|it| it.revision.is_none())
 }
 
 fn serves_latest_template(member: &Member) -> bool {

@@ -18,6 +18,7 @@ use crate::plan::rolling::tests::request::all_requests;
 use crate::plan::rolling::tests::request::assert_recreated_at_most_once;
 use crate::plan::rolling::tests::request::recreated;
 use crate::plan::rolling::tests::request::update_to;
+use crate::plan::step::Next;
 use crate::plan::step::Step;
 use crate::plan::tests::TestDriver;
 
@@ -90,6 +91,24 @@ fn an_update_that_begins_before_the_controller_has_caught_up_reaches_every_serve
         update.run_to_goal(&mut world);
         assert_recreated_at_most_once(&before, &world);
     }
+}
+
+#[test]
+fn a_template_whose_revision_was_reported_late_stays_pending_after_a_partial_apply() {
+    let mut world = World::new(goal(3, 0), id(2));
+    let late = world.servers.get_mut(&id(2)).unwrap();
+    late.renew(1, |template| template.mark += 1);
+    world.observe();
+    let mut update = TestDriver::new(update_to(NEWER, &world), &world);
+    update.until(&mut world, |it| matches!(it, Step::Restart { .. }));
+    world.rest();
+    let Next::Do(step @ Step::Apply { .. }) = update.decide(&world) else {
+        panic!("{update:#?}");
+    };
+    let written = world.servers.get_mut(&id(3)).unwrap();
+    written.renew(0, |template| NEWER.clone_into(&mut template.image));
+    world.observe();
+    assert_eq!(update.decide(&world), Next::Do(step));
 }
 
 #[test]
