@@ -1,7 +1,7 @@
 //! The planner of `update --replace-disks`: an update, followed by one replacement for each old disk.
 //!
-//! The servers first restart on their old disks, so that a bad image or setting costs no disk. A
-//! serving server then gives up its disk only if it could be both restarted and replaced.
+//! The servers first restart on their old disks, so that a bad image or setting costs no marked
+//! disk. A serving server then gives up its disk only if it could be both restarted and replaced.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

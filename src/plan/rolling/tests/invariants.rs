@@ -86,6 +86,7 @@ impl InvariantChecker {
             (Step::Restart { .. }, Request::Restart(_)) => self.restarts(seen, step),
             (Step::Empty { server, .. }, Request::Move(_)) => {
                 self.change.is_made(seen)?;
+                holds(!self.change.withholds(*server), "its template comes first")?;
                 moves(seen, *server)
             }
             (Step::Restart { .. }, Request::Update(_) | Request::Move(_)) => {
