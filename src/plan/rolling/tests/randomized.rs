@@ -9,6 +9,8 @@ use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::randomized::seed;
 use crate::plan::rolling::tests::model::StartupFailure;
 use crate::plan::rolling::tests::model::World;
+use crate::plan::rolling::tests::model_server::PodPhase;
+use crate::plan::rolling::tests::model_server::Server;
 use crate::plan::rolling::tests::request::Request;
 use crate::plan::rolling::tests::request::all_requests;
 use crate::plan::tests::TestDriver;
@@ -74,6 +76,11 @@ fn check(seed: u64) {
         }
     }
     world.recover();
+    // Other changes are refused until the pod of an abandoned replacement has stopped.
+    let is_going = |it: &Server| it.disk.deleting && matches!(it.life, PodPhase::Ending(_));
+    while world.servers.values().any(is_going) {
+        world.tick();
+    }
     let mut plan = TestDriver::new(plan.goal.clone(), &world);
     plan.run_to_goal(&mut world);
 }
