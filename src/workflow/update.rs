@@ -280,7 +280,7 @@ async fn run_passes(
             );
             return Err(error.caused_by(Setback::RecoveredServer));
         }
-        planned.borrow_mut().look(seen);
+        planned.borrow_mut().look(seen, run);
         Ok(planned.borrow().progress(seen, run))
     };
     loop {

@@ -83,12 +83,8 @@ impl CanaryPlan {
         }
     }
 
-    /// Records the revisions that are reported late, for as long as the templates are withheld.
-    pub(super) fn look(&mut self, seen: &Observed) {
-        let mut known = self.withheld.difference(&self.unreported);
-        if !self.awaits_revision() && !known.any(|id| self.is_old(seen, *id)) {
-            return;
-        }
+    /// Records the revisions that are reported late, until the withheld templates are to be applied.
+    pub(super) fn look(&mut self, seen: &Observed, run: &Run) {
         for id in &self.unreported {
             let revision = seen.members.get(id).and_then(Member::template_revision);
             if revision.is_some() {
@@ -96,6 +92,13 @@ impl CanaryPlan {
             }
         }
         self.unreported.retain(|id| is_unreported(seen, *id));
+        let mut canaries = seen
+            .members
+            .values()
+            .filter(|it| !self.withheld.contains(&it.id));
+        if run.applied && canaries.any(serves_latest_template) && !self.awaits_revision() {
+            self.unreported.clear();
+        }
     }
 
     /// Only a change of revision shows that the withheld templates have been replaced, so they stay
@@ -104,14 +107,16 @@ impl CanaryPlan {
         self.unreported == self.withheld
     }
 
-    fn is_old(&self, seen: &Observed, id: ServerId) -> bool {
-        let workload = seen.members.get(&id).and_then(|it| it.workload.as_ref());
-        workload.is_none_or(|it| it.revision.is_some() && it.revision == self.old_revisions[&id])
-    }
-
     /// Returns the servers whose StatefulSets have yet to get the new template.
     pub(super) fn pending(&self, seen: &Observed, run: &Run) -> BTreeSet<ServerId> {
-        let is_old = |id: &ServerId| self.awaits_revision() || self.is_old(seen, *id);
+        let is_old = |id: &ServerId| {
+            let workload = seen.members.get(id).and_then(|it| it.workload.as_ref());
+            self.awaits_revision()
+                || workload.is_none_or(|it| match it.revision {
+                    None => self.unreported.contains(id),
+                    Some(_) => it.revision == self.old_revisions[id],
+                })
+        };
         let all = self.old_revisions.keys().copied();
         all.filter(|id| !run.applied || self.withheld.contains(id) && is_old(id))
             .collect()

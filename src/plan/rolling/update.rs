@@ -82,8 +82,8 @@ impl Pass {
     }
 
     /// Records an observation that the planner has seen.
-    pub(crate) fn look(&mut self, seen: &Observed) {
-        self.canaries.look(seen);
+    pub(crate) fn look(&mut self, seen: &Observed, run: &Run) {
+        self.canaries.look(seen, run);
     }
 
     /// Returns `None` until the pass has stored its settings, and has anything to record about them.

@@ -18,6 +18,8 @@ use crate::plan::rolling::tests::request::all_requests;
 use crate::plan::rolling::tests::request::assert_recreated_at_most_once;
 use crate::plan::rolling::tests::request::recreated;
 use crate::plan::rolling::tests::request::update_to;
+use crate::plan::run_state::Run;
+use crate::plan::simulate;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 use crate::plan::tests::TestDriver;
@@ -93,22 +95,34 @@ fn an_update_that_begins_before_the_controller_has_caught_up_reaches_every_serve
     }
 }
 
+/// The revision of server 2 is reported before the canary has served, or only after the Apply.
 #[test]
-fn a_template_whose_revision_was_reported_late_stays_pending_after_a_partial_apply() {
-    let mut world = World::new(goal(3, 0), id(2));
-    let late = world.servers.get_mut(&id(2)).unwrap();
-    late.renew(1, |template| template.mark += 1);
-    world.observe();
-    let mut update = TestDriver::new(update_to(NEWER, &world), &world);
-    update.until(&mut world, |it| matches!(it, Step::Restart { .. }));
-    world.rest();
-    let Next::Do(step @ Step::Apply { .. }) = update.decide(&world) else {
-        panic!("{update:#?}");
-    };
-    let written = world.servers.get_mut(&id(3)).unwrap();
-    written.renew(0, |template| NEWER.clone_into(&mut template.image));
-    world.observe();
-    assert_eq!(update.decide(&world), Next::Do(step));
+fn an_apply_that_fails_halfway_is_finished_although_a_revision_was_late() {
+    for (late, written) in [(1, 3), (50, 2)] {
+        let mut world = World::new(goal(3, 0), id(2));
+        let unreported = world.servers.get_mut(&id(2)).unwrap();
+        unreported.renew(late, |template| template.mark += 1);
+        world.pace.starting = 2;
+        world.observe();
+        let mut update = TestDriver::new(update_to(NEWER, &world), &world);
+        let next = |seen: &_, run: &_| update.state.pass.next(seen, run);
+        let preview = simulate::plan(world.seen.clone(), Run::default(), next).unwrap();
+        let applies = preview
+            .steps
+            .iter()
+            .filter(|it| matches!(it, Step::Apply { .. }));
+        assert_eq!(applies.count(), 2, "{preview:#?}");
+        update.until(&mut world, |it| matches!(it, Step::Restart { .. }));
+        let pending = update.state.pass.canaries.pending(&world.seen, &update.run);
+        assert_eq!(pending, [id(2), id(3)].into());
+        while matches!(update.decide(&world), Next::Wait(_)) && world.clock < 100 {
+            world.tick();
+        }
+        let written = world.servers.get_mut(&id(written)).unwrap();
+        written.renew(0, |template| NEWER.clone_into(&mut template.image));
+        world.observe();
+        update.run_to_goal(&mut world);
+    }
 }
 
 #[test]
