@@ -92,11 +92,9 @@ impl CanaryPlan {
             }
         }
         self.unreported.retain(|id| is_unreported(seen, *id));
-        let mut canaries = seen
-            .members
-            .values()
-            .filter(|it| !self.withheld.contains(&it.id));
-        if run.applied && canaries.any(serves_latest_template) && !self.awaits_revision() {
+        let untried = &self.withheld | &self.pending(seen, run);
+        let mut canaries = seen.members.values().filter(|it| !untried.contains(&it.id));
+        if canaries.any(serves_latest_template) && !self.awaits_revision() {
             self.unreported.clear();
         }
     }

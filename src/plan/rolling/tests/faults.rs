@@ -126,6 +126,18 @@ fn an_apply_that_fails_halfway_is_finished_although_a_revision_was_late() {
 }
 
 #[test]
+fn a_resumed_update_finishes_although_one_withheld_revision_is_unknown() {
+    let mut world = World::new(goal(3, 0), id(2));
+    world.pace.starting = 2;
+    let request = update_to(NEWER, &world);
+    let mut first = TestDriver::new(request.clone(), &world);
+    first.until(&mut world, |it| matches!(it, Step::Restart { .. }));
+    world.servers.get_mut(&id(2)).unwrap().late = 50;
+    world.observe();
+    TestDriver::new(request, &world).run_to_goal(&mut world);
+}
+
+#[test]
 fn another_one_leads() {
     let mut cases = 0;
     for_each_scenario(|order, before| {
