@@ -94,14 +94,14 @@ impl CanaryPlan {
         self.unreported.retain(|id| is_unreported(seen, *id));
         let untried = &self.withheld | &self.pending(seen, run);
         let mut canaries = seen.members.values().filter(|it| !untried.contains(&it.id));
-        if canaries.any(serves_latest_template) && !self.awaits_revision() {
+        if canaries.any(serves_latest_template) && !self.lacks_revisions() {
             self.unreported.clear();
         }
     }
 
     /// Only a change of revision shows that the withheld templates have been replaced, so they stay
     /// until one of their revisions is known.
-    fn awaits_revision(&self) -> bool {
+    fn lacks_revisions(&self) -> bool {
         self.unreported == self.withheld
     }
 
@@ -109,7 +109,7 @@ impl CanaryPlan {
     pub(super) fn pending(&self, seen: &Observed, run: &Run) -> BTreeSet<ServerId> {
         let is_old = |id: &ServerId| {
             let workload = seen.members.get(id).and_then(|it| it.workload.as_ref());
-            self.awaits_revision()
+            self.lacks_revisions()
                 || workload.is_none_or(|it| match it.revision {
                     None => self.unreported.contains(id),
                     Some(_) => it.revision == self.old_revisions[id],
@@ -152,7 +152,7 @@ impl CanaryPlan {
             ..*all
         };
         if canaries.target_members().any(serves_latest_template) {
-            if let Some(id) = self.withheld.first().filter(|_| self.awaits_revision()) {
+            if let Some(id) = self.withheld.first().filter(|_| self.lacks_revisions()) {
                 return Some(Next::Wait(Reason::Template(*id)));
             }
             return Some(Next::Do(Step::Apply {
