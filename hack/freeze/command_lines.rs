@@ -14,7 +14,7 @@ use kubectl_zk::cli::Cli;
 
 /// An argument gets the first of these that its parser accepts.
 const PLACEHOLDERS: &str = "zk 512Mi 5s 3 /app a=b 10.0.0.0/8 http://localhost @daily pvc/zk \
-    ruok json age10pjfxy8t4w0fwegpwzv68k3pl40zj0wfa2wumynq8lepyhggh9csme3gdv";
+    ruok json memory=1Gi age10pjfxy8t4w0fwegpwzv68k3pl40zj0wfa2wumynq8lepyhggh9csme3gdv";
 
 /// Values that a parser may accept although neither clap nor the help text lists them.
 const KEYWORDS: &str = "table wide json yaml name jsonpath={.a} custom-columns=A:.a true false";
