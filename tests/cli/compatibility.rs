@@ -10,7 +10,7 @@ mod unfinished_update;
 
 use std::fs;
 
-const RELEASES: [&str; 4] = ["2efd1db", "f68acf43", "34f17e07", "a5971786"];
+const RELEASES: [&str; 5] = ["2efd1db", "f68acf43", "34f17e07", "a5971786", "7c0efa9b"];
 
 /// The `KEY: VALUE` lines of a release's fixture.
 fn entries(release: &str, file: &str) -> impl Iterator<Item = (&'static str, &'static str)> {
