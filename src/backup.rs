@@ -33,5 +33,4 @@ pub(crate) mod timeline;
 pub(crate) mod tree_diff;
 mod txn_logs;
 
-#[doc(hidden)]
 pub use crate::backup::reader::read_tree;

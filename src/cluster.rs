@@ -227,7 +227,3 @@ impl Cluster {
         Api::namespaced(self.client.clone(), &self.namespace)
     }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::api_client as access;

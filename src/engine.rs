@@ -118,9 +118,3 @@ impl Context<'_> {
         }
     }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::manifest_output as manifests;
-#[doc(hidden)]
-pub use self::quorum_wait as quorum;

@@ -69,19 +69,3 @@ pub(crate) use server_id::ServerId;
 pub use server_mode::Mode;
 pub use version::Version;
 pub use zxid::Zxid;
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::announcement as change;
-#[doc(hidden)]
-pub use self::diff as difference;
-#[doc(hidden)]
-pub use self::formatting as text;
-#[doc(hidden)]
-pub use self::permission as right;
-#[doc(hidden)]
-pub use self::preexisting_objects as existing;
-#[doc(hidden)]
-pub use self::server_mode as mode;
-#[doc(hidden)]
-pub use self::service_address_drift as addresses;

@@ -24,11 +24,3 @@ pub mod value_parsers;
 pub(crate) mod znode;
 
 pub use self::ensemble_file::schema::ensemble_file_schema;
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::create as ensemble;
-#[doc(hidden)]
-pub use self::dry_run as common;
-#[doc(hidden)]
-pub use self::value_parsers as parse;

@@ -61,7 +61,3 @@ pub(crate) fn assess(seen: &Observed) -> Health {
     }
     Health { summary, findings }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::rule_outcomes as review;

@@ -43,7 +43,6 @@
 pub mod backup;
 pub mod cli;
 pub mod cluster;
-mod compat;
 pub mod engine;
 pub mod ensemble;
 pub mod error;

@@ -97,17 +97,3 @@ pub fn build(ensemble: &Ensemble) -> Objects {
         config,
     }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::config_maps as config_map;
-#[doc(hidden)]
-pub use self::disruption_budget as guard;
-#[doc(hidden)]
-pub use self::identity_secret as identity;
-#[doc(hidden)]
-pub use self::peer_address_config_map as addresses;
-#[doc(hidden)]
-pub use self::predicted_pod_and_claim as first_pod;
-#[doc(hidden)]
-pub use self::restore_pods_and_claims as restore;

@@ -27,15 +27,5 @@ pub mod step;
 pub(crate) mod tls_migration;
 pub(crate) mod user;
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::conflict as turn;
-#[doc(hidden)]
-pub use self::durable_majority_checks as disks;
-#[doc(hidden)]
-pub use self::restore as seed;
-#[doc(hidden)]
-pub use self::run_state as run;
-
 #[cfg(test)]
 mod tests;

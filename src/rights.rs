@@ -308,13 +308,5 @@ fn subject(holder: &Holder) -> Subject {
     }
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::RbacObjects as Rights;
-#[doc(hidden)]
-pub use self::requirement as need;
-#[doc(hidden)]
-pub use self::verb_spec as verb;
-
 #[cfg(test)]
 mod tests;

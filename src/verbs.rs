@@ -218,7 +218,7 @@ impl Command {
             Self::Backup(args) => Box::pin(backup::dispatch(invocation, *args)).await,
             Self::Clone(args) => Box::pin(clone::run(invocation, *args)).await,
             Self::Status(args) => with_context(invocation, status::run, args).await,
-            Self::Check(args) => with_context(invocation, check::execute, *args).await,
+            Self::Check(args) => with_context(invocation, check::run, *args).await,
             Self::Exec(args) => with_context(invocation, exec::run, args).await,
             Self::Znode(args) => with_context(invocation, znode::run, *args).await,
             Self::Logs(args) => with_context(invocation, logs::run, *args).await,

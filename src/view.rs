@@ -25,13 +25,3 @@ pub(crate) mod znode;
 
 /// The version of every view.
 pub const API_VERSION: &str = "kubectl-zk/v1";
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::backup_summary as backup;
-#[doc(hidden)]
-pub use self::exec_json as answers;
-#[doc(hidden)]
-pub use self::log_json_and_excerpts as log;
-#[doc(hidden)]
-pub use self::server_status as server;

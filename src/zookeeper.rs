@@ -30,11 +30,3 @@ pub(crate) mod user_acls;
 pub(crate) mod walk;
 pub(crate) mod znode_data;
 pub(crate) mod zxid_from_logged_votes;
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::http_response_parser as http;
-#[doc(hidden)]
-pub use self::jute as wire;
-#[doc(hidden)]
-pub use self::snapshot as copy;

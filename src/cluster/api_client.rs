@@ -21,11 +21,3 @@ mod spare_connections;
 pub mod token_refresh;
 pub mod warnings;
 pub(crate) mod x509_v1_client_tls;
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::config_precedence as resolve;
-#[doc(hidden)]
-pub use self::request_retry as send;
-#[doc(hidden)]
-pub use self::token_refresh as token;

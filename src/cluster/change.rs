@@ -29,23 +29,3 @@ pub(crate) mod service_ip_config_map;
 pub(crate) mod trials;
 pub mod update;
 pub mod write_desired_state;
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::delete as remove;
-#[doc(hidden)]
-pub use self::disk_annotations as disks;
-#[doc(hidden)]
-pub use self::lease_and_fencing as announce;
-#[doc(hidden)]
-pub use self::reset_backoff as retry;
-#[doc(hidden)]
-pub use self::restore_disk as restore;
-#[doc(hidden)]
-pub use self::server_creation_and_removal as servers;
-#[doc(hidden)]
-pub use self::update as objects;
-#[doc(hidden)]
-pub use self::write_desired_state as intent;
-#[doc(hidden)]
-pub use crate::cluster::change::apply::options as making;

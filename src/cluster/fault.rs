@@ -351,9 +351,3 @@ fn in_parentheses(reason: &str) -> String {
         reason => format!(" ({reason})"),
     }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::connection_hints as hints;
-#[doc(hidden)]
-pub use self::forbidden as denied;

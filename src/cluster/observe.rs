@@ -358,9 +358,3 @@ fn missing_permissions(probes: &BTreeMap<String, Probe>) -> Vec<Permission> {
     };
     sorted_unique(probes.values().filter_map(right))
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::minimal_pod_observation as pods_only;
-#[doc(hidden)]
-pub use self::poller as again;

@@ -17,9 +17,3 @@ mod shell;
 pub mod stream;
 pub(crate) mod tcp;
 pub(crate) mod tls;
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::probe_options as asking;
-#[doc(hidden)]
-pub use self::probe_timeout as patience;

@@ -379,13 +379,5 @@ impl ChangeGoal {
     }
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::Announcement as Change;
-#[doc(hidden)]
-pub use self::ChangeGoal as Aim;
-#[doc(hidden)]
-pub use self::Operation as Verb;
-
 #[cfg(test)]
 mod tests;

@@ -50,7 +50,3 @@ pub(crate) fn abridged(text: &str) -> String {
         None => text.to_owned(),
     }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::format_member_counts as counted;

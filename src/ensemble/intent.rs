@@ -352,9 +352,5 @@ impl Ensemble {
     }
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::voter_count as size;
-
 #[cfg(test)]
 mod tests;

@@ -321,9 +321,5 @@ fn port(text: &str) -> Option<u16> {
     text.parse().ok().filter(|_| plain)
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::hierarchical_quorum as votes;
-
 #[cfg(test)]
 mod tests;

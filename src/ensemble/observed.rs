@@ -419,29 +419,3 @@ impl Observed {
 
 #[cfg(test)]
 pub(crate) mod fixture;
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::ContainerExit as End;
-#[doc(hidden)]
-pub use self::EditScope as Part;
-#[doc(hidden)]
-pub use self::FailingContainer as Other;
-#[doc(hidden)]
-pub use self::ProbeResponse as Answer;
-#[doc(hidden)]
-pub use self::backup_schedule as backups;
-#[doc(hidden)]
-pub use self::change_state as standing;
-#[doc(hidden)]
-pub use self::drift as foreign;
-#[doc(hidden)]
-pub use self::probe as answer;
-#[doc(hidden)]
-pub use self::server_stage as stage;
-#[doc(hidden)]
-pub use self::service_routing as route;
-#[doc(hidden)]
-pub use self::third_party as maker;
-#[doc(hidden)]
-pub use self::tls_client_credentials as tls;

@@ -120,10 +120,6 @@ fn split_subresource(resource: &str) -> (&str, &str) {
     resource.split_at(resource.find('/').unwrap_or(resource.len()))
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::Permission as Right;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -81,9 +81,3 @@ pub struct RetainedDisk {
     /// Whether a backup was restored to the disk and no `create` has completed since.
     pub restored: bool,
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::ConflictingObject as Stranger;
-#[doc(hidden)]
-pub use self::RetainedDisk as KeptDisk;

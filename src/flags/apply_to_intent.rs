@@ -27,8 +27,7 @@ impl UpdateFlags {
     /// Returns the other flags if one is `--disruption-budget=false`.
     pub(crate) fn besides_dropping_budget(&self) -> Option<Self> {
         let mut rest = self.clone();
-        rest.policy
-            .generated
+        rest.generated
             .take_false(DISRUPTION_BUDGET.flag)
             .then_some(rest)
     }
@@ -43,10 +42,7 @@ impl UpdateFlags {
         let heap = self.jvm_flags.is_some() || self.memory.is_some() || self.heap.is_some();
         let sets = self.config_file.is_some() || !self.config.is_empty();
         set_some(&mut desired.pod_template, self.read_pod_template()?);
-        self.policy
-            .generated
-            .apply(&mut desired)
-            .map_err(usage_error)?;
+        self.generated.apply(&mut desired).map_err(usage_error)?;
         self.apply_settings(&mut desired.config)?;
         if let Some(name) = &self.service_account {
             desired.pod_template = Some(PodTemplate::with_service_account(
@@ -95,7 +91,6 @@ impl UpdateFlags {
         apply_edits(&mut desired.annotations, self.annotations);
         apply_edits(&mut desired.pod_labels, self.pod_labels);
         apply_edits(&mut desired.pod_annotations, self.pod_annotations);
-        set(&mut desired.network_policy, self.network_policy);
         self.policy.apply(&mut desired)?;
         self.security.apply(&mut desired)?;
         check_image(&desired.image)?;

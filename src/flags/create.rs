@@ -190,7 +190,3 @@ fn with_omitted_properties(given: &str, retained: &str, keeps_jaas: bool) -> Str
     let all: Vec<&str> = kept.chain([given]).filter(|it| !it.is_empty()).collect();
     all.join(" ")
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::UpdateFlags as Change;

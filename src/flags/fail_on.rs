@@ -56,10 +56,6 @@ impl ExitCodeFlags {
     }
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::ExitCodeFlags as Fails;
-
 #[cfg(test)]
 mod tests {
     use super::*;

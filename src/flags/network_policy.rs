@@ -18,7 +18,6 @@ use crate::ensemble::settings::access::ALLOW_FROM;
 use crate::ensemble::settings::access::NETWORK_POLICY;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::generated::GeneratedFlags;
 use crate::flags::value_parsers;
 
 /// The flags that decide which of an ensemble's ports are open, and to whom.
@@ -33,9 +32,6 @@ pub struct PolicyFlags {
     /// NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)
     #[arg(long, value_name = "SOURCE", value_parser = client_source, help_heading = "Network options")]
     allow_from: Vec<ClientSource>,
-    // They are here because the released `UpdateFlags` cannot gain a field.
-    #[command(flatten)]
-    pub(super) generated: GeneratedFlags,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]

@@ -11,6 +11,7 @@ use crate::ensemble::intent::PullPolicy;
 use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Toleration;
 use crate::ensemble::intent::service::ServiceType;
+use crate::flags::generated::GeneratedFlags;
 use crate::flags::network_policy::PolicyFlags;
 use crate::flags::quantity;
 use crate::flags::security::SecurityFlags;
@@ -126,13 +127,12 @@ pub struct UpdateFlags {
     /// The flags of the network policy and the metrics port.
     #[command(flatten)]
     pub policy: PolicyFlags,
+    /// The flags that the table of settings declares.
+    #[command(flatten)]
+    pub(super) generated: GeneratedFlags,
     /// The flags for TLS and authentication.
     #[command(flatten)]
     pub security: SecurityFlags,
-    /// The former form of `policy`, kept for compatibility.
-    #[doc(hidden)]
-    #[arg(skip)]
-    pub network_policy: Option<bool>,
 }
 
 /// When an image is pulled.

@@ -313,10 +313,6 @@ pub(super) fn non_empty(map: BTreeMap<String, String>) -> Option<BTreeMap<String
     Some(map).filter(|map| !map.is_empty())
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::ServerParams as Role;
-
 /// Returns the labels of server 1's pod, including those of `--pod-template`.
 pub(crate) fn ensemble_pod_labels(ensemble: &Ensemble) -> labels::Labels {
     let params = ServerParams {

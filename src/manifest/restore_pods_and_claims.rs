@@ -216,10 +216,6 @@ fn helper_container(server: Container, script: &str, env: &[(&str, &str)]) -> Co
     }
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::FillParams as Filling;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -167,13 +167,5 @@ fn rule_for(mine: &ChangeGoal, theirs: &ChangeGoal, state: ChangeState) -> Resol
     }
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::Resolution as Turn;
-#[doc(hidden)]
-pub use self::resolve as beside;
-#[doc(hidden)]
-pub use self::resolve_observed as turn;
-
 #[cfg(test)]
 mod tests;

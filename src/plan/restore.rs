@@ -373,9 +373,5 @@ pub(crate) fn unreachable_refusal(seen: &Observed) -> Option<Refusal> {
     silent.map(|it| Refusal::Unreachable(it.id))
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::RestoreState as Site;
-
 #[cfg(test)]
 mod tests;

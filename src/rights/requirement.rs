@@ -120,7 +120,3 @@ pub(crate) const HEALTH_NEEDS: &[Need] = &[
         "whether scheduled backups are made",
     ),
 ];
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::IfDenied as Without;

@@ -71,7 +71,3 @@ impl VerbSpec {
             .any(|need| ["patch", "delete"].contains(&need.right))
     }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::VerbSpec as Verb;

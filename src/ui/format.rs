@@ -159,12 +159,6 @@ impl FromStr for Format {
     }
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::serialize as value;
-#[doc(hidden)]
-pub use self::units as age;
-
 #[cfg(test)]
 mod tests {
     use super::*;

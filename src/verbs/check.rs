@@ -90,7 +90,7 @@ pub struct CheckArgs {
 }
 
 /// Checks an ensemble. With `--pre`, runs the preflight checks of `create` instead.
-pub(crate) async fn execute(context: &Context<'_>, args: CheckArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: CheckArgs) -> Result<Exit, Error> {
     let name = match args.name {
         Some(name) => name,
         None => sole_ensemble(context).await?,
@@ -177,27 +177,4 @@ fn show(
     } else {
         Exit::Success
     })
-}
-
-/// The released form of `execute`, in which the caller supplies the preflight checks.
-#[doc(hidden)]
-pub async fn run(
-    context: &Context<'_>,
-    args: CheckArgs,
-    preflight: impl AsyncFnOnce(
-        &Context<'_>,
-        &EnsembleName,
-        EnsembleFlags,
-    ) -> Result<PreflightView, Error>,
-) -> Result<Exit, Error> {
-    let Some(name) = args.name.as_ref().filter(|_| args.pre) else {
-        return Box::pin(execute(context, args)).await;
-    };
-    let view = preflight(context, name, args.planned.0).await?;
-    show(
-        context,
-        &view,
-        &args.output,
-        args.fails.fails_preflight(&view),
-    )
 }

@@ -312,7 +312,3 @@ pub async fn print(
     }
     Ok(Exit::Success)
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use crate::workflow::create::discard_data as discard;

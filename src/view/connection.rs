@@ -126,9 +126,3 @@ impl View for Connection {
         format!("{}\n", self.connection_string)
     }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::client_formats as software;
-#[doc(hidden)]
-pub use self::config_files as files;

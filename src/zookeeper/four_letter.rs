@@ -67,15 +67,5 @@ pub(crate) fn json_schema(word: Word, generator: &mut SchemaGenerator) -> Schema
     }
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::line_parser as lines;
-#[doc(hidden)]
-pub use self::query as ask;
-#[doc(hidden)]
-pub use self::response_end as complete;
-#[doc(hidden)]
-pub use self::short_responses as small;
-
 #[cfg(test)]
 mod tests;

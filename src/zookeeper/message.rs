@@ -313,13 +313,5 @@ impl Connect<'_> {
     }
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::MembershipChange as Change;
-#[doc(hidden)]
-pub use self::multi as batch;
-#[doc(hidden)]
-pub use self::stat_and_acl as record;
-
 #[cfg(test)]
 mod tests;

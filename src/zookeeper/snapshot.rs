@@ -32,23 +32,3 @@ pub mod transaction;
 pub mod tree_records;
 pub mod txn_log;
 pub mod znode;
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::exact_from_fuzzy as exact;
-#[doc(hidden)]
-pub use self::file_format as file;
-#[doc(hidden)]
-pub use self::record_buffer as incoming;
-#[doc(hidden)]
-pub use self::statistics as contents;
-#[doc(hidden)]
-pub use self::strip_sessions as parted;
-#[doc(hidden)]
-pub use self::subtree_requests as subtree;
-#[doc(hidden)]
-pub use self::tree_records as tree;
-#[doc(hidden)]
-pub use self::txn_log as log;
-#[doc(hidden)]
-pub use self::znode as node;

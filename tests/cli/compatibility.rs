@@ -1,5 +1,5 @@
 //! The interfaces of each release keep working. Each list in `tests/releases` states how it was
-//! recorded. `tests/rust_api.rs` checks the Rust API.
+//! recorded.
 
 mod command_line;
 mod exit_codes;

@@ -409,7 +409,3 @@ fn metadata_diff(unapplied: CreateOnceObject, desired: &Ensemble) -> Option<Comp
         loses_fields: false,
     })
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::CompareMethod as By;

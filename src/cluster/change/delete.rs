@@ -268,7 +268,3 @@ pub(crate) fn owned_object<K: Object>(object: &K, kind: Kind) -> OwnedObject {
         described: qualified_name(object),
     }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::OwnedObject as Thing;

@@ -210,9 +210,3 @@ fn patch_params() -> PatchParams {
         ..PatchParams::default()
     }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::Fence as Held;
-#[doc(hidden)]
-pub use self::FenceScope as Relied;

@@ -175,10 +175,6 @@ async fn with_deadline(
     }
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::ReconfigError as Undone;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -265,7 +265,3 @@ pub(crate) fn time_of(event: &Event) -> Option<jiff::Timestamp> {
     let last = event.last_timestamp.as_ref().map(|time| time.0);
     last.or(event.event_time.as_ref().map(|time| time.0))
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use crate::cluster::observe::object_dump as documents;

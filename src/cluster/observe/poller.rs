@@ -209,7 +209,3 @@ fn record_probes(
         }
     }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::Poller as Again;

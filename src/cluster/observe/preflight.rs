@@ -383,7 +383,3 @@ fn retained_disk(claim: &PersistentVolumeClaim) -> RetainedDisk {
         restoring: has(labels::RESTORING) && !has(labels::FOUNDED),
     }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::network_policies as policies;

@@ -44,7 +44,3 @@ pub enum Depth {
     /// Like `Full`, but waits for the end of the `mntr` response, which arrives late.
     Whole,
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::ProbeOptions as Asking;

@@ -44,10 +44,6 @@ impl ProbeTimeout {
     }
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::ProbeTimeout as Patience;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -112,12 +112,6 @@ fn mebibytes(text: &str) -> Option<i128> {
     Some((i128::from(number.ok()?) * unit + MEBIBYTE - 1) / MEBIBYTE)
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::InvalidHeapFlag as Unfit;
-#[doc(hidden)]
-pub use self::max_from_flags as given;
-
 #[cfg(test)]
 mod tests {
     use super::*;

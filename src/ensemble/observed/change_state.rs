@@ -147,12 +147,6 @@ fn may_complete_unattended(goal: &ChangeGoal, seen: &Observed) -> bool {
     goal.verb == Operation::Replace && seen.leader().is_some() && goal.servers.iter().any(comes)
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::ChangeState as Stand;
-#[doc(hidden)]
-pub use self::revert_command as back;
-
 #[cfg(test)]
 mod tests {
     use super::*;

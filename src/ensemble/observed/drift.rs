@@ -166,11 +166,3 @@ impl Observed {
         has_field || lacks || self.drifted_images().contains_key(&id)
     }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::EditScope as Part;
-#[doc(hidden)]
-pub use self::ExternalEdit as Foreign;
-#[doc(hidden)]
-pub use self::StrayPod as Stranger;

@@ -121,9 +121,3 @@ pub struct BusiestClient {
     /// The limit per address (`maxClientCnxns`). 0 means unlimited.
     pub limit: u64,
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::BusiestClient as Crowd;
-#[doc(hidden)]
-pub use self::LargestSession as Share;

@@ -109,7 +109,3 @@ pub struct Monitor {
     /// Transactions whose digest differed from the leader's: must stay 0.
     pub digest_mismatches: Option<u64>,
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::ProbeResponse as Answer;

@@ -103,7 +103,3 @@ impl Observed {
         !self.is_managed() && members.any(|member| member.workload.is_some())
     }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::ManagedBy as Maker;

@@ -365,9 +365,5 @@ fn check_disks(
     Err(Refusal::Unfinished { left, voters })
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::effective_ensemble as meant;
-
 #[cfg(test)]
 mod tests;

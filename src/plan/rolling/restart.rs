@@ -132,9 +132,5 @@ fn unmarked(roll: &Rollout<'_>) -> BTreeSet<ServerId> {
         .collect()
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::Targets as Whom;
-
 #[cfg(test)]
 mod tests;

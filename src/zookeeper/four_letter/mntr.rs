@@ -153,7 +153,3 @@ fn whole_lines(bytes: &[u8]) -> Cow<'_, str> {
     let end = bytes.iter().rposition(|&byte| byte == b'\n').unwrap_or(0);
     String::from_utf8_lossy(&bytes[..end])
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::has_check_metrics as is_whole;

@@ -177,13 +177,5 @@ fn classify_io_error(error: &io::Error) -> QueryError {
     }
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::QueryError as Silence;
-#[doc(hidden)]
-pub use self::begin_query as begin;
-#[doc(hidden)]
-pub use self::query_word as ask;
-
 #[cfg(test)]
 mod tests;

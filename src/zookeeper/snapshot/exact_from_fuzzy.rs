@@ -171,11 +171,5 @@ fn for_each_znode(
     }
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::SnapshotSummary as Exact;
-#[doc(hidden)]
-pub use self::TransactionTail as Since;
-
 #[cfg(test)]
 mod tests;

@@ -225,10 +225,6 @@ fn decode_ephemerals(decoder: &mut Decoder<'_>) -> Result<Option<Vec<String>>, M
     }
 }
 
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::TxnOp as Change;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -205,9 +205,3 @@ impl StoredZnode {
         })
     }
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::StatPersisted as Persisted;
-#[doc(hidden)]
-pub use self::StoredZnode as Node;

@@ -66,9 +66,3 @@ pub struct AppliedObject {
     /// The effect of the apply.
     pub change: ApplyResult,
 }
-
-// Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::AppliedObject as Made;
-#[doc(hidden)]
-pub use self::ApplyResult as Change;
