@@ -40,7 +40,7 @@ impl DataDoubts {
         unknown.retain(|id| {
             Some(*id) != leader && matches!(data.get(id), None | Some(Comparison::Unknown))
         });
-        seen.extension_mut().data = data;
+        seen.data = data;
         Self {
             findings: against_destroying_a_copy(&seen),
             unknown: (1 < seen.members.len() && !unknown.is_empty())

@@ -34,7 +34,7 @@ pub(crate) async fn check_goal(
     goal: &ChangeGoal,
     verb: &str,
 ) -> Result<(), Error> {
-    let objects = seen.live_objects().cloned().unwrap_or_default();
+    let objects = seen.objects.clone();
     let actions = assumed_objects::of_goal(seen, goal);
     Box::pin(check_ahead(context, seen, objects, &actions, verb)).await
 }

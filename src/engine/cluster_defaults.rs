@@ -25,8 +25,8 @@ pub(crate) async fn with_cluster_defaults(
     omitted: OmittedFlags,
 ) -> Result<Ensemble, Error> {
     let mut ensemble = with_policy_mode(context, ensemble, omitted.policy).await?;
-    if omitted.cpu && ensemble.defaults().cpu.is_some() {
-        ensemble.defaults_mut().cpu = Box::pin(default_cpu_request(context, &ensemble)).await?;
+    if omitted.cpu && ensemble.defaults.cpu.is_some() {
+        ensemble.defaults.cpu = Box::pin(default_cpu_request(context, &ensemble)).await?;
     }
     if !omitted.user {
         return Ok(ensemble);

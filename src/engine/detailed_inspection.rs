@@ -98,13 +98,13 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
         .await;
         quotas.is_enforced = settings.values().map(|it| it.enforces_quotas).max();
     }
-    seen.extension_mut().hard_quotas = quotas;
+    seen.hard_quotas = quotas;
     seen.znodes = znodes.map_or(Fact::Unknown, Fact::Known);
     seen.admins = Fact::Known(with_client_pod_names(context, admins).await);
     let (managed_by, ineffective_login) = managed_by.unzip();
     seen.maker = managed_by;
-    seen.extension_mut().ineffective_login = ineffective_login.flatten();
-    seen.extension_mut().metrics = metrics;
+    seen.ineffective_login = ineffective_login.flatten();
+    seen.metrics = metrics;
 }
 
 /// Adds the metrics from which a forecast takes the servers' timings.
@@ -113,7 +113,7 @@ pub(crate) async fn add_timings(context: &Context<'_>, seen: &mut Observed) {
         let sample = LoadSampler::new().sample(server, Breakdown::Path).await;
         Some(ServerMetrics::new(&sample.ok()?.ok()?, None))
     });
-    seen.extension_mut().metrics = Box::pin(metrics).await;
+    seen.metrics = Box::pin(metrics).await;
 }
 
 /// Without an intent, only the server knows its `jute.maxbuffer`.

@@ -46,7 +46,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
-use crate::ensemble::observed::extension::UpdateProgress;
+use crate::ensemble::observed::update_record::UpdateProgress;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -433,7 +433,7 @@ where
         let progress = (self.track)(&seen, &state.borrow().run)?;
         let is_new = progress.is_some() && progress.as_ref() != seen.update_progress();
         if is_new {
-            seen.extension_mut().update_progress = progress;
+            seen.update_progress = progress;
         }
         if !Box::pin(self.check_clients(&seen, &next)).await?
             || is_new && next != Next::Done && !Box::pin(self.record_progress(&seen)).await?

@@ -178,7 +178,7 @@ async fn observe_named(
         seen.zones = Fact::Known(zones(&seen, nodes));
     }
     if let Some(room) = Box::pin(room_to_spread(context, &seen, nodes, search)).await {
-        seen.extension_mut().room = Some(room);
+        seen.room = Some(room);
     }
     Ok(seen)
 }
@@ -382,7 +382,7 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
             || disk_forecast::needs_larger_disks(seen)
             || seen.volumes.is_some()
         {
-            seen.extension_mut().can_expand_disks = Box::pin(cluster.can_expand_disks(seen)).await;
+            seen.can_expand_disks = Box::pin(cluster.can_expand_disks(seen)).await;
         }
     }
 }
@@ -414,14 +414,14 @@ async fn add_server_details(
     );
     if let Some(job) = daily_job {
         let runs = runs_of(seen, job);
-        seen.extension_mut().daily_runs = Some(runs);
+        seen.daily_runs = Some(runs);
     }
-    seen.extension_mut().rejections = rejections;
-    seen.extension_mut().stalled_learners = stalled;
-    seen.extension_mut().data = data;
+    seen.rejections = rejections;
+    seen.stalled_learners = stalled;
+    seen.data = data;
     let state = Box::pin(cluster.security_state(seen, depth >= Depth::Diagnostics, tls)).await;
     if state.is_some() {
-        seen.extension_mut().security = state;
+        seen.security = state;
     }
     if depth >= Depth::Status {
         Box::pin(cluster.add_rejected_secrets(seen, depth >= Depth::Diagnostics)).await;

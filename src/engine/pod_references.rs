@@ -168,7 +168,7 @@ pub(crate) async fn add_to(cluster: &Cluster, seen: &mut Observed) {
     let (mut required, mut cluster) = (of_template(ensemble), cluster.clone());
     required.retain(|it, _| !is_provided(it, None, ensemble));
     cluster.namespace.clone_from(&seen.namespace);
-    seen.extension_mut().references = look_up(&cluster, required).await;
+    seen.references = look_up(&cluster, required).await;
 }
 
 /// Omits the plugin's own volumes and variables, whose objects have their own checks and cures.

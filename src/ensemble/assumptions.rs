@@ -148,7 +148,7 @@ impl Server<'_> {
 
     /// Returns the mount of the pod or, without one, of the template before any step changes it.
     fn last_mount(&self) -> Option<&DataMount> {
-        let live = self.seen.live_objects()?;
+        let live = &self.seen.objects;
         let set = live.sets.get(&self.id).filter(|it| it.first_ordinal == 0);
         live.mounts.get(&self.id).or(set.map(|it| &it.mount))
     }

@@ -61,7 +61,7 @@ impl Ensemble {
     fn shown_fields(&self) -> Value {
         let mut fields = self.fields();
         fields.retain(|_, value| value != "");
-        if let (None, Some(default)) = (&self.cpu, &self.defaults().cpu) {
+        if let (None, Some(default)) = (&self.cpu, &self.defaults.cpu) {
             fields.insert(CPU.field(), format!("{default} (default)").into());
         }
         let mut fields = Value::from(fields);

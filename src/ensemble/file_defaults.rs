@@ -65,7 +65,7 @@ impl FileDefaults {
             None => Self::unrecorded(current)?,
         };
         // A default request that the intent itself records takes precedence.
-        if let Some(cpu) = &current.defaults().cpu {
+        if let Some(cpu) = &current.defaults.cpu {
             defaults.requests = Some(Requests {
                 cpu: Some(cpu.clone()),
             });
@@ -111,8 +111,8 @@ impl FileDefaults {
         }
         let policy = self.policy.unwrap_or_default();
         (base.network_policy, base.network_policy_mode) = (policy.enabled, policy.mode);
-        base.defaults_mut().clone_from(current.defaults());
-        base.defaults_mut().cpu = self.requests.clone().and_then(|it| it.cpu);
+        base.defaults.clone_from(&current.defaults);
+        base.defaults.cpu = self.requests.clone().and_then(|it| it.cpu);
         // The user cannot change, and either default may have suited the cluster.
         if matches!(current.placement.run_as_user, None | Some(DEFAULT_USER)) {
             base.placement.run_as_user = current.placement.run_as_user;

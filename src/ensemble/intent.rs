@@ -1,12 +1,12 @@
 //! The intent: the validated desired state of an ensemble. It is the only input of `manifest`, and
 //! is stored as `ensemble.json` in the ensemble's ConfigMap.
 
-pub(crate) mod extension;
 pub(crate) mod harmful_settings;
 pub mod heap;
 pub mod image;
 pub(crate) mod init_limit;
 pub(crate) mod jvm_flags;
+pub(crate) mod kept_config;
 pub mod labels;
 pub mod name;
 pub(crate) mod network_policy;
@@ -14,6 +14,7 @@ pub mod placement;
 pub mod pod_template;
 pub mod quantity;
 pub(crate) mod recommended;
+pub(crate) mod recorded_defaults;
 pub mod roles;
 pub(crate) mod security_settings;
 pub mod service;
@@ -31,13 +32,15 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::Size;
 use crate::ensemble::adoption::Adoption;
-use crate::ensemble::intent::extension::IntentExtension;
-use crate::ensemble::intent::extension::KeptConfig;
+use crate::ensemble::intent::kept_config::KeptConfig;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::placement::Placement;
 use crate::ensemble::intent::pod_template::PodTemplate;
+use crate::ensemble::intent::recorded_defaults::RecordedDefaults;
+use crate::ensemble::intent::security_settings::SecuritySettings;
 use crate::ensemble::intent::service::Exposure;
+use crate::ensemble::intent::service::Routing;
 use crate::ensemble::intent::service::ServiceType;
 use crate::ensemble::notation::Name;
 
@@ -45,7 +48,8 @@ use crate::ensemble::notation::Name;
 /// Java collects garbage.
 const HEAP_LIMIT_PERCENT: i128 = 90;
 
-/// The desired state of an ensemble.
+/// The desired state of an ensemble. A stored intent without a field must keep its meaning. The
+/// order of the fields matters too, because the lease of an update has a hash of the stored form.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Ensemble {
@@ -121,9 +125,23 @@ pub struct Ensemble {
     /// Services until they are deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shutdown_delay_seconds: Option<u32>,
-    /// TLS, authentication, and all other settings that have no field of their own.
-    #[serde(flatten, with = "IntentExtension")]
-    pub security: IntentExtension,
+    /// TLS and authentication.
+    #[serde(default, skip_serializing_if = "SecuritySettings::is_default")]
+    pub security: SecuritySettings,
+    #[serde(default, skip_serializing_if = "RecordedDefaults::is_empty")]
+    pub(crate) defaults: RecordedDefaults,
+    /// Whether the servers run without the Prometheus provider, unless `config` names it.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub(crate) metrics_disabled: bool,
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub(crate) disruption_budget_disabled: bool,
+    /// `None` stands for `info`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) log_level: Option<String>,
+    #[serde(default, skip_serializing_if = "Routing::is_default")]
+    pub(crate) routing: Routing,
+    #[serde(skip)]
+    pub(crate) kept_config: KeptConfig,
     /// The adoption by which the ensemble took over another one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub adoption: Option<Box<Adoption>>,
@@ -219,22 +237,14 @@ fn is_zero(count: &u8) -> bool {
 }
 
 impl Ensemble {
-    pub(crate) fn extension(&self) -> &IntentExtension {
-        &self.security
-    }
-
-    pub(crate) fn extension_mut(&mut self) -> &mut IntentExtension {
-        &mut self.security
-    }
-
     pub(crate) fn kept_config(&self) -> Option<&KeptConfig> {
-        Some(&self.security.kept_config).filter(|it| !it.names.is_empty())
+        Some(&self.kept_config).filter(|it| !it.names.is_empty())
     }
 
     #[must_use]
     pub(crate) fn with_kept_config(&self, kept: Option<&KeptConfig>) -> Self {
         let mut ensemble = self.clone();
-        ensemble.security.kept_config = kept.cloned().unwrap_or_default();
+        ensemble.kept_config = kept.cloned().unwrap_or_default();
         ensemble
     }
 

@@ -8,7 +8,6 @@ pub(crate) mod copied_namespace;
 pub(crate) mod data_comparison;
 pub(crate) mod disks_and_rescue_hints;
 pub mod drift;
-pub(crate) mod extension;
 pub(crate) mod external_and_standalone;
 pub(crate) mod hard_quotas;
 pub(crate) mod helper_trials;
@@ -37,6 +36,7 @@ pub mod tls_client_credentials;
 mod tree_size;
 pub mod trouble;
 mod update_progress;
+pub(crate) mod update_record;
 pub(crate) mod user_logins;
 
 use std::collections::BTreeMap;
@@ -46,38 +46,56 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::PeerService;
 use crate::ensemble::Permission;
+use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::apply_history::History;
+use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::intent::network_policy::Ingress;
+use crate::ensemble::intent::pod_template::references::Lookup;
 use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::LastBackup;
+use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 pub(crate) use crate::ensemble::observed::claim::Claim;
+use crate::ensemble::observed::copied_namespace::Leftover;
+use crate::ensemble::observed::data_comparison::Comparison;
 pub use crate::ensemble::observed::drift::EditScope;
 pub(crate) use crate::ensemble::observed::drift::ExternalEdit;
 pub(crate) use crate::ensemble::observed::drift::Relabelled;
 pub(crate) use crate::ensemble::observed::drift::StrayPod;
-use crate::ensemble::observed::extension::ObservedExtension;
+use crate::ensemble::observed::hard_quotas::HardQuotas;
+use crate::ensemble::observed::helper_trials::HelperTrials;
+use crate::ensemble::observed::helper_trials::PodTrial;
 use crate::ensemble::observed::identity::Identity;
+use crate::ensemble::observed::incident::Incident;
+use crate::ensemble::observed::inheritance::Inheritance;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Volumes;
 use crate::ensemble::observed::inspection::Znodes;
 pub(crate) use crate::ensemble::observed::known_or_hidden::Fact;
+use crate::ensemble::observed::launch::Launches;
 use crate::ensemble::observed::live_objects::LiveObjects;
 use crate::ensemble::observed::live_objects::OtherBudget;
+use crate::ensemble::observed::live_objects::persistent_volumes::ServerVolume;
+use crate::ensemble::observed::node_candidates::NodeCandidates;
 pub use crate::ensemble::observed::pod::ContainerExit;
 pub use crate::ensemble::observed::pod::FailingContainer;
 pub use crate::ensemble::observed::pod::Pod;
 pub(crate) use crate::ensemble::observed::probe::Monitor;
 pub(crate) use crate::ensemble::observed::probe::Probe;
 pub use crate::ensemble::observed::probe::ProbeResponse;
+use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::security_state::SecurityState;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
 pub(crate) use crate::ensemble::observed::service_routing::Route;
 pub(crate) use crate::ensemble::observed::third_party::ManagedBy;
+use crate::ensemble::observed::update_record::UpdateProgress;
+use crate::ensemble::observed::user_logins::Revisions;
+use crate::ensemble::observed::user_logins::UserLogin;
+use crate::ensemble::rejection::Rejections;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::suggestion::Suggestion;
 
@@ -119,9 +137,6 @@ pub struct Observed {
     pub addresses: Fact<Option<BTreeMap<ServerId, String>>>,
     /// The identity Secret, if it exists. Observed only by `status`.
     pub identity: Fact<Option<Identity>>,
-    /// The certificates and logins, and all other facts that have no field of their own. `None` if
-    /// none of them was observed.
-    pub security: Option<Box<ObservedExtension>>,
     /// The backup schedule, if there is one. Observed only by `status` and `check`.
     pub backups: Fact<Option<Backups>>,
     /// The last scheduled backup.
@@ -159,6 +174,82 @@ pub struct Observed {
     pub members: BTreeMap<ServerId, Member>,
     /// The missing permissions, without duplicates: `list persistentvolumeclaims`.
     pub missing_rights: Vec<Permission>,
+    /// The certificates and logins, if the ensemble has TLS or SASL and they were observed.
+    pub(crate) security: Option<SecurityState>,
+    /// The other Secrets that the identity records, if it could be read.
+    pub(crate) registered_secrets: Option<SecretRegistry>,
+    /// The users by name, including the plugin's own.
+    pub(crate) users: BTreeMap<String, UserLogin>,
+    /// The SASL users of each pod template. Observed only if the ensemble has SASL.
+    pub(crate) template_users: BTreeMap<ServerId, Revisions>,
+    /// What the pods and pod templates of a managed ensemble pass to their servers.
+    pub(crate) launches: Launches,
+    /// What the steps of a change rely on in the objects of a managed ensemble.
+    pub(crate) objects: LiveObjects,
+    /// Why pods have not loaded a TLS Secret, by its name, for each server whose log was read.
+    pub(crate) rejected_secrets: BTreeMap<ServerId, BTreeMap<String, String>>,
+    /// The objects that the pod template requires. Only reports have this.
+    pub(crate) references: Vec<Lookup>,
+    /// Observed only if claims are being deleted, or if the quorum was lost with them.
+    pub(crate) persistent_volumes: Vec<ServerVolume>,
+    /// Whether enough new servers fit to outvote those that are losing their disks.
+    pub(crate) rescue_scale_fits: bool,
+    /// The ResourceQuota that has no room for the helper pod of an unfinished restore.
+    pub(crate) restore_quota: Option<String>,
+    /// Whether the ensemble's NetworkPolicy admits only some clients. Observed only without an intent.
+    pub(crate) policy_restricts_clients: bool,
+    /// The names of the pods whose server requests no CPU.
+    pub(crate) pods_without_cpu: BTreeSet<String>,
+    /// The room for moving servers, or the reason why it is unknown. Observed only if the servers of
+    /// a healthy ensemble share a node, or a zone that the quorum needs.
+    pub(crate) room: Option<Result<Room, String>>,
+    /// The helper pod of a restore, with the disk that it mounts. Only reports have this.
+    pub(crate) restore_helper: Option<(ServerId, Pod, Option<Claim>)>,
+    /// The nodes that each unschedulable server could use.
+    pub(crate) node_candidates: BTreeMap<ServerId, NodeCandidates>,
+    /// How the tree of each serving follower and observer compares with the leader's.
+    pub(crate) data: BTreeMap<ServerId, Comparison>,
+    /// The servers that are behind the leader and do not catch up. Only reports have this.
+    pub(crate) stalled_learners: BTreeSet<ServerId>,
+    /// All metrics of the servers that reported them. Observed only by `check`.
+    pub(crate) metrics: BTreeMap<ServerId, ServerMetrics>,
+    /// What each server logged in the last hour, or `None` if its log could not be read. Observed
+    /// by `check` if a server began to serve in that time, and by `status` during an election.
+    pub(crate) incidents: BTreeMap<ServerId, Option<Vec<Incident>>>,
+    /// The clients that the servers' logs show to be rejected. Only `check` has this.
+    pub(crate) rejections: Option<Rejections>,
+    /// The warning about the login that a third-party server requires. Only `check` has this.
+    pub(crate) ineffective_login: Option<String>,
+    /// Whether each third-party server purges old files, and the total size of its claims, as far as
+    /// they are known. Only `check` has these.
+    pub(crate) purges: BTreeMap<ServerId, bool>,
+    pub(crate) claim_sizes: BTreeMap<ServerId, Quantity>,
+    /// Observed only by `check`, and only if the jobs of a backup schedule need Secrets.
+    pub(crate) schedule_access: Option<ScheduleAccess>,
+    /// Observed only by `check`.
+    pub(crate) helper_trials: Option<HelperTrials>,
+    /// Observed only by `check`, and only if a server serves.
+    pub(crate) next_pod_trial: Option<PodTrial>,
+    /// Observed only by `check`, and only if it could open a session.
+    pub(crate) hard_quotas: Option<HardQuotas>,
+    /// What a finished adoption by or of this ensemble has left. Observed only for reports.
+    pub(crate) inheritance: Option<Inheritance>,
+    /// The inherited Services that the user has declared retired, or not retired.
+    pub(crate) retired_services: BTreeMap<String, bool>,
+    /// The record of an unfinished update. Earlier releases wrote none.
+    pub(crate) update_progress: Option<UpdateProgress>,
+    /// The previous intent. Observed only during an update.
+    pub(crate) intent_before_update: Option<Box<Ensemble>>,
+    /// The record of the last `apply`.
+    pub(crate) applied: Option<AppliedRecord>,
+    /// The runs of the chart's CronJob. Only reports have this.
+    pub(crate) daily_runs: Option<Fact<Option<Backups>>>,
+    /// The other namespace that the stored addresses or a CronJob name.
+    pub(crate) copied_from: Option<String>,
+    /// What else names that namespace. Only reports have this.
+    pub(crate) leftovers: Vec<Leftover>,
+    /// Whether the StorageClass allows expansion. Observed only if the disks are too small.
+    pub(crate) can_expand_disks: Option<bool>,
 }
 
 /// How an ensemble was created.
@@ -279,6 +370,83 @@ pub struct Workload {
 }
 
 impl Observed {
+    /// Creates an observation in which nothing has been seen yet.
+    pub(crate) fn new(name: EnsembleName, namespace: String, now: i64) -> Self {
+        Self {
+            name,
+            namespace,
+            now,
+            created: None,
+            maker: None,
+            intent: Intent::Absent,
+            sealed: Fact::Unknown,
+            budget: Fact::Unknown,
+            budget_strays: false,
+            change: None,
+            leaving: BTreeSet::new(),
+            updating: false,
+            services: BTreeSet::new(),
+            routes: Fact::Unknown,
+            config_maps: Fact::Unknown,
+            addresses: Fact::Unknown,
+            identity: Fact::Unknown,
+            backups: Fact::Unknown,
+            last_backup: None,
+            evictions: Fact::Unknown,
+            stalled: false,
+            znodes: Fact::Unknown,
+            admins: Fact::Unknown,
+            volumes: None,
+            zones: Fact::Unknown,
+            barriers: Fact::Unknown,
+            ingress: Fact::Unknown,
+            foreign: Vec::new(),
+            strangers: Vec::new(),
+            relabelled: Vec::new(),
+            remembered: false,
+            disks: BTreeSet::new(),
+            members: BTreeMap::new(),
+            missing_rights: Vec::new(),
+            security: None,
+            registered_secrets: None,
+            users: BTreeMap::new(),
+            template_users: BTreeMap::new(),
+            launches: Launches::default(),
+            objects: LiveObjects::default(),
+            rejected_secrets: BTreeMap::new(),
+            references: Vec::new(),
+            persistent_volumes: Vec::new(),
+            rescue_scale_fits: false,
+            restore_quota: None,
+            policy_restricts_clients: false,
+            pods_without_cpu: BTreeSet::new(),
+            room: None,
+            restore_helper: None,
+            node_candidates: BTreeMap::new(),
+            data: BTreeMap::new(),
+            stalled_learners: BTreeSet::new(),
+            metrics: BTreeMap::new(),
+            incidents: BTreeMap::new(),
+            rejections: None,
+            ineffective_login: None,
+            purges: BTreeMap::new(),
+            claim_sizes: BTreeMap::new(),
+            schedule_access: None,
+            helper_trials: None,
+            next_pod_trial: None,
+            hard_quotas: None,
+            inheritance: None,
+            retired_services: BTreeMap::new(),
+            update_progress: None,
+            intent_before_update: None,
+            applied: None,
+            daily_runs: None,
+            copied_from: None,
+            leftovers: Vec::new(),
+            can_expand_disks: None,
+        }
+    }
+
     /// Returns the names of the nodes that have a server's pod.
     pub(crate) fn nodes(&self) -> BTreeSet<String> {
         self.members
@@ -286,14 +454,6 @@ impl Observed {
             .filter_map(Member::node)
             .map(str::to_owned)
             .collect()
-    }
-
-    pub(crate) fn extension(&self) -> Option<&ObservedExtension> {
-        self.security.as_deref()
-    }
-
-    pub(crate) fn extension_mut(&mut self) -> &mut ObservedExtension {
-        self.security.get_or_insert_default()
     }
 
     /// Says how to change settings: with a command, or in the file that manages the ensemble.
@@ -306,29 +466,25 @@ impl Observed {
         change.cure(&self.name)
     }
 
-    pub(crate) fn live_objects(&self) -> Option<&LiveObjects> {
-        Some(&self.extension()?.objects)
-    }
-
     pub(crate) fn other_budgets(&self) -> &[OtherBudget] {
-        self.live_objects().map_or(&[], |it| &it.other_budgets)
+        &self.objects.other_budgets
     }
 
     /// Whether the ensemble should have a disruption budget of its own.
     pub(crate) fn wants_budget(&self) -> bool {
         self.ensemble()
-            .is_none_or(|it| it.extension().wants_budget())
+            .is_none_or(|it| !it.disruption_budget_disabled)
     }
 
     /// The name of a server's disk: the claim that its pod mounts, or will mount.
     pub(crate) fn disk_name(&self, id: ServerId) -> String {
-        let mounted = self.live_objects().and_then(|it| it.mounted_claim(id));
+        let mounted = self.objects.mounted_claim(id);
         mounted.unwrap_or_else(|| self.name.claim(id))
     }
 
     /// The record of the last `apply`, if a file manages the ensemble.
     pub(crate) fn applied_record(&self) -> Option<&AppliedRecord> {
-        self.extension()?.applied.as_ref()
+        self.applied.as_ref()
     }
 
     pub(crate) fn apply_history(&self) -> Option<&History> {
@@ -337,7 +493,7 @@ impl Observed {
 
     /// The certificates and logins, if the ensemble has TLS or SASL and they were observed.
     pub(crate) fn security_state(&self) -> Option<&SecurityState> {
-        self.extension()?.security.as_ref()
+        self.security.as_ref()
     }
 
     /// Whether a TLS server has the script of an earlier release, which neither tests nor normalises
@@ -348,7 +504,7 @@ impl Observed {
     }
 
     pub(crate) fn metrics_of(&self, id: ServerId) -> Option<&ServerMetrics> {
-        self.extension()?.metrics.get(&id)
+        self.metrics.get(&id)
     }
 
     /// Whether the servers run the Prometheus provider. Without an intent, its quantiles show that.

@@ -13,10 +13,13 @@ use serde_json::Value;
 
 use crate::ensemble::intent::Ensemble;
 use crate::ensemble::intent::Storage;
-use crate::ensemble::intent::extension::IntentExtension;
+use crate::ensemble::intent::kept_config::KeptConfig;
 use crate::ensemble::intent::name::EnsembleName;
 use crate::ensemble::intent::placement::Placement;
+use crate::ensemble::intent::recorded_defaults::RecordedDefaults;
+use crate::ensemble::intent::security_settings::SecuritySettings;
 use crate::ensemble::intent::service::Exposure;
+use crate::ensemble::intent::service::Routing;
 use crate::ensemble::intent::voter_count::Size;
 use crate::ensemble::settings::definition::Effect;
 use crate::ensemble::settings::definition::Kind;
@@ -106,7 +109,13 @@ impl Ensemble {
             network_policy_mode: None,
             allow_from: Vec::new(),
             shutdown_delay_seconds: Some(pods::DEFAULT_SHUTDOWN_DELAY),
-            security: IntentExtension::default(),
+            security: SecuritySettings::default(),
+            defaults: RecordedDefaults::default(),
+            metrics_disabled: false,
+            disruption_budget_disabled: false,
+            log_level: None,
+            routing: Routing::default(),
+            kept_config: KeptConfig::default(),
             adoption: None,
         }
     }

@@ -127,7 +127,7 @@ impl EnsembleFlags {
         if let Some(given) = &mut change.jvm_flags {
             *given = with_omitted_properties(given, &retained.jvm_flags, keeps_jaas);
         }
-        let mut security = (*described.security).clone();
+        let mut security = described.security.clone();
         // Without the retained JAAS file, a required SASL login has implied the plugin's own users.
         if change
             .jvm_flags
@@ -139,12 +139,12 @@ impl EnsembleFlags {
             security.sasl_users.clear();
         }
         change.security = SecurityFlags::default();
-        (*base.security).clone_from(&security);
+        base.security.clone_from(&security);
         if !described.network_policy {
             base.allow_from.clear();
         }
         let mut merged = flags.over(base)?;
-        *merged.security = security;
+        merged.security = security;
         merged.network_policy = described.network_policy;
         merged.network_policy_mode = described.network_policy_mode;
         Ok(merged)

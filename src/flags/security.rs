@@ -90,7 +90,7 @@ impl SecurityFlags {
 
     /// Applies the flags. The result has the mode that an unfinished migration leads to.
     pub(super) fn apply(self, desired: &mut Ensemble) -> Result<(), Error> {
-        let mut security = (*desired.security).clone();
+        let mut security = desired.security.clone();
         let mode = self.tls.map(|mode| match mode {
             TlsMode::Both => TlsStage::Both,
             TlsMode::Only => TlsStage::Only,
@@ -119,7 +119,7 @@ impl SecurityFlags {
         if !self.tls_names.is_empty() {
             security.tls_names = self.tls_names.into_iter().collect();
         }
-        *desired.security = security;
+        desired.security = security;
         check_security(desired)
     }
 }

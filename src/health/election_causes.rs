@@ -20,7 +20,7 @@ const USUAL_TICK_TIME: u64 = 2000;
 const LONGEST_TOLERATED_STALL: u64 = 20_000;
 
 pub(crate) fn incidents(seen: &Observed) -> impl Iterator<Item = (Incident, ServerId)> {
-    let logs = seen.extension().into_iter().flat_map(|it| &it.incidents);
+    let logs = seen.incidents.iter();
     logs.flat_map(|(id, found)| found.iter().flatten().map(|incident| (*incident, *id)))
 }
 
@@ -94,11 +94,7 @@ pub(super) fn from_logs(seen: &Observed) -> Option<Case> {
             )
         }
         Some((Incident::DiskStall(_) | Incident::Snapshot(_) | Incident::Joined, _)) | None => {
-            let (id, _) = seen
-                .extension()?
-                .incidents
-                .iter()
-                .find(|(_, log)| log.is_none())?;
+            let (id, _) = seen.incidents.iter().find(|(_, log)| log.is_none())?;
             Some(Case::new(format!(
                 "the log of server {id} could not be read (get pods/log)"
             )))

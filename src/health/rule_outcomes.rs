@@ -290,16 +290,16 @@ mod tests {
                 ..Claim::default()
             });
         }
-        seen.extension_mut().metrics = seen
+        seen.metrics = seen
             .members
             .keys()
             .map(|id| (*id, ServerMetrics::default()))
             .collect();
-        seen.extension_mut().data = [2, 3]
+        seen.data = [2, 3]
             .map(|id| (ServerId::any(id), Comparison::Same))
             .into();
         *fixture::intent_mut(&mut seen) = Ensemble::recommended(seen.name.clone());
-        seen.extension_mut().rejections = Some(Rejections::default());
+        seen.rejections = Some(Rejections::default());
         for member in seen.members.values_mut() {
             fixture::response_mut(member).version = Version::of_image(DEFAULT_IMAGE);
         }

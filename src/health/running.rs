@@ -114,11 +114,11 @@ fn of_pod(seen: &Observed, member: &Member) -> Option<Ensemble> {
 }
 
 fn launch<'a>(seen: &'a Observed, object: &str) -> Option<&'a Launch> {
-    seen.extension()?.launches.by_object.get(object)
+    seen.launches.by_object.get(object)
 }
 
 fn config<'a>(seen: &'a Observed, launch: &Launch) -> Option<&'a String> {
-    seen.extension()?.launches.configs.get(&launch.config_map)
+    seen.launches.configs.get(&launch.config_map)
 }
 
 /// The intent supplies what the launch does not show.
@@ -135,7 +135,7 @@ fn settings(seen: &Observed, launch: Option<&Launch>) -> Option<Ensemble> {
     settings.jvm_flags = launch.all_flags(&launch.jvm_flags);
     let heap = launch.heap_mebibytes.map(i128::from);
     settings.heap = heap.map(Quantity::from_mebibytes).or(settings.heap);
-    let security = &mut *settings.security;
+    let security = &mut settings.security;
     security.tls = launch.security.tls;
     security.tls_secret.clone_from(&launch.tls_secret);
     security.require_auth = launch.security.require_auth;

@@ -37,7 +37,7 @@ const UNPREDICTED_FIELDS: [&str; 6] = [
 
 /// Adds the command that spreads the servers of a case, if the cluster has room for that.
 pub(super) fn with_advice(mut case: Case, domain: Domain, seen: &Observed) -> Case {
-    match seen.extension().and_then(|it| it.room.as_ref()) {
+    match seen.room.as_ref() {
         Some(Err(why)) => {
             case.what = format!(
                 "{}; whether they can be spread is unknown: {why}",

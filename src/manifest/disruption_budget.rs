@@ -18,14 +18,11 @@ pub fn budget(ensemble: &Ensemble, servers: usize) -> PodDisruptionBudget {
             ensemble.name.intent(),
             labels::versioned(ensemble),
         ),
-        spec: ensemble
-            .extension()
-            .wants_budget()
-            .then(|| PodDisruptionBudgetSpec {
-                min_available: Some(IntOrString::Int(kept)),
-                selector: Some(labels::matching(labels::selector(&ensemble.name))),
-                ..PodDisruptionBudgetSpec::default()
-            }),
+        spec: (!ensemble.disruption_budget_disabled).then(|| PodDisruptionBudgetSpec {
+            min_available: Some(IntOrString::Int(kept)),
+            selector: Some(labels::matching(labels::selector(&ensemble.name))),
+            ..PodDisruptionBudgetSpec::default()
+        }),
         status: None,
     }
 }

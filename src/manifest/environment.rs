@@ -77,7 +77,7 @@ pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) ->
             escape_expansion(&ensemble.jvm_flags),
         ));
     }
-    if let Some(level) = ensemble.extension().log_level() {
+    if let Some(level) = ensemble.log_level.as_deref() {
         variables.push(variable("ZK_LOG_LEVEL", level.to_uppercase()));
         // Only the `logback.xml` of 0.1.1 reads this. Its servers would restart if it were removed.
         if security.has_sasl() && level != "debug" {

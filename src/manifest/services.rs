@@ -50,7 +50,7 @@ pub fn election(ensemble: &Ensemble, id: ServerId) -> Service {
 
 /// Builds `zk-client`, which routes to all ready servers.
 pub fn client(ensemble: &Ensemble) -> Service {
-    let (exposure, routing) = (&ensemble.service, ensemble.extension().routing());
+    let (exposure, routing) = (&ensemble.service, &ensemble.routing);
     let client_port = |named: NamedPort| ServicePort {
         node_port: routing.node_ports.get(named.0).map(|it| it.get().into()),
         ..port(named)

@@ -20,8 +20,8 @@ use crate::ensemble::observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::observed::extension::UpdateProgress;
 use crate::ensemble::observed::inheritance::RETIRED;
+use crate::ensemble::observed::update_record::UpdateProgress;
 use crate::manifest::config_maps;
 use crate::manifest::peer_address_config_map;
 use crate::manifest::scheduled_backup_objects;
@@ -75,10 +75,6 @@ pub(crate) fn assemble_ensemble(
     };
     let budget = (listed.budgets.iter().flatten()).find(|it| of_it(&it.meta));
     let mut seen = Observed {
-        namespace: namespace.to_owned(),
-        now,
-        created: None,
-        maker: None,
         intent: intent(named(name.intent()).flatten()),
         sealed: named(name.seal()).map_or(Fact::Unknown, |seal| Fact::Known(seal.is_some())),
         budget: (listed.budgets.as_ref()).map_or(Fact::Unknown, |_| {
@@ -104,20 +100,9 @@ pub(crate) fn assemble_ensemble(
                     .map(peer_address_config_map::read),
             )
         }),
-        identity: Fact::Unknown,
-        backups: Fact::Unknown,
-        stalled: false,
-        evictions: Fact::Unknown,
         last_backup: named(name.backup_job())
             .flatten()
             .and_then(scheduled_backup_objects::read_last_backup),
-        znodes: Fact::Unknown,
-        security: None,
-        admins: Fact::Unknown,
-        volumes: None,
-        zones: Fact::Unknown,
-        barriers: Fact::Unknown,
-        ingress: Fact::Unknown,
         foreign: drift::external_edits(listed, &of_it),
         strangers: drift::unexpected_pods(listed, &name, &is_labelled),
         relabelled: relabelled::objects_of(listed, &of_it),
@@ -126,32 +111,31 @@ pub(crate) fn assemble_ensemble(
             .claims
             .iter()
             .any(|claim| of_it(&claim.meta) && claim.fact.has_intent),
-        members: BTreeMap::new(),
         missing_rights: listed.missing_rights.clone(),
-        name,
+        ..Observed::new(name, namespace.to_owned(), now)
     };
     if listed.config_maps.is_none() && listed.stateful_sets.iter().any(|set| of_it(&set.meta)) {
         seen.intent = Intent::Unreadable("it cannot be seen".to_owned());
     }
     add_objects(&mut seen, listed, &of_it);
     if seen.is_managed() || seen.has_lost_intent() {
-        seen.extension_mut().objects = live_objects::collect(listed, &wanted, &is_labelled);
+        seen.objects = live_objects::collect(listed, &wanted, &is_labelled);
     }
     if seen.is_managed() || listed.config_maps.is_none() {
         add_launches(&mut seen, listed, &of_it);
     }
     if seen.is_managed() {
-        seen.extension_mut().copied_from = named(seen.name.addresses())
+        seen.copied_from = named(seen.name.addresses())
             .flatten()
             .and_then(copied_namespace::of_addresses);
         let retired = named(seen.name.intent()).flatten().map(retired_services);
-        seen.extension_mut().retired_services = retired.unwrap_or_default();
-        seen.extension_mut().applied = named(seen.name.intent()).flatten().and_then(applied_record);
+        seen.retired_services = retired.unwrap_or_default();
+        seen.applied = named(seen.name.intent()).flatten().and_then(applied_record);
         let updated = named(seen.name.intent())
             .flatten()
             .filter(|_| seen.updating);
-        seen.extension_mut().update_progress = updated.and_then(update_progress);
-        seen.extension_mut().intent_before_update = updated.and_then(previous_intent);
+        seen.update_progress = updated.and_then(update_progress);
+        seen.intent_before_update = updated.and_then(previous_intent);
     } else {
         add_manual_members(&mut seen, listed);
     }
@@ -225,9 +209,7 @@ fn add_objects(seen: &mut Observed, listed: &ObjectLists, of_it: &dyn Fn(&Metada
             if let Some(users) = &set.meta.template_users
                 && seen.ensemble().is_some_and(|it| it.security.has_sasl())
             {
-                seen.extension_mut()
-                    .template_users
-                    .insert(id, users.clone());
+                seen.template_users.insert(id, users.clone());
             }
         }
     }
@@ -251,7 +233,7 @@ fn add_claims(seen: &mut Observed, listed: &ObjectLists) {
 }
 
 fn add_launches(seen: &mut Observed, listed: &ObjectLists, of_it: &dyn Fn(&Metadata) -> bool) {
-    let launches = &mut seen.extension_mut().launches;
+    let launches = &mut seen.launches;
     let sets = listed.stateful_sets.iter().map(|it| &it.meta);
     let objects = sets.chain(listed.pods.iter().map(|it| &it.meta));
     launches.by_object = objects
@@ -308,9 +290,7 @@ fn add_pods(
         }
         record_creation_time(seen, &pod.meta);
         if !pod.fact.requests_cpu {
-            seen.extension_mut()
-                .pods_without_cpu
-                .insert(facts.name.clone());
+            seen.pods_without_cpu.insert(facts.name.clone());
         }
         let own = seen.name.pod(id);
         let rank = |pod: &observed::Pod| (pod.name == own, rank(pod, &prefix));

@@ -101,9 +101,6 @@ fn narrows_service(current: &Ensemble, wanted: &Ensemble) -> bool {
             .any(|range| !new.source_ranges.contains(range));
     old.kind != ServiceType::ClusterIp
         && (old.kind != new.kind && new.kind != ServiceType::LoadBalancer
-            || wanted
-                .extension()
-                .routing()
-                .narrows(current.extension().routing())
+            || wanted.routing.narrows(&current.routing)
             || drops_range && !new.source_ranges.is_empty())
 }

@@ -13,10 +13,7 @@ use crate::plan::step::Step;
 
 /// Returns the actions of a plan, and the objects as those actions will find them.
 pub(crate) fn of_steps(seen: &Observed, steps: &[Step], force: bool) -> (Actions, LiveObjects) {
-    let (mut actions, mut objects) = (
-        Actions::new(),
-        seen.live_objects().cloned().unwrap_or_default(),
-    );
+    let (mut actions, mut objects) = (Actions::new(), seen.objects.clone());
     let deletes_data = seen.change.as_ref().is_some_and(|it| it.aim.delete_data);
     let mut wants_budget = seen.wants_budget();
     for step in steps {
@@ -48,7 +45,7 @@ pub(crate) fn of_steps(seen: &Observed, steps: &[Step], force: bool) -> (Actions
                 &[Action::DiscardDisk, Action::AwaitDiskDeletion],
             ),
             Step::WriteIntent { desired, .. } => {
-                wants_budget = desired.extension().wants_budget();
+                wants_budget = !desired.disruption_budget_disabled;
                 continue;
             }
             Step::Apply { .. } => {

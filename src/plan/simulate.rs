@@ -130,7 +130,7 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
         Step::Barrier { .. } | Step::Grow { .. } => {}
         Step::WriteIntent { desired, .. } => {
             seen.intent = Intent::Known(desired.clone());
-            seen.extension_mut().update_progress = None;
+            seen.update_progress = None;
         }
         Step::Mark { servers } => bump_revision(seen, servers),
         Step::Apply { servers, same, .. } => {

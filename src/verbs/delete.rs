@@ -174,7 +174,7 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
         warn_of_recreation(context, seen);
         warn_of_other_disks(context, seen, &objects);
     }
-    let live = seen.as_ref().and_then(Observed::live_objects);
+    let live = seen.as_ref().map(|it| &it.objects);
     let lookalikes = live.map(|it| it.lookalikes.join(", ")).unwrap_or_default();
     let loses_served_data = seen.as_ref().is_some_and(|it| {
         it.sealed.is(&true)

@@ -159,7 +159,7 @@ fn goal(context: &Context<'_>, seen: &Observed) -> Result<Ensemble, Error> {
             adoption.command(name).purpose("finish that first"),
         );
     }
-    *ensemble.security = ensemble.security.at_goal();
+    ensemble.security = ensemble.security.at_goal();
     Ok(ensemble)
 }
 

@@ -115,10 +115,9 @@ pub(crate) async fn run(context: &Context<'_>, mut args: TlsArgs) -> Result<Exit
     let enable = format!("to turn it on: {}", seen.advice(&TLS.enable("both")));
     match &args.command {
         TlsCommand::Status(args) => {
-            seen.extension_mut().registered_secrets =
-                context.cluster.secret_registry(name).await.ok();
+            seen.registered_secrets = context.cluster.secret_registry(name).await.ok();
             Box::pin(context.cluster.add_users(&mut seen, Logins::InDoubt)).await;
-            seen.extension_mut().security = context.cluster.security_state(&seen, true, None).await;
+            seen.security = context.cluster.security_state(&seen, true, None).await;
             let findings: Vec<Finding> = GROUPS
                 .iter()
                 .filter(|group| group.title == security::TITLE)

@@ -525,7 +525,7 @@ async fn take_ownership(
     lease.release().await?;
     let adoption = ensemble.adoption_record();
     let (seen, mut desired) = require_intent(context, name, "update").await?;
-    *desired.security = desired.security.at_goal();
+    desired.security = desired.security.at_goal();
     if adoption.enables_tls && seen.updating && desired.security.tls == TlsStage::Both {
         context.ui.status(&AdoptStep::EnableTls.to_string());
         let how = RollingFlags::with_timeout(options.timeout);

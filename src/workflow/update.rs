@@ -336,7 +336,7 @@ fn next(
     };
     // The stored progress lags behind this run, and a dry run stores none.
     let mut seen = seen.clone();
-    seen.extension_mut().update_progress = pass.progress(&seen, run);
+    seen.update_progress = pass.progress(&seen, run);
     limit_wait(next, &seen, run, limits)
 }
 

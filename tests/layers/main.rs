@@ -206,17 +206,6 @@ fn port_numbers_have_one_owner() {
     });
 }
 
-/// The fields of the extensions hide behind the released field `security`, whose name misleads.
-#[test]
-fn extensions_are_reached_through_accessors() {
-    let access = regex::Regex::new(r"\.security\s*\.\s*(wants_metrics|defaults|kept_config)\b|\b(seen|observed)\s*\.security\b").unwrap();
-    refuse(|source| {
-        let found = access.find(&source.code)?.as_str();
-        (!source.path.starts_with("src/ensemble/intent"))
-            .then(|| format!("must not contain `{found}`"))
-    });
-}
-
 #[test]
 fn every_file_says_what_it_is() {
     refuse(|source| {

@@ -47,7 +47,7 @@ impl Cluster {
     /// Applies the client Service in a dry run, if it asks for a node port or an IP family that the
     /// cluster may not have.
     pub(crate) async fn admit_client_service(&self, ensemble: &Ensemble) -> Result<(), Fault> {
-        if !ensemble.extension().routing().is_default() {
+        if !ensemble.routing.is_default() {
             let params = PatchParams::apply(labels::MANAGER).force().dry_run();
             self.server_side_apply(&services::client(ensemble), &params)
                 .await?;

@@ -107,7 +107,7 @@ impl Cluster {
             stateful_sets,
         } = manifest::build(desired);
         let budget = async {
-            if desired.extension().wants_budget() {
+            if !desired.disruption_budget_disabled {
                 self.compare_one(&budget, by, naming).await
             } else {
                 self.unwanted_budget(&desired.name, by).await

@@ -18,7 +18,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::apply_history::HISTORY;
 use crate::ensemble::intent::labels;
-use crate::ensemble::observed::extension::UpdateProgress;
+use crate::ensemble::observed::update_record::UpdateProgress;
 use crate::manifest::config_maps;
 use crate::manifest::identity_secret;
 use crate::observation::assemble;

@@ -116,7 +116,7 @@ impl Cluster {
             && let Some(schedule) = self.existing_schedule(&seen.namespace, ensemble).await
             && !schedule.needed.is_empty()
         {
-            seen.extension_mut().schedule_access = Some(schedule.access(&seen.name));
+            seen.schedule_access = Some(schedule.access(&seen.name));
         }
     }
 
@@ -193,7 +193,7 @@ pub(crate) fn runs_of(
     job: Result<Option<CronJob>, Fault>,
 ) -> Fact<Option<Backups>> {
     if let Some(original) = job.iter().flatten().find_map(copied_namespace::of_cron_job) {
-        seen.extension_mut().copied_from = Some(original);
+        seen.copied_from = Some(original);
     }
     job.map_or(Fact::Unknown, |job| Fact::Known(job.map(backups)))
 }

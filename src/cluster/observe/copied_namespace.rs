@@ -14,7 +14,7 @@ use crate::observation::copied_namespace;
 impl Cluster {
     /// Sends no request unless the ensemble is known to be a copy.
     pub(crate) async fn add_leftovers(&self, seen: &mut Observed) {
-        let Some(original) = seen.extension().and_then(|it| it.copied_from.clone()) else {
+        let Some(original) = seen.copied_from.clone() else {
             return;
         };
         let cluster = Self {
@@ -49,7 +49,7 @@ impl Cluster {
         let (maps, secrets) = (maps.iter().flatten(), secrets.iter().flatten());
         let dashboards = dashboards.iter().flatten();
         let failed = requests.into_iter().filter(|(_, has_failed)| *has_failed);
-        seen.extension_mut().leftovers = maps
+        seen.leftovers = maps
             .filter_map(|it| copied_namespace::connection_map(it, &original))
             .chain(secrets.filter_map(|it| copied_namespace::connection_secret(it, &original)))
             .chain(

@@ -40,7 +40,7 @@ pub(crate) struct FetchedIdentity {
 impl FetchedIdentity {
     pub(crate) fn add_to(self, seen: &mut Observed) {
         seen.identity = self.identity;
-        seen.extension_mut().registered_secrets = self.registered;
+        seen.registered_secrets = self.registered;
     }
 }
 

@@ -58,7 +58,7 @@ impl Cluster {
             |seen| async move {
                 if let Some(mut found) = Box::pin(self.inheritance_of(seen, heirs)).await {
                     found.notes.retain(|_| is_check);
-                    seen.extension_mut().inheritance = Some(found);
+                    seen.inheritance = Some(found);
                 }
             },
         );
@@ -76,9 +76,8 @@ impl Cluster {
             ..self.clone()
         };
         if let Some(ensemble) = seen.ensemble() {
-            let retired = seen.extension().map(|it| it.retired_services.clone());
             return cluster
-                .inheritance(ensemble, &retired.unwrap_or_default(), heirs)
+                .inheritance(ensemble, &seen.retired_services, heirs)
                 .await
                 .ok()?;
         }

@@ -25,11 +25,10 @@ const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 impl Cluster {
     pub(crate) async fn add_node_candidates(&self, seen: &mut Observed) {
         let helper = self.restore_helper(seen).await;
-        seen.extension_mut().restore_helper = helper
+        seen.restore_helper = helper
             .clone()
             .and_then(|it| Some((it.id, it.pod?, it.claim)));
-        seen.extension_mut().restore_quota =
-            self.quota_against_helper(seen, helper.is_some()).await;
+        seen.restore_quota = self.quota_against_helper(seen, helper.is_some()).await;
         let pending = seen
             .members
             .values()
@@ -54,7 +53,7 @@ impl Cluster {
                 near.map(state).collect()
             });
             let selected = claim.and_then(|it| it.annotations().get(SELECTED_NODE).cloned());
-            let all = &mut seen.extension_mut().node_candidates;
+            let all = &mut seen.node_candidates;
             all.insert(id, NodeCandidates { selected, nodes });
         }
     }

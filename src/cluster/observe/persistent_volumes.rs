@@ -66,9 +66,9 @@ impl Cluster {
                 claim.marked = true;
             }
         }
-        seen.extension_mut().persistent_volumes = volumes;
+        seen.persistent_volumes = volumes;
         if is_idle && let Some(fits) = self.rescue_scale_fits(seen).await {
-            seen.extension_mut().rescue_scale_fits = fits;
+            seen.rescue_scale_fits = fits;
         }
     }
 

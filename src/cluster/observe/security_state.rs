@@ -213,9 +213,7 @@ impl Cluster {
         let secrets = OptionFuture::from(has_tls.then(secrets)).await;
         let certificates = secrets.flatten().map(|it| it.certificates(ensemble));
         let early = prefetched.map(|it| &it.handshakes);
-        let registered = seen
-            .extension()
-            .and_then(|it| it.registered_secrets.as_ref());
+        let registered = seen.registered_secrets.as_ref();
         let clients = || Box::pin(self.client_secrets(&seen.namespace, &seen.name, registered));
         let ((handshakes, resetting), clients) = futures::join!(
             Box::pin(self.examine_ports(seen, is_thorough || certificates.is_none(), early)),

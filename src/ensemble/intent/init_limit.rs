@@ -38,26 +38,26 @@ impl Ensemble {
 
     /// Returns the value that applies unless the user sets one.
     pub(crate) fn default_init_limit(&self) -> u64 {
-        let recorded = self.defaults().config.get(INIT_LIMIT);
+        let recorded = self.defaults.config.get(INIT_LIMIT);
         recorded
             .and_then(|it| it.parse().ok())
             .unwrap_or(LEAST_TICKS)
     }
 
     pub(crate) fn has_derived_init_limit(&self) -> bool {
-        self.defaults().config.contains_key(INIT_LIMIT)
+        self.defaults.config.contains_key(INIT_LIMIT)
     }
 
     /// Keeps the default from ever giving less time than an adopted or restored ensemble had.
     pub(crate) fn keep_init_limit_of_source(&mut self, ticks: u64) {
         let millis = ticks.saturating_mul(self.positive_setting("tickTime"));
-        let least = &mut self.defaults_mut().least_init_millis;
+        let least = &mut self.defaults.least_init_millis;
         *least = (LEAST_TICKS < ticks).then_some(millis).max(*least);
     }
 
     /// Derives the default from the heap.
     pub(crate) fn size_init_limit(&mut self) {
-        let least = Duration::from_millis(self.defaults().least_init_millis.unwrap_or(0));
+        let least = Duration::from_millis(self.defaults.least_init_millis.unwrap_or(0));
         self.record_init_limit(self.init_limit_for_heap().max(self.ticks_in(least)));
     }
 
@@ -81,7 +81,7 @@ impl Ensemble {
     }
 
     fn record_init_limit(&mut self, ticks: u64) {
-        let config = &mut self.defaults_mut().config;
+        let config = &mut self.defaults.config;
         config.remove(INIT_LIMIT);
         config.extend((LEAST_TICKS < ticks).then(|| (INIT_LIMIT.to_owned(), ticks.to_string())));
     }

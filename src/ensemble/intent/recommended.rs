@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
-use crate::ensemble::intent::extension::RecordedDefaults;
+use crate::ensemble::intent::recorded_defaults::RecordedDefaults;
 use crate::ensemble::intent::setting;
 use crate::ensemble::settings::servers::default_cpu;
 
@@ -35,7 +35,7 @@ const BUILT_IN_PROVIDER: &str = "org.apache.zookeeper.metrics.impl.DefaultMetric
 /// Returns the settings that the ensemble would have if it were created now, except for those whose
 /// value the user chose.
 pub(crate) fn missing_settings(ensemble: &Ensemble) -> Vec<(&'static str, &'static str)> {
-    let recorded = &ensemble.defaults().config;
+    let recorded = &ensemble.defaults.config;
     SETTINGS
         .into_iter()
         .filter(|(key, _)| applies(key, ensemble) && !recorded.contains_key(*key))
@@ -62,7 +62,7 @@ impl Ensemble {
     /// Returns the ensemble that `create` makes without flags, before it looks at the namespace.
     pub(crate) fn recommended(name: EnsembleName) -> Self {
         let mut ensemble = Self::new(name);
-        *ensemble.defaults_mut() = RecordedDefaults {
+        ensemble.defaults = RecordedDefaults {
             cpu: Some(default_cpu()),
             config: SETTINGS
                 .map(|(key, value)| (key.to_owned(), value.to_owned()))
@@ -72,18 +72,10 @@ impl Ensemble {
         ensemble
     }
 
-    pub(crate) fn defaults(&self) -> &RecordedDefaults {
-        &self.security.defaults
-    }
-
-    pub(crate) fn defaults_mut(&mut self) -> &mut RecordedDefaults {
-        &mut self.security.defaults
-    }
-
     /// Returns the CPU request in the pod template. With only a limit there is none, because
     /// Kubernetes then requests the limit.
     pub(crate) fn cpu_request(&self) -> Option<&Quantity> {
-        let default = self.defaults().cpu.as_ref();
+        let default = self.defaults.cpu.as_ref();
         self.cpu
             .as_ref()
             .or(default.filter(|_| self.cpu_limit.is_none()))
@@ -92,13 +84,13 @@ impl Ensemble {
     /// Replaces the CPU request, including the default one.
     pub(crate) fn set_cpu_request(&mut self, request: Option<Quantity>) {
         self.cpu = request;
-        self.defaults_mut().cpu = None;
+        self.defaults.cpu = None;
     }
 
     /// Returns the `zoo.cfg` settings that users can change: the defaults of all releases, those of
     /// this ensemble, and the user's own.
     pub(crate) fn effective_config(&self) -> BTreeMap<String, String> {
-        let mut config = self.defaults().config.clone();
+        let mut config = self.defaults.config.clone();
         config.retain(|key, _| applies(key, self));
         if self.has_metrics_disabled() {
             config.insert(METRICS_PROVIDER.to_owned(), BUILT_IN_PROVIDER.to_owned());
@@ -114,12 +106,12 @@ impl Ensemble {
 
     /// Whether `--metrics=false` is in effect. A provider that `--config` names overrides it.
     pub(crate) fn has_metrics_disabled(&self) -> bool {
-        !self.extension().wants_metrics() && !self.config.contains_key(METRICS_PROVIDER)
+        self.metrics_disabled && !self.config.contains_key(METRICS_PROVIDER)
     }
 
     /// Applies `--metrics`, which replaces a provider that an earlier `--config` named.
     pub(crate) fn set_metrics(&mut self, is_enabled: bool) {
-        self.extension_mut().set_wants_metrics(is_enabled);
+        self.metrics_disabled = !is_enabled;
         self.config.remove(METRICS_PROVIDER);
     }
 }

@@ -77,3 +77,28 @@ fn fields_that_do_not_go_together() {
     };
     assert!(matches!(labels.validate(), Err(InvalidIntent::Label(_))));
 }
+
+#[test]
+fn every_stored_setting_is_exported() {
+    let usual = Ensemble::new("zk".parse().unwrap());
+    let changed = Ensemble {
+        security: SecuritySettings {
+            tls_secret: Some("own".to_owned()),
+            ..SecuritySettings::default()
+        },
+        metrics_disabled: true,
+        disruption_budget_disabled: true,
+        log_level: Some("warn".to_owned()),
+        routing: Routing {
+            ip_family_policy: Some("SingleStack".to_owned()),
+            ..Routing::default()
+        },
+        ..usual.clone()
+    };
+    for (key, value) in serde_json::json!(changed).as_object().unwrap() {
+        let mut stored = serde_json::json!(usual);
+        stored[key] = value.clone();
+        let one: Ensemble = serde_json::from_value(stored).unwrap();
+        assert_eq!(one.fields() == usual.fields(), one == usual, "{key}");
+    }
+}

@@ -64,10 +64,10 @@ impl OmittedFlags {
         existing: &Ensemble,
     ) -> Ensemble {
         let mut kept = desired.clone();
-        kept.defaults_mut().clone_from(existing.defaults());
+        kept.defaults.clone_from(&existing.defaults);
         kept.inherit_init_limit(existing);
         if !self.cpu || existing.cpu.is_some() {
-            kept.defaults_mut().cpu.clone_from(&desired.defaults().cpu);
+            kept.defaults.cpu.clone_from(&desired.defaults.cpu);
         }
         self.security
             .keep_existing(&mut kept.security, &existing.security);

@@ -134,7 +134,7 @@ impl Ensemble {
                  zookeeper.{key}"
             ));
         }
-        if self.extension().log_level() == Some("debug") {
+        if self.log_level.as_deref() == Some("debug") {
             advice.push(format!(
                 "with {}, the servers log the hashes of their clients' passwords",
                 LOG_LEVEL.set("debug")
@@ -155,7 +155,7 @@ impl Ensemble {
                 ));
             }
         }
-        if self.extension().log_level().is_some() && self.jvm_flags.contains(OWN_FILE) {
+        if self.log_level.is_some() && self.jvm_flags.contains(OWN_FILE) {
             advice.push(format!(
                 "{LOG_LEVEL} has no effect unless the file of {OWN_FILE} reads ZK_LOG_LEVEL"
             ));
@@ -173,7 +173,7 @@ impl Ensemble {
                 ));
             }
         }
-        for (name, port) in &self.extension().routing().node_ports {
+        for (name, port) in &self.routing.node_ports {
             // A dry run does not check the range.
             if !(30000..=32767).contains(&port.get()) {
                 advice.push(format!(

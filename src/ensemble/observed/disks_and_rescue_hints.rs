@@ -43,7 +43,7 @@ impl Member {
 
 impl Observed {
     pub(crate) fn persistent_volumes(&self) -> &[ServerVolume] {
-        self.extension().map_or(&[], |it| &it.persistent_volumes)
+        &self.persistent_volumes
     }
 
     pub(crate) fn knows_claims(&self) -> bool {
@@ -56,24 +56,19 @@ impl Observed {
     /// Returns a server's claim, even if it has no other object.
     pub(crate) fn claim_of(&self, id: ServerId) -> Option<&Claim> {
         let mounted = self.members.get(&id).and_then(|it| it.claim.as_ref());
-        mounted.or_else(|| Some(&self.live_objects()?.claims.get(&self.name.claim(id))?.facts))
+        mounted.or_else(|| Some(&self.objects.claims.get(&self.name.claim(id))?.facts))
     }
 
     /// Whether the server's claim is much younger than the ensemble.
     pub(crate) fn has_later_claim(&self, id: ServerId) -> bool {
-        let claim = self
-            .live_objects()
-            .and_then(|it| it.claims.get(&self.name.claim(id)));
+        let claim = self.objects.claims.get(&self.name.claim(id));
         self.created
             .is_some_and(|it| Some(it + FIRST_CLAIM_SECS) < claim.and_then(|it| it.created))
     }
 
     /// Returns the voters that the claims record, or else the first ones, as `create` assumes them.
     pub(crate) fn recorded_voters(&self) -> BTreeSet<ServerId> {
-        let mut claims = self
-            .live_objects()
-            .into_iter()
-            .flat_map(|it| it.claims.values());
+        let mut claims = self.objects.claims.values();
         match claims.find(|it| it.facts.marked && !it.voters.is_empty()) {
             Some(claim) => claim.voters.clone(),
             None => self
@@ -85,7 +80,7 @@ impl Observed {
     }
 
     pub(crate) fn volume_name(&self, id: ServerId) -> Option<&str> {
-        self.live_objects()?
+        self.objects
             .claims
             .get(&self.disk_name(id))?
             .volume

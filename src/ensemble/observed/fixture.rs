@@ -55,21 +55,13 @@ pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
         ..AdminReport::default()
     };
     Observed {
-        name: "zk".parse().unwrap(),
-        namespace: "default".to_owned(),
-        now: 1_000,
         created: Some(0),
-        maker: None,
         intent: Intent::Known(Box::new(Ensemble {
             replicas: crate::ensemble::Size::try_from(size).unwrap(),
             ..Ensemble::new("zk".parse().unwrap())
         })),
         sealed: Fact::Known(false),
         budget: Fact::Known(Some(i32::from(size) - 1)),
-        budget_strays: false,
-        change: None,
-        leaving: BTreeSet::new(),
-        updating: false,
         services: (1..=size).map(id).collect(),
         routes: Fact::Known(routes(&(1..=size).map(id).collect())),
         config_maps: Fact::Known(BTreeSet::new()),
@@ -77,28 +69,19 @@ pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
             (1..=size).map(|n| (id(n), format!("10.0.0.{n}"))).collect(),
         )),
         disks: (1..=size).map(id).collect(),
-        identity: Fact::Unknown,
-        volumes: None,
         zones: Fact::Known((1..=size).map(|n| (id(n), format!("z{n}"))).collect()),
         barriers: Fact::Known(BTreeSet::new()),
-        ingress: Fact::Unknown,
         backups: Fact::Known(None),
-        stalled: false,
         evictions: Fact::Known(BTreeMap::new()),
-        last_backup: None,
         znodes: Fact::Known(Znodes::default()),
-        security: None,
         admins: Fact::Known(
             (1..=serving)
                 .map(|number| (id(number), told.clone()))
                 .collect(),
         ),
-        foreign: Vec::new(),
-        strangers: Vec::new(),
-        relabelled: Vec::new(),
         remembered: true,
         members: (1..=size).map(member).collect(),
-        missing_rights: Vec::new(),
+        ..Observed::new("zk".parse().unwrap(), "default".to_owned(), 1_000)
     }
 }
 

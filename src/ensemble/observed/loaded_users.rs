@@ -9,9 +9,7 @@ use crate::ensemble::observed::user_logins::Revisions;
 impl Observed {
     /// Returns the SASL users of each pod template, if the ensemble has SASL.
     pub(crate) fn template_users(&self) -> impl Iterator<Item = (&ServerId, &Revisions)> {
-        self.extension()
-            .into_iter()
-            .flat_map(|it| &it.template_users)
+        self.template_users.iter()
     }
 
     /// Returns the SASL users with which each pod was created.

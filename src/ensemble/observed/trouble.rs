@@ -128,7 +128,7 @@ impl Member {
     }
 
     fn diagnose_missing_pod(&self, seen: &Observed) -> Trouble {
-        let spec = seen.live_objects().and_then(|it| it.sets.get(&self.id));
+        let spec = seen.objects.sets.get(&self.id);
         match &self.workload {
             Some(workload) if spec.is_some_and(|it| it.first_ordinal != 0) => Trouble::lasting(
                 format!(

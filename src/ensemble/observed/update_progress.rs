@@ -4,7 +4,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
-use crate::ensemble::observed::extension::UpdateProgress;
+use crate::ensemble::observed::update_record::UpdateProgress;
 use crate::ensemble::settings;
 use crate::ensemble::settings::pods::DISRUPTION_BUDGET;
 use crate::ensemble::settings::servers::OBSERVERS;
@@ -14,12 +14,12 @@ use crate::ensemble::settings::servers::STORAGE_CLASS;
 
 impl Observed {
     pub(crate) fn update_progress(&self) -> Option<&UpdateProgress> {
-        self.extension()?.update_progress.as_ref()
+        self.update_progress.as_ref()
     }
 
     /// Returns the settings before the unfinished update, if there is one.
     pub(crate) fn intent_before_update(&self) -> Option<&Ensemble> {
-        let before = self.extension()?.intent_before_update.as_deref();
+        let before = self.intent_before_update.as_deref();
         before.filter(|_| self.updating)
     }
 
@@ -104,7 +104,7 @@ fn have_same_settings(one: &Ensemble, other: &Ensemble) -> bool {
 /// Spells out the defaults, because a flag may go back to one by naming its value.
 fn in_effect(ensemble: &Ensemble) -> Ensemble {
     let mut all = ensemble.clone();
-    *all.security = all.security.at_goal();
+    all.security = all.security.at_goal();
     all.config.extend(ensemble.effective_config());
     all.heap = Some(Quantity::from_mebibytes(ensemble.heap_mebibytes()));
     all.set_cpu_request(ensemble.cpu_request().cloned());

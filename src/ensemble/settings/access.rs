@@ -165,11 +165,11 @@ pub(super) const SETTINGS: &[Setting] = &[
         },
         default: None,
         value: |it| {
-            let ports = it.extension().routing().node_ports.iter();
+            let ports = it.routing.node_ports.iter();
             ports.map(|(name, port)| (name, port.to_string())).collect()
         },
         reset: Reset::To("Kubernetes' choice", |it| {
-            it.extension_mut().routing_mut().node_ports.clear();
+            it.routing.node_ports.clear();
         }),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
@@ -183,15 +183,14 @@ pub(super) const SETTINGS: &[Setting] = &[
             value_name: "POLICY",
             set: |it, values| {
                 let policy = one_of(&["Cluster", "Local"], values)?;
-                it.extension_mut().routing_mut().external_traffic_policy =
-                    Some(policy).filter(|it| it != "Cluster");
+                it.routing.external_traffic_policy = Some(policy).filter(|it| it != "Cluster");
                 Ok(())
             },
         },
         default: Some("Cluster"),
-        value: |it| json!(it.extension().routing().external_traffic_policy),
+        value: |it| json!(it.routing.external_traffic_policy),
         reset: Reset::To("Cluster", |it| {
-            it.extension_mut().routing_mut().external_traffic_policy = None;
+            it.routing.external_traffic_policy = None;
         }),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
@@ -208,14 +207,14 @@ pub(super) const SETTINGS: &[Setting] = &[
                     &["SingleStack", "PreferDualStack", "RequireDualStack"],
                     values,
                 )?;
-                it.extension_mut().routing_mut().ip_family_policy = Some(policy);
+                it.routing.ip_family_policy = Some(policy);
                 Ok(())
             },
         },
         default: None,
-        value: |it| json!(it.extension().routing().ip_family_policy),
+        value: |it| json!(it.routing.ip_family_policy),
         reset: Reset::To("The Service keeps its families", |it| {
-            it.extension_mut().routing_mut().ip_family_policy = None;
+            it.routing.ip_family_policy = None;
         }),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
@@ -270,7 +269,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             },
         },
         default: Some("true"),
-        value: |it| json!(it.extension().wants_metrics()),
+        value: |it| json!(!it.metrics_disabled),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
@@ -279,7 +278,7 @@ pub(super) const SETTINGS: &[Setting] = &[
 
 /// Applies `NAME=PORT` and `NAME-`.
 fn set_node_ports(ensemble: &mut Ensemble, values: &[String]) -> Result<(), String> {
-    let ports = &mut ensemble.extension_mut().routing_mut().node_ports;
+    let ports = &mut ensemble.routing.node_ports;
     let names = [CLIENT.0, TLS_CLIENT.0];
     for value in values {
         match (value.split_once('='), value.strip_suffix('-')) {
@@ -309,7 +308,7 @@ fn set_node_ports(ensemble: &mut Ensemble, values: &[String]) -> Result<(), Stri
 
 /// Refuses the fields that Kubernetes allows only on an exposed Service.
 pub(crate) fn check_routing(ensemble: &Ensemble) -> Result<(), String> {
-    let routing = ensemble.extension().routing();
+    let routing = &ensemble.routing;
     let stated = [
         (!routing.node_ports.is_empty()).then_some(NODE_PORTS),
         routing

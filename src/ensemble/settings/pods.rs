@@ -97,12 +97,12 @@ pub(super) const SETTINGS: &[Setting] = &[
             heading: "Scheduling options",
             value_name: "BOOL",
             set: |it, values| {
-                it.extension_mut().set_wants_budget(values == ["true"]);
+                it.disruption_budget_disabled = values != ["true"];
                 Ok(())
             },
         },
         default: Some("true"),
-        value: |it| json!(it.extension().wants_budget()),
+        value: |it| json!(!it.disruption_budget_disabled),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
         // A second budget blocks all evictions, and without one a drain can end the quorum.

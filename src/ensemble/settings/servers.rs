@@ -122,7 +122,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: Kind::Text,
         flag: Flag::InStruct,
         default: Some("250m"),
-        value: |it| match (&it.cpu, &it.defaults().cpu) {
+        value: |it| match (&it.cpu, &it.defaults.cpu) {
             (None, None) => json!("0"),
             (stated, _) => json!(stated),
         },
@@ -179,13 +179,13 @@ pub(super) const SETTINGS: &[Setting] = &[
             value_name: "LEVEL",
             set: |it, values| {
                 let level = one_of(&["error", "warn", "info", "debug"], values)?;
-                it.extension_mut().set_log_level(Some(level));
+                it.log_level = Some(level).filter(|it| it != "info");
                 Ok(())
             },
         },
         default: Some("info"),
-        value: |it| json!(it.extension().log_level()),
-        reset: Reset::To("info", |it| it.extension_mut().set_log_level(None)),
+        value: |it| json!(it.log_level),
+        reset: Reset::To("info", |it| it.log_level = None),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
     },

@@ -74,7 +74,7 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
 };
 
 fn schedule_access(seen: &Observed) -> Option<&ScheduleAccess> {
-    seen.extension()?.schedule_access.as_ref()
+    seen.schedule_access.as_ref()
 }
 
 /// Reports a schedule whose next job will be denied a Secret.
@@ -106,7 +106,7 @@ pub(super) const HELPER_PRECONDITIONS: Preconditions = Preconditions {
 };
 
 fn helper_trials(seen: &Observed) -> Option<&HelperTrials> {
-    seen.extension()?.helper_trials.as_ref()
+    seen.helper_trials.as_ref()
 }
 
 fn refused_helper(seen: &Observed) -> Vec<Case> {
@@ -172,7 +172,7 @@ mod tests {
     #[test]
     fn a_denied_secret_is_reported_with_the_whole_command() {
         let mut seen = fixture::ensemble(3, 3);
-        seen.extension_mut().schedule_access = Some(ScheduleAccess {
+        seen.schedule_access = Some(ScheduleAccess {
             flags: Some(
                 ["--schedule", "0 3 * * *", "--keep=30"]
                     .map(str::to_owned)
@@ -245,7 +245,7 @@ mod tests {
     fn a_full_quota_stops_a_backup_but_no_restore() {
         let mut seen = fixture::ensemble(3, 3);
         let full = PodTrial::NoRoom("exceeded quota".to_owned());
-        seen.extension_mut().helper_trials = Some(HelperTrials {
+        seen.helper_trials = Some(HelperTrials {
             restore: full.clone(),
             backup: full,
             schedule_flags: None,

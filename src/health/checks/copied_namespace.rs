@@ -25,11 +25,11 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
 };
 
 fn original(seen: &Observed) -> Option<&str> {
-    seen.extension()?.copied_from.as_deref()
+    seen.copied_from.as_deref()
 }
 
 fn leftovers(seen: &Observed) -> Vec<Case> {
-    let all = seen.extension().into_iter().flat_map(|it| &it.leftovers);
+    let all = seen.leftovers.iter();
     all.filter_map(|it| Some(case(seen, original(seen)?, it)))
         .collect()
 }
@@ -98,8 +98,8 @@ mod tests {
     fn a_schedule_keeps_its_claim_which_was_copied_too() {
         let mut seen = fixture::ensemble(3, 3);
         let flags = ["--schedule", "@daily", "--to=pvc/b"].map(str::to_owned);
-        seen.extension_mut().copied_from = Some("prod".to_owned());
-        seen.extension_mut().leftovers = vec![Leftover::Schedule(flags.into())];
+        seen.copied_from = Some("prod".to_owned());
+        seen.leftovers = vec![Leftover::Schedule(flags.into())];
         assert_eq!(
             finding_lines(&COPIED_NAMESPACE, &seen),
             [

@@ -124,10 +124,7 @@ fn pods_without_cpu(seen: &Observed) -> impl Iterator<Item = (ServerId, &Pod)> {
         .members
         .values()
         .filter_map(|it| Some((it.id, it.pod.as_ref()?)));
-    pods.filter(|(_, pod)| {
-        seen.extension()
-            .is_some_and(|it| it.pods_without_cpu.contains(&pod.name))
-    })
+    pods.filter(|(_, pod)| seen.pods_without_cpu.contains(&pod.name))
 }
 
 #[cfg(test)]
@@ -139,7 +136,7 @@ mod tests {
 
     fn without_request() -> Observed {
         let mut seen = fixture::ensemble(3, 3);
-        seen.extension_mut().pods_without_cpu = ["zk-server-1-0".to_owned()].into();
+        seen.pods_without_cpu = ["zk-server-1-0".to_owned()].into();
         seen
     }
 

@@ -234,7 +234,7 @@ fn advice(seen: &Observed) -> (&'static str, Option<String>) {
     let update = |consent: Option<Consent>| {
         update_advice(seen, STORAGE.set(format!("{size}Gi")).with(consent))
     };
-    match seen.extension().and_then(|it| it.can_expand_disks) {
+    match seen.can_expand_disks {
         Some(true) => ("", update(None)),
         _ if has_room => (
             "; the file systems have more room than the claims request",
@@ -343,7 +343,7 @@ mod tests {
             },
             ..ServerMetrics::default()
         };
-        seen.extension_mut().metrics = [(ServerId::any(1), metrics)].into();
+        seen.metrics = [(ServerId::any(1), metrics)].into();
         seen
     }
 
@@ -406,14 +406,14 @@ mod tests {
     fn the_fix_suits_the_storage_class() {
         assert!(finding_lines(&DISK_PEAK, &loaded(1622, 0)).is_empty());
         let mut seen = loaded(1623, 0);
-        seen.extension_mut().can_expand_disks = Some(true);
+        seen.can_expand_disks = Some(true);
         assert_eq!(
             finding_lines(&DISK_PEAK, &seen),
             [
                 "disk-peak: at the mean write rate, the files between two purges will take about 6556Mi of 8192Mi: 4 snapshots of 1623Mi and 64Mi of logs [kubectl zk update zk --storage 10Gi -n default]"
             ]
         );
-        seen.extension_mut().can_expand_disks = Some(false);
+        seen.can_expand_disks = Some(false);
         assert!(finding_lines(&DISK_PEAK, &seen)[0].ends_with("10Gi --replace-disks -n default]"));
         fixture::intent_mut(&mut seen).replicas = 2.try_into().unwrap();
         assert!(finding_lines(&DISK_PEAK, &seen)[0].ends_with("scale zk --replicas 3 -n default]"));
@@ -457,7 +457,7 @@ mod tests {
             for (available, replaces) in [(1 << 40, false), (7 << 30, true)] {
                 let mut seen = loaded(1900, 0);
                 measure(&mut seen, available);
-                seen.extension_mut().can_expand_disks = can_expand;
+                seen.can_expand_disks = can_expand;
                 let said = finding_lines(&DISK_PEAK, &seen).concat();
                 assert_eq!(said.contains("--replace-disks"), replaces, "{said}");
             }

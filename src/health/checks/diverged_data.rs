@@ -57,7 +57,7 @@ fn unknown_reason(_: &Rule, seen: &Observed) -> Option<String> {
 
 /// Returns how a server's tree compares with the leader's.
 pub(crate) fn comparison(seen: &Observed, id: ServerId) -> Comparison {
-    let known = seen.extension().and_then(|it| it.data.get(&id));
+    let known = seen.data.get(&id);
     known.copied().unwrap_or(Comparison::Unknown)
 }
 
@@ -73,7 +73,7 @@ mod tests {
         let mut seen = fixture::ensemble(3, 3);
         assert!(finding_lines(&DIVERGED_DATA, &seen).is_empty());
         let differs = Comparison::Differs(Evidence::Digests);
-        seen.extension_mut().data = [(ServerId::any(2), differs)].into();
+        seen.data = [(ServerId::any(2), differs)].into();
         assert_eq!(
             finding_lines(&DIVERGED_DATA, &seen),
             [

@@ -82,9 +82,7 @@ fn harmful_edits(seen: &Observed) -> Vec<Case> {
 /// Reports why a verb would refuse these actions. A missing StatefulSet or pod has a finding of its
 /// own.
 pub(super) fn foreseen_refusals(seen: &Observed, actions: &[Action]) -> Vec<Case> {
-    let Some(objects) = seen.live_objects() else {
-        return Vec::new();
-    };
+    let objects = &seen.objects;
     let members = seen
         .members
         .values()
@@ -170,7 +168,7 @@ fn unrelated_pods(seen: &Observed) -> Vec<Case> {
 
 /// Lists the other objects with the ensemble's labels, which do no harm by themselves.
 fn lookalikes(seen: &Observed) -> Option<Case> {
-    let objects = Some(&seen.live_objects()?.lookalikes).filter(|it| !it.is_empty())?;
+    let objects = Some(&seen.objects.lookalikes).filter(|it| !it.is_empty())?;
     let what = format!(
         "copies or leftovers have the ensemble's labels, and no command changes or deletes them: {}",
         objects.join(", ")

@@ -191,7 +191,7 @@ mod tests {
             written_names: names,
             ..ServerMetrics::default()
         };
-        seen.extension_mut().metrics = [(ServerId::any(1), metrics)].into();
+        seen.metrics = [(ServerId::any(1), metrics)].into();
         seen
     }
 

@@ -52,12 +52,10 @@ fn disks_being_lost(seen: &Observed) -> Vec<Case> {
         };
         let fix = match majority {
             Some(true) => Some(command!("kubectl zk replace {} --id {}", seen.name, id)),
-            Some(false) if seen.extension().is_some_and(|it| it.rescue_scale_fits) => {
-                seen.committed().map(|list| {
-                    let losing = list.voters().filter(|(id, _)| going.contains(id)).count();
-                    scale_command(&seen.name, 2 * losing + 1, list.observers().count())
-                })
-            }
+            Some(false) if seen.rescue_scale_fits => seen.committed().map(|list| {
+                let losing = list.voters().filter(|(id, _)| going.contains(id)).count();
+                scale_command(&seen.name, 2 * losing + 1, list.observers().count())
+            }),
             _ => Some(command!("kubectl zk status {}", seen.name)),
         };
         let fix = fix.filter(|_| seen.is_managed());
@@ -149,7 +147,7 @@ pub(super) const NO_INTENT: Rule = Rule {
 /// Returns a `create` with the size and the protection that the servers have. `FLAGS` stands for the
 /// admitted clients and the certificate's Secret, so that pasting cannot drop them.
 pub(crate) fn create_as_observed(seen: &Observed) -> Suggestion {
-    let template = seen.live_objects().and_then(|it| it.sets.values().next());
+    let template = seen.objects.sets.values().next();
     let voters = match (seen.ensemble(), seen.committed()) {
         (Some(it), _) => it.replicas.get().into(),
         (_, Some(list)) => list.voters().count(),
@@ -160,9 +158,7 @@ pub(crate) fn create_as_observed(seen: &Observed) -> Suggestion {
     };
     let security = template.map(|it| it.security.clone()).unwrap_or_default();
     let has_tls = security.tls.is_on();
-    let is_restricted = seen
-        .extension()
-        .is_some_and(|it| it.policy_restricts_clients)
+    let is_restricted = seen.policy_restricts_clients
         || seen
             .ensemble()
             .is_some_and(|it| it.security.needs_secrets() || !it.allow_from.is_empty());

@@ -28,7 +28,7 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
 };
 
 fn lookups(seen: &Observed) -> &[Lookup] {
-    seen.extension().map_or(&[], |it| &it.references)
+    &seen.references
 }
 
 fn missing_reference(seen: &Observed) -> Vec<Case> {
@@ -54,7 +54,7 @@ mod tests {
     fn only_a_known_absence_is_reported() {
         let mut seen = fixture::ensemble(3, 3);
         let results = [Ok(None), Ok(Some([].into())), Err("denied".to_owned())];
-        seen.extension_mut().references = Vec::from(results.map(|missing_keys| Lookup {
+        seen.references = Vec::from(results.map(|missing_keys| Lookup {
             reference: Reference::Secret("s".to_owned()),
             keys: [].into(),
             missing_keys,

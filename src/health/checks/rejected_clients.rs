@@ -34,7 +34,7 @@ pub(super) const REJECTED_CLIENTS: Rule = Rule {
 };
 
 fn rejected_clients(seen: &Observed) -> Vec<Case> {
-    let Some(logged) = seen.extension().and_then(|it| it.rejections.as_ref()) else {
+    let Some(logged) = seen.rejections.as_ref() else {
         return Vec::new();
     };
     let has_connection_limit = logged
@@ -96,10 +96,7 @@ fn fix(seen: &Observed, found: &Persistent) -> Option<String> {
 }
 
 fn unknown_reason(seen: &Observed) -> Option<String> {
-    let Some((logged, extension)) = seen
-        .extension()
-        .and_then(|it| Some((it.rejections.as_ref()?, it)))
-    else {
+    let Some(logged) = &seen.rejections else {
         return Some("the servers' logs were not read".to_owned());
     };
     if !logged.unread_logs.is_empty() {
@@ -111,7 +108,7 @@ fn unknown_reason(seen: &Observed) -> Option<String> {
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     let setting = pods.find_map(|pod| {
         let mut lines = REASONS.iter().filter_map(Reason::line);
-        lines.find_map(|line| extension.launches.setting_that_hides(&pod.name, &line))
+        lines.find_map(|line| seen.launches.setting_that_hides(&pod.name, &line))
     })?;
     Some(format!(
         "{setting} may keep rejections out of the servers' logs"
@@ -135,8 +132,8 @@ mod tests {
             rising_counter: Some(REJECTED_CONNECTIONS),
             ..ServerMetrics::default()
         };
-        seen.extension_mut().metrics.insert(id, metrics);
-        seen.extension_mut().rejections = Some(Rejections::default());
+        seen.metrics.insert(id, metrics);
+        seen.rejections = Some(Rejections::default());
         let [found] = finding_lines(&REJECTED_CLIENTS, &seen).try_into().unwrap();
         assert!(
             found.starts_with("rejected-clients: ") && found.contains("connection_throttle_tokens")
@@ -144,7 +141,7 @@ mod tests {
 
         let line = "Too many connections 9 - max is 8";
         let logged = [0, 10, 20].map(|time| Rejection::parse(id, time, "", line).unwrap());
-        seen.extension_mut().rejections = Some(Rejections {
+        seen.rejections = Some(Rejections {
             persistent: rejection::persistent(logged.to_vec(), 20),
             ..Rejections::default()
         });

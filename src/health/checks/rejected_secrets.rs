@@ -33,9 +33,7 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
 
 /// The reasons that each server's log gives, by the name of the Secret.
 fn reports(seen: &Observed) -> impl Iterator<Item = (&ServerId, &BTreeMap<String, String>)> {
-    seen.extension()
-        .into_iter()
-        .flat_map(|it| &it.rejected_secrets)
+    seen.rejected_secrets.iter()
 }
 
 fn testing_servers(seen: &Observed) -> impl Iterator<Item = ServerId> {
@@ -129,8 +127,7 @@ mod tests {
         }
         assert!(finding_lines(&REJECTED_SECRET, &seen).is_empty());
         let reasons = BTreeMap::from([("pub".to_owned(), "Java cannot use it".to_owned())]);
-        seen.extension_mut().rejected_secrets =
-            [1, 2].map(|id| (ServerId::any(id), reasons.clone())).into();
+        seen.rejected_secrets = [1, 2].map(|id| (ServerId::any(id), reasons.clone())).into();
         assert_eq!(
             finding_lines(&REJECTED_SECRET, &seen),
             [

@@ -52,9 +52,7 @@ fn filling_disk(seen: &Observed) -> Vec<Case> {
 }
 
 fn claim_size(seen: &Observed, member: &Member) -> Option<Quantity> {
-    let of_third_party = seen
-        .extension()
-        .and_then(|it| it.claim_sizes.get(&member.id));
+    let of_third_party = seen.claim_sizes.get(&member.id);
     of_third_party
         .cloned()
         .or_else(|| member.claim.as_ref()?.size.parse().ok())

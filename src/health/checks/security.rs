@@ -458,9 +458,7 @@ fn client_secret(seen: &Observed) -> Vec<Case> {
 
 /// Returns a case for each unreadable Secret whose certificate was issued to expire in this period.
 fn recorded_expiry(seen: &Observed, verb: &str, period: Range<i64>) -> Vec<Case> {
-    let registry = seen
-        .extension()
-        .and_then(|it| it.registered_secrets.as_ref());
+    let registry = seen.registered_secrets.as_ref();
     let case = |record: &ClientRecord| {
         let secret = record.to_string();
         let time = registry?

@@ -166,10 +166,7 @@ fn unsynced(seen: &Observed) -> Vec<Case> {
     if let Err(why @ Unverified::Unsynced { .. }) = seen.verify() {
         return vec![Case::new(why.to_string())];
     }
-    let stalled = seen
-        .extension()
-        .into_iter()
-        .flat_map(|it| &it.stalled_learners);
+    let stalled = seen.stalled_learners.iter();
     let case = |id: &ServerId| {
         Case::new(format!(
             "server {id} is behind the leader and applies no transactions, so its clients read old \

@@ -208,7 +208,7 @@ fn more_room(
         return Some((note, None));
     }
     let larger = STORAGE.set(twice);
-    let (note, change) = match seen.extension().and_then(|it| it.can_expand_disks) {
+    let (note, change) = match seen.can_expand_disks {
         Some(true) => ("", larger),
         None => (
             "; add --replace-disks if the StorageClass cannot expand a disk",
@@ -337,7 +337,7 @@ mod tests {
                 ..Volume::default()
             };
             seen.volumes = Some([(id, Ok(vec![volume]))].into());
-            seen.extension_mut().can_expand_disks = Some(expands);
+            seen.can_expand_disks = Some(expands);
             let said = finding_lines(&FILLING_VOLUME, &seen).concat();
             assert!(said.contains(cure), "{said}");
         }

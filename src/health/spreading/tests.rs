@@ -52,7 +52,7 @@ fn placed(servers: &str, empty: &str, reach: usize) -> Observed {
             };
             (name.to_owned(), room)
         });
-    seen.extension_mut().room = Some(Ok(room.collect()));
+    seen.room = Some(Ok(room.collect()));
     seen
 }
 

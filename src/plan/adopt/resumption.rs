@@ -10,7 +10,7 @@ use crate::plan::adopt::source_logins::SourceLogins;
 pub(crate) fn settings_at_goal(existing: &Ensemble) -> Ensemble {
     let adoption = existing.adoption_record();
     let mut current = existing.clone();
-    *current.security = current.security.at_goal();
+    current.security = current.security.at_goal();
     if adoption.enables_tls && adoption.is_in_progress() {
         current.security.tls = TlsStage::Both;
     }
@@ -41,10 +41,9 @@ pub(crate) fn corrected(
         labels,
         annotations,
         network_policy,
+        security,
         ..
     } = current.clone();
-    let mut security = desired.security.clone();
-    (*security).clone_from(&current.security);
     let allowed = if adoption.is_in_progress() {
         Ensemble {
             replicas,
@@ -65,7 +64,7 @@ pub(crate) fn corrected(
         .map(ToString::to_string)
         .collect();
     if refused.is_empty() {
-        (*desired.security).clone_from(&existing.security);
+        desired.security.clone_from(&existing.security);
         return Ok(desired);
     }
     Err(refused)

@@ -196,7 +196,7 @@ fn grow(seen: &Observed) -> Option<NextStep> {
                 Some(RootCause::FullDisk | RootCause::NodeDown(_))
             )
     };
-    if !seen.extension()?.rescue_scale_fits || seen.members.values().any(is_faulty) {
+    if !seen.rescue_scale_fits || seen.members.values().any(is_faulty) {
         return None;
     }
     let observers = seen.ensemble()?.observers.into();

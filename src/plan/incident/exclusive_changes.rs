@@ -61,7 +61,7 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
         let step = NextStep::new(cause, action).command(commands::restore(seen));
         return Some(lost_quorum::or_start_over(step, seen));
     }
-    if let Some(quota) = seen.extension().and_then(|it| it.restore_quota.as_ref()) {
+    if let Some(quota) = seen.restore_quota.as_ref() {
         let cause = format!("{cause}, and ResourceQuota {quota} has no room for its pod");
         let action = format!("ask the cluster's administrator to raise ResourceQuota {quota}");
         return Some(NextStep::new(cause, action));
@@ -81,7 +81,7 @@ pub(super) fn blocked(seen: &Observed) -> impl Iterator<Item = Member> {
             .is_some_and(|pod| pod.is_on_failed_node(seen.now))
     };
     let is_pending = |it: &Member| it.scheduler_message(seen).is_some() && it.claim.is_some();
-    let helper = seen.extension().and_then(|it| it.restore_helper.clone());
+    let helper = seen.restore_helper.clone();
     let helper = helper.map(|(id, pod, claim)| Member {
         pod: Some(pod),
         claim,

@@ -126,7 +126,7 @@ fn lost_disks(seen: &Observed) -> Option<BTreeMap<ServerId, Disk>> {
 fn reattached(seen: &Observed) -> BTreeSet<ServerId> {
     let is_assumed = |member: &&Member| {
         let claim = member.claim.as_ref().filter(|it| it.marked);
-        let live = claim.and_then(|it| seen.live_objects()?.claims.get(&it.name));
+        let live = claim.and_then(|it| seen.objects.claims.get(&it.name));
         live.is_some_and(|it| !it.facts.marked)
     };
     seen.members

@@ -162,7 +162,7 @@ fn empty_since(seen: &Observed, id: ServerId) -> Option<i64> {
     let Some(claim) = &member.claim else {
         return Some(seen.now);
     };
-    let created = seen.live_objects()?.claims.get(&claim.name)?.created?;
+    let created = seen.objects.claims.get(&claim.name)?.created?;
     if claim.phase == "Pending" {
         return Some(created);
     }

@@ -8,7 +8,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::observed::extension::UpdateProgress;
+use crate::ensemble::observed::update_record::UpdateProgress;
 use crate::plan::durable_majority_checks;
 use crate::plan::rolling::Rollout;
 use crate::plan::run_state::Run;

@@ -9,8 +9,8 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::client_addresses;
 use crate::ensemble::intent::roles::Roles;
-use crate::ensemble::observed::extension::UpdateProgress;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
+use crate::ensemble::observed::update_record::UpdateProgress;
 use crate::plan::members::unfinished;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::Rollout;
@@ -157,7 +157,7 @@ fn decide(changes: &Changes, canaries: &CanaryPlan, seen: &Observed, run: &Run) 
 /// would wait for its servers, or if the security settings change, which can alter the member list.
 fn may_interrupt_scale(changes: &Changes, seen: &Observed) -> bool {
     let [have, desired] =
-        [&changes.have, &changes.desired].map(|it| it.as_ref().map(|it| &*it.security));
+        [&changes.have, &changes.desired].map(|it| it.as_ref().map(|it| &it.security));
     seen.leader().is_none()
         || have == desired && seen.leaving.is_empty() && !unfinished::has_pending_joiner(seen)
 }

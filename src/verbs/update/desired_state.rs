@@ -39,7 +39,7 @@ pub(crate) async fn desired_ensemble(
         let mut previous =
             previous_intent(context, seen, &current, args.disks.replace_disks).await?;
         if drops_budget {
-            previous.extension_mut().set_wants_budget(false);
+            previous.disruption_budget_disabled = true;
         }
         return with_current_users(context, &current, previous).await;
     }

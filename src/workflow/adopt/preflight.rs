@@ -79,7 +79,7 @@ pub(super) async fn prepare(
     let new_pod = ensemble_pod_labels(existing.unwrap_or(&Ensemble::new(name.clone())));
     let mut record = initial_record(&found, &new_pod);
     if flags.change.besides_dropping_budget().is_some()
-        || existing.is_some_and(|it| !it.extension().wants_budget())
+        || existing.is_some_and(|it| it.disruption_budget_disabled)
     {
         spare_budget(&found, &mut record);
     }
@@ -326,7 +326,7 @@ async fn new_ensemble(
     }
     let new_pod = ensemble_pod_labels(&ensemble);
     let mut record = initial_record(found, &new_pod);
-    if !ensemble.extension().wants_budget() {
+    if ensemble.disruption_budget_disabled {
         spare_budget(found, &mut record);
     }
     record.enables_tls = std::mem::take(&mut ensemble.security.tls).is_on();

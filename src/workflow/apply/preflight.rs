@@ -186,7 +186,7 @@ pub(super) async fn check_displaced_file(
     let Some(mut seen) = survey.seen.clone() else {
         return Ok(());
     };
-    let (hash, Some(stored)) = (&survey.record.file, &mut seen.extension_mut().applied) else {
+    let (hash, Some(stored)) = (&survey.record.file, &mut seen.applied) else {
         return Ok(());
     };
     if !flags.consent().repeats_displaced_file(stored, hash) {

@@ -101,14 +101,12 @@ pub(super) async fn find(
     repairs.missing.retain(|it| {
         !is_policy(it) || repairs.admits_all_clients || policy(current) == policy(desired)
     });
-    if !seen.other_budgets().is_empty() || !desired.extension().wants_budget() {
+    if !seen.other_budgets().is_empty() || desired.disruption_budget_disabled {
         repairs
             .missing
             .retain(|it| !it.starts_with("poddisruptionbudget"));
     }
-    if current.service != desired.service
-        || current.extension().routing() != desired.extension().routing()
-    {
+    if current.service != desired.service || current.routing != desired.routing {
         repairs
             .missing
             .remove(&format!("service/{}", seen.name.client_service()));

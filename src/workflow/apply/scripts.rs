@@ -12,7 +12,7 @@ use crate::cluster::change::compare::State;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
-use crate::ensemble::intent::extension::KeptConfig;
+use crate::ensemble::intent::kept_config::KeptConfig;
 use crate::ensemble::observed::launch::Launch;
 use crate::ensemble::server_id::ServerId;
 use crate::manifest::config_maps;
@@ -91,7 +91,7 @@ pub(super) async fn to_keep(
 }
 
 fn launch(seen: &Observed, id: ServerId) -> Option<&Launch> {
-    let launches = &seen.extension()?.launches.by_object;
+    let launches = &seen.launches.by_object;
     [seen.name.pod(id), seen.name.stateful_set(id)]
         .iter()
         .find_map(|it| launches.get(it))
@@ -100,7 +100,7 @@ fn launch(seen: &Observed, id: ServerId) -> Option<&Launch> {
 /// Returns the ConfigMap of each server that has the `zoo.cfg` of `new`.
 fn running_configs(seen: &Observed, new: &ConfigMap) -> BTreeMap<ServerId, String> {
     let config = |id: &ServerId| {
-        let launches = &seen.extension()?.launches;
+        let launches = &seen.launches;
         let name = &launch(seen, *id)?.config_map;
         (launches.configs.get(name)? == new.data.as_ref()?.get("zoo.cfg")?)
             .then(|| (*id, name.clone()))
@@ -112,7 +112,7 @@ fn running_configs(seen: &Observed, new: &ConfigMap) -> BTreeMap<ServerId, Strin
 fn suits_current_templates(seen: &Observed, kept: &KeptConfig, desired: &Ensemble) -> bool {
     let reads = |variable: &str| kept.files.values().any(|it| it.contains(variable));
     reads("ZK_ADDRESSES")
-        && (reads("ZK_LOG_LEVEL") || desired.extension().log_level().is_none())
+        && (reads("ZK_LOG_LEVEL") || desired.log_level.is_none())
         && !seen.has_earlier_tls_script()
         && !seen.expands_passwords()
 }

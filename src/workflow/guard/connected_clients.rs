@@ -199,7 +199,7 @@ fn doubt_about_log(seen: &Observed, pod: &str, line: &LogLine, was_read: bool) -
     if !was_read {
         return Some("its log could not be read (get pods/log)".to_owned());
     }
-    let setting = seen.extension()?.launches.setting_that_hides(pod, line)?;
+    let setting = seen.launches.setting_that_hides(pod, line)?;
     Some(format!("{setting} may keep them out of its log"))
 }
 

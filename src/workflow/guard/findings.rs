@@ -100,7 +100,7 @@ pub(super) async fn observe(
     if change.stops_or_erases() {
         let with_digests =
             change.removes_servers || !change.erased.is_empty() || change.goal.verb.reseeds_data();
-        seen.extension_mut().data = Box::pin(cluster.compare_data(&seen, with_digests)).await;
+        seen.data = Box::pin(cluster.compare_data(&seen, with_digests)).await;
     }
     seen
 }
@@ -113,7 +113,7 @@ async fn omit_reissued(
     reissued: &RefCell<BTreeSet<String>>,
 ) {
     for name in TrustDomain::ALL.map(|domain| domain.server_secret(&seen.name)) {
-        let reports = &mut seen.extension_mut().rejected_secrets;
+        let reports = &mut seen.rejected_secrets;
         if reports.values().any(|it| it.contains_key(&name))
             && let Ok(Some(secret)) = context.cluster.get(&name).await
             && credential_secrets::certificates(&secret).damage().is_some()

@@ -142,8 +142,7 @@ impl PreparedSnapshot {
         })?;
         known.keep_init_limit_of_source(known.default_init_limit());
         // The source's certificate and names fit only an ensemble that takes its place.
-        let mut security = known.security.clone();
-        *security = security.at_goal();
+        let mut security = known.security.at_goal();
         let is_successor = self.is_from(context, name);
         if !is_successor {
             security.tls_names.clear();
@@ -175,12 +174,12 @@ impl PreparedSnapshot {
                 "once that Secret has a certificate for this ensemble: {update}"
             ));
         }
-        *security.routing_mut() = Routing::default();
         Ok(Ensemble {
             name: name.clone(),
             image: variable_defaults::image_from_backup(&known.image).to_owned(),
             service: Exposure::default(),
             annotations: BTreeMap::new(),
+            routing: Routing::default(),
             security,
             ..known
         })

@@ -107,8 +107,8 @@ async fn check_secrets(
 ) -> Result<(), Error> {
     let ui = context.ui;
     let (current, wanted) = (
-        &*seen.ensemble().unwrap_or(desired).security,
-        &*desired.security,
+        &seen.ensemble().unwrap_or(desired).security,
+        &desired.security,
     );
     if current == wanted {
         return Ok(());

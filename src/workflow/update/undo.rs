@@ -35,7 +35,7 @@ pub(crate) async fn previous_intent(
         founders: current.founders,
         ..before
     };
-    *desired.security = desired.security.at_goal();
+    desired.security = desired.security.at_goal();
     if !replace_disks {
         desired = on_present_disks(context, seen, current, desired).await?;
     }

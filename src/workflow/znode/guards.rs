@@ -49,10 +49,7 @@ pub(crate) async fn require_fit(
     let limit = client
         .ask_admin_server(async |it| running_max_buffer(it).await)
         .await?;
-    let launch = client
-        .seen
-        .extension()
-        .and_then(|it| it.launches.by_object.get(&client.pod.name));
+    let launch = client.seen.launches.by_object.get(&client.pod.name);
     let in_flags =
         launch.and_then(|it| max_buffer_errors::from_jvm_flags(&it.all_flags(&it.jvm_flags)));
     match limit.or(in_flags) {

@@ -30,6 +30,6 @@ impl Cluster {
             let read = tokio::time::timeout(self.deadline() * 2, search).await;
             (id, read.ok().flatten().map(|_| scanner.found))
         });
-        seen.extension_mut().incidents = join_all(reads).await.into_iter().collect();
+        seen.incidents = join_all(reads).await.into_iter().collect();
     }
 }

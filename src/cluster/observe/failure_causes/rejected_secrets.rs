@@ -32,7 +32,7 @@ impl Cluster {
             });
         let all: BTreeMap<_, _> = join_all(reads).await.into_iter().flatten().collect();
         if !all.is_empty() {
-            seen.extension_mut().rejected_secrets = all;
+            seen.rejected_secrets = all;
         }
     }
 }

@@ -70,7 +70,7 @@ impl Cluster {
         for seen in all {
             let policies = by_namespace.entry(seen.namespace.clone()).or_default();
             let Some(ensemble) = seen.ensemble() else {
-                seen.extension_mut().policy_restricts_clients =
+                seen.policy_restricts_clients =
                     policies.iter().any(|it| restricts_clients(it, &seen.name));
                 continue;
             };

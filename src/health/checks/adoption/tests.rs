@@ -39,7 +39,7 @@ fn with_service(changed: &str, route: InheritedRoute) -> Observed {
             InheritedRoute::ClientPort
         }
     };
-    seen.extension_mut().inheritance = Some(Inheritance {
+    seen.inheritance = Some(Inheritance {
         adopter: seen.name.clone(),
         record: seen.ensemble().unwrap().adoption_record(),
         routes: ["old", "old-headless"]

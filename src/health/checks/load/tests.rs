@@ -66,7 +66,7 @@ fn disks_without_the_prometheus_provider() {
     let with = |totals: [(u64, u64); 2]| {
         let mut seen = fixture::ensemble(1, 1);
         let [current, since_start] = totals.map(|(count, sum)| Total { count, sum });
-        let metrics = seen.extension_mut().metrics.entry(ServerId::any(1));
+        let metrics = seen.metrics.entry(ServerId::any(1));
         metrics.or_default().sync_latency = Some(Latency {
             since_start,
             current,

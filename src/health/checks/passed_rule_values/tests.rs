@@ -51,7 +51,7 @@ fn loaded() -> Observed {
     }
     seen.admins = Fact::Known(admins);
     for (id, names) in [(1, 10), (2, 500)] {
-        let metrics = seen.extension_mut().metrics.entry(ServerId::any(id));
+        let metrics = seen.metrics.entry(ServerId::any(id));
         metrics.or_default().written_names = names;
     }
     fixture::intent_mut(&mut seen)

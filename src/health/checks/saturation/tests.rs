@@ -150,7 +150,7 @@ fn an_election_is_explained_from_the_logs() {
             .uptime = Some(10_000);
         assert!(finding_lines(&RECENT_ELECTION, &seen).is_empty());
         let logged = Vec::from_iter(Incident::parse(previous, line));
-        seen.extension_mut().incidents = [(ServerId::any(1), Some(logged))].into();
+        seen.incidents = [(ServerId::any(1), Some(logged))].into();
         let said = finding_lines(&RECENT_ELECTION, &seen).concat();
         assert!(said.contains(cause) && said.contains(cure), "{said}");
     }

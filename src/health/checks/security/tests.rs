@@ -31,7 +31,7 @@ fn settings(seen: &mut Observed) -> &mut SecuritySettings {
 }
 
 fn state(seen: &mut Observed) -> &mut SecurityState {
-    seen.extension_mut().security.as_mut().unwrap()
+    seen.security.as_mut().unwrap()
 }
 
 /// A Secret named `own` is that of `--tls-secret`.
@@ -40,7 +40,7 @@ fn observe(secrets: &TlsSecrets) -> Observed {
     seen.now = NOW;
     settings(&mut seen).tls = TlsStage::Both;
     settings(&mut seen).tls_secret = secrets.by_name.keys().find(|it| *it == "own").cloned();
-    seen.extension_mut().security = Some(SecurityState {
+    seen.security = Some(SecurityState {
         certificates: Fact::Known(secrets.certificates(seen.ensemble().unwrap())),
         handshakes: BTreeMap::new(),
         resetting: [].into(),

@@ -31,12 +31,12 @@ fn with_sasl() -> Observed {
         secret: Fact::Known(Some(UserSecret::default())),
         results: seen.members.keys().map(|id| (*id, Ok(true))).collect(),
     };
-    seen.extension_mut().users = users.into_keys().map(|it| (it, login.clone())).collect();
+    seen.users = users.into_keys().map(|it| (it, login.clone())).collect();
     seen
 }
 
 fn kafka(seen: &mut Observed) -> &mut UserLogin {
-    seen.extension_mut().users.get_mut("kafka").unwrap()
+    seen.users.get_mut("kafka").unwrap()
 }
 
 fn first() -> ServerId {
@@ -69,7 +69,7 @@ fn the_rule_passes_only_for_what_was_examined() {
 #[test]
 fn missing_logins() {
     let mut seen = with_sasl();
-    for login in seen.extension_mut().users.values_mut() {
+    for login in seen.users.values_mut() {
         login.secret = Fact::Known(None);
     }
     assert_eq!(
