@@ -43,9 +43,9 @@ use crate::ensemble::Observed;
 use crate::ensemble::forecast::Forecast;
 use crate::ensemble::intent::name::EnsembleName;
 use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::store::applied_record;
 use crate::ensemble::suggestion::Suggestion;
 use crate::error::Error;
-use crate::observation::assemble::applied_record;
 use crate::poll::Pace;
 use crate::ui::Ui;
 

@@ -366,7 +366,7 @@ impl BackupCapture<'_> {
 /// Returns the backup's settings with the size of its member list, if that differs. The goal of an
 /// unfinished scale may not fit the cluster.
 fn at_committed_size(backup: &Backup) -> Option<serde_json::Value> {
-    let settings: Ensemble = serde_json::from_value(backup.manifest.ensemble.clone()?).ok()?;
+    let settings = backup.manifest.settings()?;
     let list: Membership = backup.manifest.members.join("\n").parse().ok()?;
     let voters = Size::try_from(list.voters().map(|(id, _)| id.get()).max()?).ok()?;
     let committed = settings.scaled(voters, list.observers().count().try_into().ok()?);

@@ -18,6 +18,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::formatting::hex;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::ensemble::store;
 use crate::manifest::user_records;
 use crate::ui::format::serialize;
 use crate::view::API_VERSION;
@@ -147,7 +148,7 @@ impl Manifest {
 
     /// Returns the ensemble's settings, if the backup has them and this release can read them.
     pub(crate) fn settings(&self) -> Option<Ensemble> {
-        serde_json::from_value(self.ensemble.clone()?).ok()
+        store::settings(self.ensemble.as_ref()?).ok()
     }
 
     /// Says where and when the backup was taken. A copy of a server's files does not record that.

@@ -88,10 +88,11 @@ pub(crate) async fn acquire_within<'a>(
         let mut overtaken = abandoned(before.clone())?;
         // This command may finish the change that the overtaken repair has suspended.
         if before
-            .suspended()
+            .suspended
+            .as_ref()
             .is_some_and(|it| goal.is_same(&it.aim) || !conflict::leaves_unfinished(goal, &it.aim))
         {
-            overtaken.mark = None;
+            overtaken.suspended = None;
         }
         lease.overtaken = Some(Box::new(overtaken));
     }
@@ -104,7 +105,7 @@ pub(crate) async fn acquire_within<'a>(
     };
     lease.abandon_on_error(lease.fence(scope)).await?;
     if let Some(before) = before.filter(|_| !goes_on)
-        && let ChangeDetail::User(preempted) = before.aim.detail()
+        && let ChangeDetail::User(preempted) = &before.aim.detail
     {
         let id = lease.id();
         for secret in [name.user_secret(&preempted.user), name.identity()] {
@@ -230,11 +231,7 @@ pub(crate) async fn announcement_for(
     }
     // `apply` finishes whatever it takes over.
     let announced_for_verb = announced.filter(|_| mode == LeaseMode::Joining);
-    let mark = match announced_for_verb.and_then(|it| conflict::suspended_by(goal, it, resolution))
-    {
-        Some(suspended) => Some(annotation(&abandoned(suspended)?)),
-        None => (goal.verb == Operation::Restart).then(|| Timestamp::now().to_string()),
-    };
+    let suspended = announced_for_verb.and_then(|it| conflict::suspended_by(goal, it, resolution));
     Ok(Announcement {
         id: id_generation::change_id()?,
         aim: goal.clone(),
@@ -244,7 +241,8 @@ pub(crate) async fn announcement_for(
         seeded: announced
             .filter(|it| it.aim.verb.reseeds_data())
             .and_then(|it| it.seeded.clone()),
-        mark,
+        mark: (goal.verb == Operation::Restart).then(|| Timestamp::now().to_string()),
+        suspended: suspended.map(abandoned).transpose()?.map(Box::new),
         by: context.cluster.current_user().await,
         left: false,
         continued: false,
@@ -327,7 +325,7 @@ impl<'a> ChangeLease<'a> {
         Self {
             context,
             name,
-            overtaken: change.suspended().map(Box::new),
+            overtaken: change.suspended.clone(),
             change: RefCell::new(change),
             begun: Cell::new(begun),
             renewed_at: Cell::new(0),

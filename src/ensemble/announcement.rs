@@ -21,14 +21,8 @@ use crate::ensemble::suggestion::command;
 /// single request may take.
 pub(crate) const LEASE_DURATION_SECS: i64 = 60;
 
-/// Follows the hash of the desired state if an update may replace disks.
-const NEW_DISKS: &str = "+disks";
-
 /// The `desired` of a quorum repair that has read the disks, and can continue with none of them.
 pub(crate) const NO_USABLE_DISK: &str = "no-usable-disk";
-
-/// Marks the restart that rotates the superuser's password.
-const SUPERUSER_ROTATION: &str = "superuser";
 
 /// The stored record of a change in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -37,7 +31,7 @@ pub struct Announcement {
     /// A unique id, even among changes with the same arguments.
     pub id: String,
     /// The goal of the change.
-    #[serde(flatten)]
+    #[serde(rename = "goal")]
     pub aim: ChangeGoal,
     /// The start time, in Unix seconds.
     pub since: i64,
@@ -47,10 +41,12 @@ pub struct Announcement {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub disk: Option<String>,
     /// The restart timestamp (RFC 3339) for the pod templates. A template that has this value is
-    /// already marked. A change that marks no template stores the change that it has suspended
-    /// here, where earlier releases preserve it.
+    /// already marked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mark: Option<String>,
+    /// The unfinished change that is announced again after this one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub suspended: Option<Box<Self>>,
     /// Set once a change that replaces the data has passed its point of no return.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seeded: Option<Seeded>,
@@ -98,16 +94,19 @@ pub struct ChangeGoal {
     /// Identifies the desired state, or the backup.
     #[serde(rename = "wish", skip_serializing_if = "Option::is_none")]
     pub desired: Option<String>,
+    #[serde(skip_serializing_if = "ChangeDetail::is_plain")]
+    pub(crate) detail: ChangeDetail,
 }
 
-/// A kind of change that is stored as the closest `Operation` and a text, so that earlier releases
-/// can read the announcement.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum ChangeDetail<'a> {
+/// What distinguishes changes that follow the conflict rules of the same `Operation`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum ChangeDetail {
     /// The operation says it all.
+    #[default]
     Plain,
     /// `adopt`, with the name of the source.
-    Adoption(&'a str),
+    Adoption(String),
     /// `update --replace-disks`
     NewDisks,
     /// `user passwd --superuser`
@@ -151,6 +150,12 @@ fn is_false(value: &bool) -> bool {
     !value
 }
 
+impl ChangeDetail {
+    fn is_plain(&self) -> bool {
+        *self == Self::Plain
+    }
+}
+
 impl Operation {
     /// Whether the operation stops all servers and restarts the ensemble from one disk.
     pub(crate) fn reseeds_data(self) -> bool {
@@ -169,6 +174,7 @@ impl Announcement {
             seen: 0,
             disk: None,
             mark: None,
+            suspended: None,
             seeded: None,
             by: "unknown".to_owned(),
             left: false,
@@ -176,15 +182,10 @@ impl Announcement {
         }
     }
 
-    /// Returns the unfinished change that is announced again after this one.
-    pub(crate) fn suspended(&self) -> Option<Self> {
-        serde_json::from_str(self.mark.as_ref()?).ok()
-    }
-
     /// Whether this change or the one that it has suspended is a scale.
     pub(crate) fn involves_scale(&self) -> bool {
         let is_scale = |it: &Self| it.aim.verb == Operation::Scale;
-        is_scale(self) || self.suspended().as_ref().is_some_and(is_scale)
+        is_scale(self) || self.suspended.as_deref().is_some_and(is_scale)
     }
 
     /// Formats the start time: `since 14:03 UTC`, `for 3 days`.
@@ -221,54 +222,40 @@ impl ChangeGoal {
         }
     }
 
-    /// Creates the goal of adopting an ensemble. Earlier releases read it as a `create`.
+    /// Creates the goal of adopting an ensemble.
     pub(crate) fn adoption(source: &str) -> Self {
         Self {
-            desired: Some(source.to_owned()),
+            detail: ChangeDetail::Adoption(source.to_owned()),
             ..Self::of(Operation::Create)
         }
     }
 
     pub(crate) fn superuser_rotation() -> Self {
         Self {
-            desired: Some(SUPERUSER_ROTATION.to_owned()),
+            detail: ChangeDetail::SuperuserRotation,
             ..Self::of(Operation::Restart)
         }
     }
 
-    /// Creates the goal of changing a user. Earlier releases read it as an `update`.
+    /// Creates the goal of changing a user.
     pub(crate) fn of_user(goal: &UserGoal) -> Self {
         Self {
-            desired: Some(goal.encode()),
+            detail: ChangeDetail::User(goal.clone()),
             ..Self::of(Operation::Update)
-        }
-    }
-
-    /// Decodes `desired`. No other function interprets that text.
-    pub(crate) fn detail(&self) -> ChangeDetail<'_> {
-        match (self.verb, self.desired.as_deref()) {
-            (Operation::Create, Some(source)) => ChangeDetail::Adoption(source),
-            (Operation::Restart, Some(SUPERUSER_ROTATION)) => ChangeDetail::SuperuserRotation,
-            (Operation::Update | Operation::Undo, Some(text)) => match UserGoal::decode(text) {
-                Some(goal) => ChangeDetail::User(goal),
-                None if text.ends_with(NEW_DISKS) => ChangeDetail::NewDisks,
-                None => ChangeDetail::Plain,
-            },
-            _ => ChangeDetail::Plain,
         }
     }
 
     /// Whether the goal concerns passwords and ACLs, whose progress an observation does not show.
     pub(crate) fn changes_logins(&self) -> bool {
         matches!(
-            self.detail(),
+            &self.detail,
             ChangeDetail::User(_) | ChangeDetail::SuperuserRotation
         )
     }
 
     /// Returns the name of the source if the goal is an adoption.
     pub(crate) fn adopted_source(&self) -> Option<&str> {
-        match self.detail() {
+        match &self.detail {
             ChangeDetail::Adoption(source) => Some(source),
             _ => None,
         }
@@ -277,13 +264,13 @@ impl ChangeGoal {
     /// Returns the goal of the same update with `--replace-disks`.
     pub(crate) fn with_new_disks(self) -> Self {
         Self {
-            desired: self.desired.map(|it| it + NEW_DISKS),
+            detail: ChangeDetail::NewDisks,
             ..self
         }
     }
 
     pub(crate) fn replaces_disks(&self) -> bool {
-        self.detail() == ChangeDetail::NewDisks
+        self.detail == ChangeDetail::NewDisks
     }
 
     /// Whether both goals lead to the same result.
@@ -299,7 +286,7 @@ impl ChangeGoal {
 
     /// Describes the change in progress: "server 1 is being replaced".
     pub(crate) fn describe_progress(&self) -> String {
-        match self.detail() {
+        match &self.detail {
             ChangeDetail::Adoption(source) => return format!("it is adopting ensemble {source}"),
             ChangeDetail::SuperuserRotation => {
                 return "the superuser is getting a new password".to_owned();
@@ -340,7 +327,7 @@ impl ChangeGoal {
     }
 
     pub(crate) fn suggestion(&self, name: &EnsembleName) -> Option<Suggestion> {
-        match self.detail() {
+        match &self.detail {
             ChangeDetail::Adoption(source) => {
                 return Some(command!("kubectl zk adopt {} --name {}", source, name));
             }

@@ -8,8 +8,7 @@ use serde::Serialize;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::intent::name::EnsembleName;
 
-/// The annotation of the intent ConfigMap that holds the [`History`]. It is separate from the record
-/// of the file, which an earlier plugin rewrites after a rollback.
+/// The annotation of the intent ConfigMap that holds the [`History`].
 pub(crate) const HISTORY: &str = "kubectl-zk/apply-history";
 
 /// The number of releases whose consent is remembered. Helm keeps ten revisions by default.

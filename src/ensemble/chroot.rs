@@ -1,5 +1,7 @@
 //! The chroot suffix of a connection string: the znode that a client sees as its root.
 
+use serde::Deserialize;
+use serde::Serialize;
 use std::fmt;
 use std::str::FromStr;
 
@@ -7,7 +9,8 @@ pub use crate::ensemble::znode_path::InvalidZnodePath as InvalidChroot;
 use crate::ensemble::znode_path::ZnodePath;
 
 /// A valid chroot. The default, also written `/`, gives clients the whole tree.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
 pub struct Chroot(ZnodePath);
 
 impl Chroot {
@@ -31,6 +34,20 @@ impl FromStr for Chroot {
 }
 
 /// Formats the suffix of a connection string, which is empty for the root.
+impl TryFrom<String> for Chroot {
+    type Error = InvalidChroot;
+
+    fn try_from(text: String) -> Result<Self, InvalidChroot> {
+        text.parse()
+    }
+}
+
+impl From<Chroot> for String {
+    fn from(chroot: Chroot) -> Self {
+        chroot.path().unwrap_or("/").to_owned()
+    }
+}
+
 impl fmt::Display for Chroot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.0.prefix())

@@ -13,12 +13,8 @@ use crate::ensemble::formatting::hex;
 use crate::ensemble::intent::labels;
 use crate::ensemble::java_properties;
 use crate::ensemble::ownership::HASH_DIGITS;
-
-/// The key of the intent.
-pub(crate) const INTENT: &str = "ensemble.json";
-
-/// The key of the intent before the last `update`, which `--undo` goes back to.
-pub const BEFORE: &str = "before.json";
+use crate::ensemble::store::BEFORE;
+use crate::ensemble::store::INTENT;
 
 /// The servers' start script.
 pub(crate) const START_SCRIPT: &str = include_str!("files/start.sh");

@@ -22,6 +22,7 @@ use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::inheritance::RETIRED;
 use crate::ensemble::observed::update_record::UpdateProgress;
+use crate::ensemble::store;
 use crate::manifest::config_maps;
 use crate::manifest::peer_address_config_map;
 use crate::manifest::scheduled_backup_objects;
@@ -44,7 +45,7 @@ pub(crate) fn ensemble_names(listed: &ObjectLists) -> BTreeSet<(String, String)>
     let pods = listed.pods.iter().map(|pod| &pod.meta);
     let intents = listed.config_maps.iter().flatten().filter(|map| {
         let data = map.fact.data.as_ref();
-        data.is_some_and(|data| data.contains_key(config_maps::INTENT))
+        data.is_some_and(|data| data.contains_key(store::INTENT))
     });
     let ours = sets.chain(pods).chain(intents.map(|map| &map.meta));
     let known = ours.filter_map(|about| Some((about.namespace.clone(), about.instance.clone()?)));
@@ -75,19 +76,21 @@ pub(crate) fn assemble_ensemble(
     };
     let budget = (listed.budgets.iter().flatten()).find(|it| of_it(&it.meta));
     let mut seen = Observed {
-        intent: intent(named(name.intent()).flatten()),
+        intent: store::intent(named(name.intent()).flatten()),
         sealed: named(name.seal()).map_or(Fact::Unknown, |seal| Fact::Known(seal.is_some())),
         budget: (listed.budgets.as_ref()).map_or(Fact::Unknown, |_| {
             Fact::Known(budget.map(|it| it.fact.min_available))
         }),
         budget_strays: budget.is_some_and(|it| budget_misses_pods(&it.fact, listed, &name, &of_it)),
-        change: named(name.intent()).flatten().and_then(change),
+        change: named(name.intent()).flatten().and_then(store::change),
         leaving: named(name.intent())
             .flatten()
             .map_or_else(BTreeSet::new, |map| {
                 object_facts::ids(&map.metadata, labels::LEAVING)
             }),
-        updating: named(name.intent()).flatten().is_some_and(is_updating),
+        updating: named(name.intent())
+            .flatten()
+            .is_some_and(store::is_updating),
         services: ids_of(&listed.services, &name, &of_it),
         routes: service_routes::for_ensemble(listed, &of_it),
         config_maps: maps.as_ref().map_or(Fact::Unknown, |maps| {
@@ -128,14 +131,19 @@ pub(crate) fn assemble_ensemble(
         seen.copied_from = named(seen.name.addresses())
             .flatten()
             .and_then(copied_namespace::of_addresses);
-        let retired = named(seen.name.intent()).flatten().map(retired_services);
+        let retired = named(seen.name.intent())
+            .flatten()
+            .map(store::retired_services);
         seen.retired_services = retired.unwrap_or_default();
-        seen.applied = named(seen.name.intent()).flatten().and_then(applied_record);
+        seen.applied = named(seen.name.intent())
+            .flatten()
+            .and_then(store::applied_record);
         let updated = named(seen.name.intent())
             .flatten()
             .filter(|_| seen.updating);
-        seen.update_progress = updated.and_then(update_progress);
-        seen.intent_before_update = updated.and_then(previous_intent);
+        seen.update_progress = updated.and_then(store::update_progress);
+        seen.intent_before_update =
+            updated.and_then(|it| store::previous_intent(it).ok()?.map(Box::new));
     } else {
         add_manual_members(&mut seen, listed);
     }
@@ -143,51 +151,6 @@ pub(crate) fn assemble_ensemble(
     add_claims(&mut seen, listed);
     add_config_members(&mut seen);
     seen
-}
-
-/// Whether the intent ConfigMap records an unfinished update. An ensemble that was deleted and
-/// created again during a TLS migration has only the migration's goal.
-pub(crate) fn is_updating(map: &ConfigMap) -> bool {
-    let annotations = map.metadata.annotations.as_ref();
-    annotations.is_some_and(|all| all.contains_key(labels::UPDATING))
-        || matches!(intent(Some(map)), Intent::Known(it) if it.security.tls_goal.is_some())
-}
-
-pub(crate) fn update_progress(map: &ConfigMap) -> Option<UpdateProgress> {
-    serde_json::from_str(map.metadata.annotations.as_ref()?.get(labels::UPDATING)?).ok()
-}
-
-fn previous_intent(map: &ConfigMap) -> Option<Box<Ensemble>> {
-    serde_json::from_str(map.data.as_ref()?.get(config_maps::BEFORE)?).ok()
-}
-
-/// Returns the record of the last `apply`. An unreadable one is empty, because it still shows that a
-/// file manages the ensemble.
-pub(crate) fn applied_record(map: &ConfigMap) -> Option<AppliedRecord> {
-    let annotations = map.metadata.annotations.as_ref()?;
-    let history = annotations
-        .get(HISTORY)
-        .and_then(|it| serde_json::from_str(it).ok());
-    Some(AppliedRecord {
-        history: history.unwrap_or_default(),
-        ..serde_json::from_str(annotations.get(APPLIED)?).unwrap_or_default()
-    })
-}
-
-/// Returns the inherited Services that the intent ConfigMap's annotations declare retired or not.
-pub(crate) fn retired_services(intent: &ConfigMap) -> BTreeMap<String, bool> {
-    let annotations = intent.metadata.annotations.iter().flatten();
-    annotations
-        .filter_map(|(key, value)| Some((key.strip_prefix(RETIRED)?.to_owned(), value == "true")))
-        .collect()
-}
-
-/// Returns the announcement on the intent ConfigMap. An unparsable one still counts as a change in
-/// progress.
-pub(crate) fn change(intent: &ConfigMap) -> Option<Announcement> {
-    let annotations = intent.metadata.annotations.as_ref()?;
-    let text = annotations.get(labels::CHANGE)?;
-    Some(serde_json::from_str(text).unwrap_or_else(|_| Announcement::unreadable()))
 }
 
 /// Returns the ids of the servers that have one of these objects.
@@ -341,22 +304,4 @@ fn record_creation_time(seen: &mut Observed, about: &Metadata) {
         (Some(before), Some(made)) => Some(before.min(made)),
         (before, made) => before.or(made),
     };
-}
-
-/// Parses the desired state from the intent ConfigMap.
-pub(crate) fn intent(map: Option<&ConfigMap>) -> Intent {
-    let Some(map) = map else {
-        return Intent::Absent;
-    };
-    match map
-        .data
-        .as_ref()
-        .and_then(|data| data.get(config_maps::INTENT))
-    {
-        None => Intent::Unreadable(format!("it has no {}", config_maps::INTENT)),
-        Some(text) => match serde_json::from_str::<Ensemble>(text) {
-            Ok(ensemble) => Intent::Known(Box::new(ensemble)),
-            Err(error) => Intent::Unreadable(error.to_string()),
-        },
-    }
 }

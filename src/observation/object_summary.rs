@@ -32,6 +32,7 @@ use crate::ensemble::observed::live_objects::DataMount;
 use crate::ensemble::observed::live_objects::SetSpec;
 use crate::ensemble::observed::user_logins::Revisions;
 use crate::ensemble::security;
+use crate::ensemble::store;
 use crate::manifest::config_maps;
 use crate::manifest::credential_secrets;
 use crate::manifest::peer_address_config_map;
@@ -51,8 +52,8 @@ use crate::observation::object_facts::stateful_set::workload;
 const RETAINED_KEYS: [&str; 6] = [
     "zoo.cfg",
     "logback.xml",
-    config_maps::INTENT,
-    config_maps::BEFORE,
+    store::INTENT,
+    store::BEFORE,
     peer_address_config_map::ADDRESSES,
     scheduled_backup_objects::LAST_BACKUP_KEY,
 ];
@@ -248,14 +249,13 @@ impl Fact for Claim {
 
     fn of(claim: &PersistentVolumeClaim) -> Self {
         let annotations = claim.metadata.annotations.as_ref();
-        let intent = annotations.and_then(|it| it.get(labels::INTENT));
         let owners = claim.metadata.owner_references.iter().flatten();
         Self {
             owners: owners
                 .map(|it| (it.kind.clone(), it.name.clone()))
                 .collect(),
             voters: object_facts::ids(&claim.metadata, labels::VOTERS),
-            has_intent: intent.is_some_and(|it| serde_json::from_str::<Ensemble>(it).is_ok()),
+            has_intent: annotations.and_then(store::intent_on_disk).is_some(),
             volume: claim.spec.as_ref().and_then(|it| it.volume_name.clone()),
             facts: object_facts::claim(claim),
         }

@@ -67,7 +67,7 @@ pub(crate) fn can_wait_for_turn(seen: &Observed) -> bool {
 /// Whether `theirs` must still be finished after `mine` has overtaken it. A change to one user
 /// replaces only a change to the same user.
 pub(crate) fn leaves_unfinished(mine: &ChangeGoal, theirs: &ChangeGoal) -> bool {
-    match (mine.detail(), theirs.detail()) {
+    match (&mine.detail, &theirs.detail) {
         (ChangeDetail::User(mine), ChangeDetail::User(theirs)) if mine.user == theirs.user => {
             !matches!(
                 (&mine.action, &theirs.action),
@@ -89,7 +89,7 @@ pub(crate) fn suspended_by(
     resolution: &Resolution,
 ) -> Option<Announcement> {
     let overtaken = || (*resolution == Resolution::Overtakes).then(|| announced.clone());
-    let theirs = announced.suspended().or_else(overtaken)?;
+    let theirs = announced.suspended.as_deref().cloned().or_else(overtaken)?;
     let outlasts = match mine.verb {
         _ if mine.changes_logins() || mine.is_same(&theirs.aim) => false,
         Operation::Replace => true,

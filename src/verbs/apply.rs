@@ -33,7 +33,7 @@ use crate::workflow::apply::targets;
 /// The environment variable that the chart sets to the ensemble's name. Hints then name its values.
 const CHART_VARIABLE: &str = "KUBECTL_ZK_CHART";
 
-/// The chart passes `--release` in this variable, which the image of an earlier plugin ignores.
+/// The default of `--release`.
 const RELEASE_VARIABLE: &str = "KUBECTL_ZK_RELEASE";
 
 /// Examples and required permissions of `apply`.

@@ -15,6 +15,7 @@ use crate::ensemble::apply_history::History;
 use crate::ensemble::declaration::APPLIED;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::intent::labels;
+use crate::ensemble::store;
 use crate::observation::assemble;
 
 impl Cluster {
@@ -30,7 +31,7 @@ impl Cluster {
         }
         let api = self.api::<ConfigMap>();
         let intent = api.get(&name.intent()).await?;
-        if assemble::applied_record(&intent).as_ref() != before {
+        if store::applied_record(&intent).as_ref() != before {
             return Ok(Written::Stale);
         }
         let history =

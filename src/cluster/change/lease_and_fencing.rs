@@ -28,6 +28,7 @@ use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::intent::labels;
+use crate::ensemble::store;
 use crate::observation::assemble;
 
 /// Identifies an announced change, so that requests can be made conditional on it.
@@ -61,7 +62,7 @@ impl Cluster {
         change: Option<&Announcement>,
     ) -> Result<Written, Fault> {
         let now = self.api::<ConfigMap>().get(&name.intent()).await?;
-        if assemble::change(&now).as_ref() == before {
+        if store::change(&now).as_ref() == before {
             self.announce_in(&now, change).await
         } else {
             Ok(Written::Stale)
@@ -97,7 +98,7 @@ impl Cluster {
         by: impl FnOnce(Announcement) -> Option<Announcement>,
     ) -> Result<Option<Written>, Fault> {
         let now = self.api::<ConfigMap>().get(&ours.name.intent()).await?;
-        match assemble::change(&now).filter(|change| change.id == ours.id) {
+        match store::change(&now).filter(|change| change.id == ours.id) {
             Some(existing) => self
                 .announce_in(&now, by(existing).as_ref())
                 .await
@@ -112,7 +113,7 @@ impl Cluster {
     /// [`Fault::NotFound`] if the intent does not exist.
     pub async fn announced(&self, name: &EnsembleName) -> Result<Option<Announcement>, Fault> {
         let now = self.api::<ConfigMap>().get(&name.intent()).await?;
-        Ok(assemble::change(&now))
+        Ok(store::change(&now))
     }
 
     /// Checks that our change is still announced.

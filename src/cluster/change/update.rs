@@ -30,6 +30,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
+use crate::ensemble::store;
 use crate::manifest;
 use crate::manifest::config_maps;
 use crate::observation::object_facts;
@@ -202,17 +203,13 @@ impl Cluster {
         name: &EnsembleName,
     ) -> Result<Option<Ensemble>, Fault> {
         let map: Option<ConfigMap> = self.get(&name.intent()).await?;
-        let data = map.and_then(|map| map.data).unwrap_or_default();
-        let read = |text: &String| {
-            serde_json::from_str(text).map_err(|error| {
-                let map = name.intent();
-                Fault::Answer(format!(
-                    "{} of ConfigMap {map}: {error}",
-                    config_maps::BEFORE
-                ))
-            })
-        };
-        data.get(config_maps::BEFORE).map(read).transpose()
+        store::previous_intent(&map.unwrap_or_default()).map_err(|error| {
+            Fault::Answer(format!(
+                "{} of ConfigMap {}: {error}",
+                store::BEFORE,
+                name.intent()
+            ))
+        })
     }
 
     /// Deletes all configuration ConfigMaps except the desired one, and returns their names.

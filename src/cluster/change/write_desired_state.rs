@@ -19,6 +19,7 @@ use crate::ensemble::announcement::Announcement;
 use crate::ensemble::apply_history::HISTORY;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::update_record::UpdateProgress;
+use crate::ensemble::store;
 use crate::manifest::config_maps;
 use crate::manifest::identity_secret;
 use crate::observation::assemble;
@@ -109,15 +110,15 @@ impl Cluster {
     ) -> Result<Written, Fault> {
         let api = self.api::<ConfigMap>();
         let now = api.get(&seen.name.intent()).await?;
-        let same = assemble::intent(Some(&now)) == seen.intent
+        let same = store::intent(Some(&now)) == seen.intent
             && object_facts::ids(&now.metadata, labels::LEAVING) == seen.leaving
-            && assemble::is_updating(&now) == seen.updating
-            && is_same(assemble::change(&now).as_ref(), seen.change.as_ref());
+            && store::is_updating(&now) == seen.updating
+            && is_same(store::change(&now).as_ref(), seen.change.as_ref());
         if !same {
             return Ok(Written::Stale);
         }
         let overruled = hold::overruled_fields(seen, desired);
-        if let Some(mut record) = assemble::applied_record(&now).filter(|_| !overruled.is_empty()) {
+        if let Some(mut record) = store::applied_record(&now).filter(|_| !overruled.is_empty()) {
             record.history.held.extend(overruled);
             annotations[HISTORY] = json!(record.history).to_string().into();
         }

@@ -45,6 +45,7 @@ use crate::ensemble::observed;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::security::CLIENT_PORT;
+use crate::ensemble::store;
 use crate::manifest::services;
 use crate::observation::assemble;
 use crate::observation::object_facts;
@@ -59,7 +60,7 @@ impl Cluster {
         let maps: Vec<ConfigMap> = self
             .list_labelled(&format!("{}={}", labels::MANAGED_BY, labels::MANAGER))
             .await?;
-        let adopter = |map: &ConfigMap| match assemble::intent(Some(map)) {
+        let adopter = |map: &ConfigMap| match store::intent(Some(map)) {
             Intent::Known(it) if it.adoption.as_ref()?.source.name == source => Some(*it),
             _ => None,
         };

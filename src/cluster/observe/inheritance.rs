@@ -19,6 +19,7 @@ use crate::ensemble::adoption::ADOPTED_BY;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::inheritance::Inheritance;
+use crate::ensemble::store;
 use crate::manifest::adoption::dns_records::SKIP_MIRROR;
 use crate::manifest::adoption::dns_records::SLICE_MANAGER;
 use crate::observation::assemble;
@@ -102,13 +103,13 @@ impl Cluster {
         let ours = format!("{}={}", labels::MANAGED_BY, labels::MANAGER);
         let mut all = Vec::new();
         for map in self.list_labelled::<ConfigMap>(&ours).await? {
-            if let Intent::Known(ensemble) = assemble::intent(Some(&map))
+            if let Intent::Known(ensemble) = store::intent(Some(&map))
                 && ensemble
                     .adoption
                     .as_ref()
                     .is_none_or(|it| it.source.name == source)
                 && let Some(found) =
-                    Box::pin(self.inheritance(&ensemble, &assemble::retired_services(&map), heirs))
+                    Box::pin(self.inheritance(&ensemble, &store::retired_services(&map), heirs))
                         .await?
                 && found.source().name == source
             {

@@ -16,6 +16,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::store;
 use crate::observation::assemble;
 use crate::observation::assemble::assemble_ensemble;
 use crate::observation::assemble::ensemble_names;
@@ -62,7 +63,7 @@ impl Cluster {
     pub async fn intent(&self, name: &EnsembleName) -> Result<(Intent, Option<String>), Fault> {
         let map: Option<ConfigMap> = self.get(&name.intent()).await?;
         let ours = map.filter(|map| object_facts::is_ours(&map.metadata, name));
-        let known = |map: ConfigMap| (assemble::intent(Some(&map)), map.metadata.uid);
+        let known = |map: ConfigMap| (store::intent(Some(&map)), map.metadata.uid);
         Ok(ours.map_or((Intent::Absent, None), known))
     }
 
@@ -76,7 +77,7 @@ impl Cluster {
         let intent = maps
             .iter()
             .find(|it| it.metadata.name == Some(name.intent()));
-        Ok(intent.and_then(assemble::change))
+        Ok(intent.and_then(store::change))
     }
 
     fn assemble_from_pods(

@@ -31,6 +31,7 @@ use crate::ensemble::preexisting_objects::ConflictingObject;
 use crate::ensemble::preexisting_objects::Existing;
 use crate::ensemble::preexisting_objects::Identity;
 use crate::ensemble::preexisting_objects::RetainedDisk;
+use crate::ensemble::store;
 use crate::manifest;
 use crate::manifest::Objects;
 use crate::manifest::config_maps;
@@ -80,7 +81,7 @@ impl Cluster {
         let ours = intent
             .as_ref()
             .filter(|map| object_facts::is_ours(&map.metadata, name));
-        let known = ours.map_or(Intent::Absent, |map| assemble::intent(Some(map)));
+        let known = ours.map_or(Intent::Absent, |map| store::intent(Some(map)));
         let claims: Vec<PersistentVolumeClaim> = self.list_all().await?;
         let claims: Vec<&PersistentVolumeClaim> = claims
             .iter()
@@ -139,7 +140,7 @@ impl Cluster {
         let others = if ours.is_some() { &[] } else { &sets[..] };
         let existing = Existing {
             intent: known,
-            change: ours.and_then(assemble::change),
+            change: ours.and_then(store::change),
             sealed: seal.is_some(),
             identity: secret.as_ref().map(known_identity),
             claims: claims
@@ -149,7 +150,7 @@ impl Cluster {
             rivals: conflicting_services(&all_services, others, &objects, &finder),
             strangers: finder.strangers,
         };
-        let progress = ours.and_then(assemble::update_progress).unwrap_or_default();
+        let progress = ours.and_then(store::update_progress).unwrap_or_default();
         let withheld = progress.pending.iter().map(|id| name.stateful_set(*id));
         Ok(Preflight {
             withheld: withheld
@@ -189,7 +190,7 @@ fn may_still_vote(
     claims: &[&PersistentVolumeClaim],
 ) -> bool {
     let is_unfinished = |map: &ConfigMap| {
-        assemble::change(map).is_some_and(|it| it.involves_scale())
+        store::change(map).is_some_and(|it| it.involves_scale())
             && object_facts::ids(&map.metadata, labels::LEAVING).is_empty()
     };
     intent.is_some_and(is_unfinished)
@@ -289,7 +290,7 @@ fn with_desired_names<'a, K: Resource>(
 pub(crate) fn belongs_to_other_ensemble(map: &ConfigMap, name: &EnsembleName) -> bool {
     let of = object_facts::label(&map.metadata, labels::INSTANCE);
     let mut data = map.data.iter();
-    let intent = data.any(|data| data.contains_key(config_maps::INTENT));
+    let intent = data.any(|data| data.contains_key(store::INTENT));
     intent || of.is_some_and(|of| of != name.as_str())
 }
 
@@ -360,10 +361,7 @@ pub(crate) fn known_identity(secret: &Secret) -> Identity {
 
 /// Recovers a deleted ensemble's desired state from its retained disks.
 fn retained_intent(claims: &[&PersistentVolumeClaim]) -> Option<Ensemble> {
-    let remembered = |claim: &PersistentVolumeClaim| {
-        let text = claim.annotations().get(labels::INTENT)?;
-        serde_json::from_str::<Ensemble>(text).ok()
-    };
+    let remembered = |claim: &PersistentVolumeClaim| store::intent_on_disk(claim.annotations());
     let voted = |claim: &PersistentVolumeClaim| {
         let disk = retained_disk(claim);
         (disk.founded.is_some() && !disk.voters.is_empty()).then_some(disk.voters)

@@ -69,19 +69,14 @@ fn a_change_is_written_and_read_again() {
         continued: false,
         disk: None,
         mark: None,
+        suspended: None,
     };
     let text = serde_json::to_string(&change).unwrap();
     assert_eq!(
         text,
-        r#"{"id":"a1","verb":"replace","servers":[1],"since":7,"seen":9,"by":"me"}"#
+        r#"{"id":"a1","goal":{"verb":"replace","servers":[1]},"since":7,"seen":9,"by":"me"}"#
     );
     assert_eq!(serde_json::from_str::<Announcement>(&text).unwrap(), change);
-}
-
-#[test]
-fn an_update_keeps_the_key_that_earlier_releases_wrote() {
-    let text = r#"{"verb":"update","wish":"0a1b"}"#;
-    assert_eq!(serde_json::to_string(&aim(text)).unwrap(), text);
 }
 
 #[test]
@@ -109,31 +104,4 @@ fn an_expired_or_released_lease_is_not_held() {
     assert!(change(100, false).is_lease_held(100 + LEASE_DURATION_SECS - 1));
     assert!(!change(100, false).is_lease_held(100 + LEASE_DURATION_SECS));
     assert!(!change(100, true).is_lease_held(100));
-}
-
-#[test]
-fn the_stored_text_of_a_user_change_leads_to_its_command() {
-    let name = "zk".parse().unwrap();
-    for (text, command) in [
-        ("user create app", "user create zk app"),
-        (
-            "user create app /a b+disks",
-            "user create zk app --path '/a b+disks'",
-        ),
-        ("user passwd Old_App", "user passwd zk Old_App"),
-        ("user drop-old app", "user passwd zk app --drop-old"),
-        ("user delete app", "user delete zk app"),
-        ("user delete a;b", "update zk"),
-        ("user rename app", "update zk"),
-    ] {
-        let stored = ChangeGoal {
-            desired: Some(text.to_owned()),
-            ..ChangeGoal::of(Operation::Update)
-        };
-        assert_eq!(stored.command(&name), Some(format!("kubectl zk {command}")));
-        assert!(!stored.replaces_disks(), "{text}");
-        if let ChangeDetail::User(goal) = stored.detail() {
-            assert_eq!(ChangeGoal::of_user(&goal), stored);
-        }
-    }
 }

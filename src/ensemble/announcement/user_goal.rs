@@ -1,19 +1,23 @@
-//! The goal of a change to one user, and its text in an announcement.
+//! The goal of a change to one user.
 
 use crate::ensemble::Chroot;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
+use serde::Deserialize;
+use serde::Serialize;
 
 /// A change to one user.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub(crate) struct UserGoal {
     pub(crate) user: String,
     pub(crate) action: UserAction,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub(crate) enum UserAction {
     /// `user create`, with its `--path`.
     Create(Option<Chroot>),
@@ -32,31 +36,6 @@ impl UserGoal {
             UserAction::Create(path) => path.as_ref()?.path(),
             _ => None,
         }
-    }
-
-    pub(super) fn encode(&self) -> String {
-        let action = match self.action {
-            UserAction::Create(_) => "create",
-            UserAction::NewPassword => "passwd",
-            UserAction::DropOldPassword => "drop-old",
-            UserAction::Delete => "delete",
-        };
-        let words = ["user", action, &self.user].into_iter().chain(self.path());
-        words.collect::<Vec<_>>().join(" ")
-    }
-
-    /// Validates the name and the path, because they become part of a suggested command.
-    pub(super) fn decode(text: &str) -> Option<Self> {
-        let mut words = text.strip_prefix("user ")?.splitn(3, ' ');
-        let (action, user) = (words.next()?, words.next()?.to_owned());
-        let action = match (action, words.next()) {
-            ("create", path) => UserAction::Create(path.map(str::parse).transpose().ok()?),
-            ("passwd", None) => UserAction::NewPassword,
-            ("drop-old", None) => UserAction::DropOldPassword,
-            ("delete", None) => UserAction::Delete,
-            _ => return None,
-        };
-        (!user.is_empty() && labels::is_label_value(&user)).then_some(Self { user, action })
     }
 
     pub(super) fn describe_progress(&self) -> String {

@@ -34,7 +34,12 @@ pub(crate) fn classify_change(change: &Announcement, seen: &Observed) -> ChangeS
     ) {
         (true, _) => ChangeState::Driven,
         // Nothing else records a change of passwords.
-        (false, true) if change.suspended().is_some_and(|it| it.aim.changes_logins()) => {
+        (false, true)
+            if change
+                .suspended
+                .as_ref()
+                .is_some_and(|it| it.aim.changes_logins()) =>
+        {
             ChangeState::Left
         }
         (false, true) => ChangeState::Over,

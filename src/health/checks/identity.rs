@@ -147,7 +147,7 @@ fn new_identity(seen: &Observed) -> Vec<Case> {
 pub(super) fn harm_if_missing(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
     let has_uuid =
         matches!(&seen.identity, Fact::Known(Some(it)) if !it.lacks.contains(&"ensemble"));
-    if has_uuid && matches!(change.goal.detail(), ChangeDetail::SuperuserRotation) {
+    if has_uuid && matches!(&change.goal.detail, ChangeDetail::SuperuserRotation) {
         return Vec::new();
     }
     unless_restored(no_identity(seen), change)

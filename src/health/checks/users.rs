@@ -53,8 +53,8 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
 /// Returns the SASL logins that running servers have and new pods would lack. A command that repairs
 /// one user is only warned of the others, or two of them would block each other's repair.
 pub(super) fn harm(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
-    let repaired = match change.goal.detail() {
-        ChangeDetail::User(goal) => Some(goal.user),
+    let repaired = match &change.goal.detail {
+        ChangeDetail::User(goal) => Some(goal.user.clone()),
         _ => None,
     };
     let repaired =
@@ -132,7 +132,7 @@ fn is_changing(seen: &Observed) -> bool {
 /// Whether a running command creates or deletes the user's Secret.
 fn is_being_written(seen: &Observed, user: &str) -> bool {
     let change = seen.change.as_ref().filter(|_| is_changing(seen));
-    change.is_some_and(|it| match it.aim.detail() {
+    change.is_some_and(|it| match &it.aim.detail {
         ChangeDetail::User(goal) => goal.user == user,
         _ => matches!(
             it.aim.verb,
@@ -194,7 +194,7 @@ pub(crate) fn problem(seen: &Observed, user: &str) -> Option<Case> {
         _ => not_loaded(seen, user, None)?,
     };
     // Any other command would reverse an unfinished deletion, for example.
-    Some(match seen.change.as_ref().map(|it| it.aim.detail()) {
+    Some(match seen.change.as_ref().map(|it| &it.aim.detail) {
         Some(ChangeDetail::User(goal))
             if goal.user == user
                 && !(is_lost(seen, user) && goal.action == UserAction::DropOldPassword) =>

@@ -28,7 +28,7 @@ pub(crate) fn is_own(seen: &Observed) -> bool {
     };
     seen.change
         .as_ref()
-        .is_none_or(|change| match change.aim.detail() {
+        .is_none_or(|change| match &change.aim.detail {
             ChangeDetail::User(goal) => {
                 *pending == users_goal()
                     && matches!(goal.action, UserAction::Create(_) | UserAction::Delete)

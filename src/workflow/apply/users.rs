@@ -315,11 +315,11 @@ fn goal(user: &str, action: UserAction) -> UserGoal {
 }
 
 fn own_goal(goal: &ChangeGoal) -> Option<UserGoal> {
-    match goal.detail() {
+    match &goal.detail {
         ChangeDetail::User(goal)
             if matches!(goal.action, UserAction::Create(_) | UserAction::Delete) =>
         {
-            Some(goal)
+            Some(goal.clone())
         }
         _ => None,
     }

@@ -87,10 +87,10 @@ pub(super) async fn find(
         .unwrap_or_default();
     let remaining = user_records::remaining_users(&seen.name, &identity);
     let mut absent = &user_records::revoked_users(&identity) - &remaining;
-    if let Some(ChangeDetail::User(goal)) = seen.change.as_ref().map(|it| it.aim.detail())
+    if let Some(ChangeDetail::User(goal)) = seen.change.as_ref().map(|it| &it.aim.detail)
         && goal.action == UserAction::Delete
     {
-        absent.insert(goal.user);
+        absent.insert(goal.user.clone());
     }
     let (_, uid) = context.cluster.intent(&seen.name).await?;
     let found = MissingSecrets {

@@ -23,6 +23,7 @@ use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::service::Exposure;
 use crate::ensemble::intent::service::Routing;
 use crate::ensemble::intent::variable_defaults;
+use crate::ensemble::store;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -127,14 +128,14 @@ impl PreparedSnapshot {
         name: &EnsembleName,
     ) -> Result<Ensemble, Error> {
         let ui = context.ui;
-        let Some(known) = self.manifest.ensemble.clone() else {
+        let Some(known) = &self.manifest.ensemble else {
             ui.warning(
                 "the settings of the former ensemble are not in the backup: those of `create` are \
                  taken",
             );
             return Ok(Ensemble::recommended(name.clone()));
         };
-        let mut known: Ensemble = serde_json::from_value(known).map_err(|why| {
+        let mut known = store::settings(known).map_err(|why| {
             let error = Error::new(Kind::Usage, "cannot read the settings in the backup");
             error
                 .caused_by(why)

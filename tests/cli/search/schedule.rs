@@ -145,8 +145,8 @@ impl Schedule {
             .unwrap_or("adopt");
         let verb = match phase().as_deref() {
             None | Some("done") => None,
-            _ if change["deleteData"] == true => Some("delete-data"),
-            _ if change["wish"] != "old" => {
+            _ if change["goal"]["deleteData"] == true => Some("delete-data"),
+            _ if change["goal"]["detail"]["adoption"] != "old" => {
                 return Some(vec![format!("unannounced adoption: {change}")]);
             }
             Some("undoing") => Some("adopt-undo"),
@@ -201,9 +201,9 @@ impl Schedule {
             |at: usize| invariants::false_success(&world.lock(), names[at], ended[at].as_ref());
         let mut faults: Vec<String> = (0..2).filter_map(untrue).collect();
         let change = world.lock().change();
-        let unfinished = match change["verb"].as_str() {
+        let unfinished = match change["goal"]["verb"].as_str() {
             Some("restore") if change["seeded"].is_null() => Some("restore-undo"),
-            Some("quorum") if change["servers"].is_array() => Some("quorum-lost"),
+            Some("quorum") if change["goal"]["servers"].is_array() => Some("quorum-lost"),
             verb => verb.filter(|verb| ["restore", "quorum", "delete"].contains(verb)),
         };
         let mut said = String::new();

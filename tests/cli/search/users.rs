@@ -22,10 +22,11 @@ pub(crate) fn line(verb: &str) -> Option<&'static str> {
 /// The short name of the announced change, if it is one of `user`.
 pub(crate) fn unfinished(world: &World) -> Option<String> {
     let change = world.change();
-    let (action, _) = change["wish"]
-        .as_str()?
-        .strip_prefix("user ")?
-        .split_once(' ')?;
+    let action = match &change["goal"]["detail"].get("user")?["action"] {
+        it if it == "newPassword" => "passwd",
+        it if it == "dropOldPassword" => "drop-old",
+        it => it.as_str().unwrap_or("create"),
+    };
     Some(format!("user-{action}"))
 }
 

@@ -207,8 +207,8 @@ impl World {
     /// Checks what the last request has done to an adoption's votes.
     fn follow_votes(&mut self) {
         if let Some(mut handover) = self.handover.take() {
-            handover.is_given_up |=
-                self.change()["verb"] == "delete" && self.change()["deleteData"] == true;
+            handover.is_given_up |= self.change()["goal"]["verb"] == "delete"
+                && self.change()["goal"]["deleteData"] == true;
             self.log.last_mut().unwrap().moves_votes = handover.observe(&self.store, &self.disks);
             self.handover = Some(handover);
         }

@@ -17,6 +17,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::adoption::Phase;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::store;
 use crate::manifest;
 use crate::observation::assemble;
 use crate::observation::object_facts::qualified_name;
@@ -58,8 +59,8 @@ impl Cluster {
         let Ok(map) = self.get::<ConfigMap>(&name.intent()).await else {
             return true;
         };
-        let change = map.as_ref().and_then(assemble::change);
-        match assemble::intent(map.as_ref()) {
+        let change = map.as_ref().and_then(store::change);
+        match store::intent(map.as_ref()) {
             _ if change.is_some_and(|it| it.aim.verb == Operation::Delete) => false,
             Intent::Known(ensemble) => {
                 server_dependencies(&ensemble).iter().any(|it| it == object)

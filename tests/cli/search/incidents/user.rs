@@ -202,7 +202,7 @@ fn remaining_harm(world: &World) -> Option<String> {
             .any(|it| it.id == *id && it.synced && !disks.claims[&it.claim].going)
     };
     // Only the lease may be left of a change whose result the other checks cover.
-    let is_unfinished = match world.change()["verb"].as_str() {
+    let is_unfinished = match world.change()["goal"]["verb"].as_str() {
         None | Some("replace" | "create") => false,
         Some("scale") => world.store.of("statefulsets").count() != disks.list.lines.len(),
         Some(_) => true,
@@ -210,7 +210,7 @@ fn remaining_harm(world: &World) -> Option<String> {
     if let Some(id) = disks.list.voters().iter().find(|id| !is_well(id)) {
         Some(format!("server {id} is not in sync on a lasting disk"))
     } else if is_unfinished {
-        Some(format!("{} is unfinished", world.change()["verb"]))
+        Some(format!("{} is unfinished", world.change()["goal"]["verb"]))
     } else if one(&world.store, "services", "zk-client").is_none() {
         Some("the clients have no Service".to_owned())
     } else {
@@ -220,7 +220,7 @@ fn remaining_harm(world: &World) -> Option<String> {
 
 /// Everything that counts as progress. Taking the lease over or fencing an object does not.
 fn state(world: &World) -> String {
-    let mut text = format!("{} {}", world.disks.shape(), world.change()["verb"]);
+    let mut text = format!("{} {}", world.disks.shape(), world.change()["goal"]["verb"]);
     for (_, object) in world
         .store
         .objects
