@@ -46,6 +46,8 @@ pub(crate) const SCALE_NEEDS: &[Need] = needs![
             "patch",
             "raised before servers join, lowered after they are gone",
         ),
+        required("services", "get", "the version that an apply expects"),
+        required(STATEFUL_SETS, "get", "the version that an apply expects"),
         required("services", "patch", "those of new servers, applied"),
         required("services", "create", "applied for the first time"),
         required(STATEFUL_SETS, "patch", "new servers, applied"),

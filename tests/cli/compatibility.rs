@@ -4,7 +4,6 @@
 mod command_line;
 mod exit_codes;
 mod json_output;
-mod roles;
 mod stored_files;
 mod unfinished_update;
 

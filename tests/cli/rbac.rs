@@ -3,6 +3,7 @@
 mod cases;
 mod missing_permissions;
 mod page;
+mod printed_roles;
 mod subjects;
 mod table;
 

@@ -283,7 +283,7 @@ impl Cluster {
                 self.check_fence_before_apply(options).await?;
                 pinned_to(object, None)
             } else {
-                let pinned = self.at_live_version(object, params).await?;
+                let pinned = self.at_live_version(object).await?;
                 self.check_optional_fence(options.held).await?;
                 pinned
             };
@@ -302,31 +302,9 @@ impl Cluster {
     }
 
     /// Returns the object with the preconditions that only the currently stored version meets.
-    async fn at_live_version<K: Object>(
-        &self,
-        object: &K,
-        params: &PatchParams,
-    ) -> Result<K, Fault> {
-        // The released Roles may patch EndpointSlices and list Services and StatefulSets, but some
-        // may not get them.
-        let live = if K::kind(&()) == "EndpointSlice" {
-            let (live, is_missing) = self
-                .server_side_apply(object, &params.clone().dry_run())
-                .await?;
-            (!is_missing).then_some(live)
-        } else if matches!(&*K::kind(&()), "Service" | "StatefulSet") {
-            let named =
-                ListParams::default().fields(&format!("metadata.name={}", object.name_any()));
-            lists::list(&self.api::<K>(), &named)
-                .await?
-                .first()
-                .map(|it| it.meta().clone())
-        } else {
-            self.get::<K>(&object.name_any())
-                .await?
-                .map(|it| it.meta().clone())
-        };
-        Ok(pinned_to(object, live))
+    async fn at_live_version<K: Object>(&self, object: &K) -> Result<K, Fault> {
+        let live = self.get::<K>(&object.name_any()).await?;
+        Ok(pinned_to(object, live.map(|it| it.meta().clone())))
     }
 }
 

@@ -110,7 +110,7 @@ impl Cluster {
             if !desired.disruption_budget_disabled {
                 self.compare_one(&budget, by, naming).await
             } else {
-                self.unwanted_budget(&desired.name, by).await
+                self.unwanted_budget(&desired.name).await
             }
         };
         let policy = async {
@@ -255,21 +255,13 @@ impl Cluster {
         Ok(kept.as_ref() == Some(template))
     }
 
-    /// Tries the deletion too, because the Roles of earlier releases do not allow it.
-    async fn unwanted_budget(
-        &self,
-        name: &EnsembleName,
-        by: CompareMethod,
-    ) -> Result<Option<Compared>, Fault> {
+    async fn unwanted_budget(&self, name: &EnsembleName) -> Result<Option<Compared>, Fault> {
         let mut own = self
             .owned_of_kind::<PodDisruptionBudget>(name, Kind::Budget)
             .await?;
         let Some(budget) = own.pop() else {
             return Ok(None);
         };
-        if matches!(by, CompareMethod::DryRun { .. }) {
-            self.remove(&budget, true).await?;
-        }
         Ok(Some(Compared {
             object: budget.to_string(),
             state: State::Unwanted,

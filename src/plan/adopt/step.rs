@@ -116,8 +116,7 @@ impl AdoptStep {
             Self::UseFinalTemplate => next.phase = Phase::Finishing,
             Self::Finish => {
                 next.phase = Phase::Done;
-                // Earlier releases cannot read a record that has these fields.
-                (next.pod_names, next.node, next.dns_delay) = (None, None, None);
+                next.pod_names = None;
             }
             Self::TestDns
             | Self::PullImage

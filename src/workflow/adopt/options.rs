@@ -79,6 +79,7 @@ pub(crate) const ADOPT_NEEDS: &[Need] = &[
         "applies the new Services, and leads the old ones to the new servers",
     ),
     required("services", "delete", TEMPORARY_OBJECTS),
+    required(ENDPOINT_SLICES, "get", WHY_SLICES),
     required(ENDPOINT_SLICES, "create", WHY_SLICES),
     required(ENDPOINT_SLICES, "patch", WHY_SLICES),
     required(

@@ -62,6 +62,7 @@ pub(crate) const CREATE_NEEDS: &[Need] = &[
         "create",
         "applied for the first time, if the ensemble has a policy",
     ),
+    required("services", "get", "the version that an apply expects"),
     required("services", "patch", "applied"),
     required("services", "create", "applied for the first time"),
     required(
@@ -70,6 +71,7 @@ pub(crate) const CREATE_NEEDS: &[Need] = &[
         "the servers' configuration, applied; the announced change",
     ),
     required("secrets", "create", "the identity"),
+    required(STATEFUL_SETS, "get", "the version that an apply expects"),
     required(STATEFUL_SETS, "patch", "applied"),
     required(STATEFUL_SETS, "create", "applied for the first time"),
     required("pods", "list", "the progress of the servers"),

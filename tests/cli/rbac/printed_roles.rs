@@ -1,5 +1,5 @@
-//! Runs the verbs under the Roles that each release printed. Unlike `rbac/cases.rs`, the scenarios
-//! use only that release's features, and authorization also checks resource names.
+//! Runs the verbs under the Roles that `rbac` prints. Unlike in `cases.rs`, authorization also checks
+//! resource names.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -29,8 +29,6 @@ use crate::apply::document;
 use crate::backup::disk_archives::files;
 use crate::backup::disk_archives::packed;
 use crate::clone::ready;
-use crate::compatibility::RELEASES;
-use crate::compatibility::entries;
 use crate::fake::World;
 use crate::fake::api_request::ApiRequest;
 use crate::fake::api_server::Api;
@@ -41,20 +39,8 @@ use crate::fake::load::Load;
 use crate::fake::members::Members;
 use crate::sample::is_exhaustive;
 
-/// The only warnings about permissions that a verb may print, under the Roles of which releases.
-/// Every release printed the first too. The others are about protections that a release did not have.
-const WARNINGS: [(&[&str], &str); 4] = [
-    (
-        &RELEASES,
-        "Warning: whether Kubernetes would accept the servers'",
-    ),
-    (&["2efd1db", "f68acf43"], "Warning: no CPU request is added"),
-    (&["2efd1db"], "Warning: no NetworkPolicy is added"),
-    (
-        &["2efd1db"],
-        "Warning: a connection to a stopping server can hang",
-    ),
-];
+/// The only warning about permissions that a verb may print: only the Role of `update` can create pods.
+const WARNING: &str = "Warning: whether Kubernetes would accept the servers'";
 
 /// The state in which a command starts.
 #[derive(Clone, Copy, Debug)]
@@ -80,7 +66,7 @@ const FIVE: Start = Start::After("scale zk --replicas 5");
 const POLICY: Start = Start::After("update zk --network-policy");
 const SECURED: Start = Start::With("--tls --sasl");
 
-/// Commands of 2efd1db, each of which runs under the Role of its verb.
+/// Commands that run under the Role of their verb.
 const CASES: &[(Start, &str)] = &[
     (Start::Empty, "create zk --network-policy"),
     (Start::Empty, "create zk --dry-run=server"),
@@ -124,9 +110,9 @@ const CASES: &[(Start, &str)] = &[
     (POLICY, "diff zk"),
 ];
 
-/// Commands that f68acf43 added, each with the arguments of `rbac` that its `docs/rbac.md` names.
+/// Commands with the arguments of `rbac` that `docs/rbac.md` names. `FOLDER/zk.yaml` describes a default ensemble.
 /// The fake cluster cannot run the preflight of `adopt`, so those cases resume an adoption.
-const CASES_SINCE_F68ACF43: &[(&str, Start, &str)] = &[
+const CASES_WITH_ROLES: &[(&str, Start, &str)] = &[
     ("adopt", Start::AdoptionCommitted, "adopt old"),
     ("adopt", Start::AdoptionCopying, "adopt old --undo"),
     (
@@ -176,10 +162,6 @@ const CASES_SINCE_F68ACF43: &[(&str, Start, &str)] = &[
     ("backup tls.status", Start::With("--sasl"), "backup zk -o -"),
     ("diff tls.status", SECURED, "diff zk"),
     ("znode tls.status", SECURED, "znode ls zk / --superuser"),
-];
-
-/// Commands that 34f17e07 added. `FOLDER/zk.yaml` describes a default ensemble.
-const CASES_SINCE_34F17E07: &[(&str, Start, &str)] = &[
     (
         "apply",
         Start::Empty,
@@ -209,89 +191,57 @@ const USER_COMMANDS: &str = "user create zk app --path /app; user list zk; user 
 async fn each_role_serves_its_verb() {
     let mut found = Vec::new();
     for &(start, line) in CASES {
-        let verb = line.split(' ').next().unwrap();
-        for release in with_distinct_roles(&RELEASES, verb) {
-            found.extend(failures(release, verb, start, line).await);
-        }
+        found.extend(failures(line.split(' ').next().unwrap(), start, line).await);
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_roles_of_each_release_serve_the_commands_that_it_added() {
+async fn the_documented_roles_serve_their_commands() {
     let mut found = Vec::new();
-    for (first, cases) in [(1, CASES_SINCE_F68ACF43), (2, CASES_SINCE_34F17E07)] {
-        for &(verbs, start, lines) in cases {
-            for release in with_distinct_roles(&RELEASES[first..], verbs) {
-                found.extend(failures(release, verbs, start, lines).await);
-            }
-        }
+    for &(verbs, start, lines) in CASES_WITH_ROLES {
+        found.extend(failures(verbs, start, lines).await);
     }
-    assert!(found.is_empty(), "{}", found.join("\n"));
-}
-
-/// `docs/rbac.md` of each release names this Role for both commands.
-#[tokio::test(start_paused = true)]
-async fn the_combined_role_serves_in_place_restore_and_quorum_repair() {
-    let mut found = Vec::new();
     for (start, line) in [
         (Start::Healthy, "restore zk --from tests/cli/restore/zk.tgz"),
         (Start::NoQuorum, "repair zk --quorum"),
     ] {
         let line = format!("{line} --confirm zk --save-to FOLDER");
-        for release in RELEASES {
-            found.extend(failures(release, "create restore update delete", start, &line).await);
-        }
+        found.extend(failures("create restore update delete", start, &line).await);
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_role_of_another_verb_or_ensemble_is_refused() {
-    for release in RELEASES {
-        for (verbs, line) in [("status", "restart zk"), ("diff", "exec zk ruok")] {
-            let found = failures(release, verbs, Start::Healthy, line).await;
-            assert_eq!(found.len(), 2, "{release}: {line}");
-        }
-        let found = failures(release, "create", Start::Empty, "create other").await;
-        assert!(
-            matches!(&found[..], [one] if one.starts_with("rbac create --ensemble zk")),
-            "{found:?}"
+    for (verbs, line) in [("status", "restart zk"), ("diff", "exec zk ruok")] {
+        assert_eq!(
+            failures(verbs, Start::Healthy, line).await.len(),
+            2,
+            "{line}"
         );
     }
+    let found = failures("create", Start::Empty, "create other").await;
+    assert!(
+        matches!(&found[..], [one] if one.starts_with("rbac create --ensemble zk")),
+        "{found:?}"
+    );
 }
 
-/// Leaves out each release that printed the same Roles for these verbs as its predecessor.
-fn with_distinct_roles(releases: &[&'static str], verbs: &str) -> Vec<&'static str> {
-    let mut releases = releases.to_vec();
-    releases.dedup_by_key(|release| {
-        entries(release, "roles.txt")
-            .filter(|it| it.0.trim_end_matches(" --ensemble zk") == verbs)
-            .collect::<Vec<_>>()
-    });
-    // The oldest Role has the fewest permissions.
-    if !is_exhaustive() {
-        releases.truncate(1);
-    }
-    releases
-}
-
-/// Runs commands, separated by semicolons, under a release's `rbac VERBS`, without and with
+/// Runs commands, separated by semicolons, under `rbac VERBS`, without and with
 /// `--ensemble zk`. The Role of `adopt` cannot be restricted to an ensemble.
-async fn failures(release: &'static str, verbs: &str, start: Start, lines: &str) -> Vec<String> {
+async fn failures(verbs: &str, start: Start, lines: &str) -> Vec<String> {
     let mut found = Vec::new();
     let restricted = (verbs != "adopt").then(|| format!("{verbs} --ensemble zk"));
     for key in [verbs.to_owned()].into_iter().chain(restricted) {
-        let role = Role::printed(release, &key);
+        let role = Role::printed(&key).await;
         let folder = tempfile::tempdir().unwrap();
         std::fs::write(folder.path().join("zk.yaml"), document("")).unwrap();
         let folder = folder.path().to_str().unwrap();
         let world = start.world(folder).await;
         for line in lines.replace("FOLDER", folder).split("; ") {
             if let Err(output) = role.run(&world, line).await {
-                found.push(format!(
-                    "rbac {key} of {release}: {start:?}: {line}:\n{output}"
-                ));
+                found.push(format!("rbac {key}: {start:?}: {line}:\n{output}"));
             }
         }
     }
@@ -365,35 +315,43 @@ fn move_service(World { api, servers, .. }: World) {
 }
 
 #[derive(Clone, Copy)]
-struct Role {
-    release: &'static str,
-    /// The rules, in the fixture's format.
-    rules: &'static str,
-}
+struct Role(&'static [Value]);
 
 impl Role {
     /// `rbac --ensemble` asks the administrator to add the Secrets of users and clients by name.
-    fn printed(release: &'static str, arguments: &str) -> Self {
-        let entry = entries(release, "roles.txt").find(|it| it.0 == arguments);
+    async fn printed(arguments: &str) -> Self {
         let names = match arguments {
-            "user --ensemble zk" | "user tls --ensemble zk" => "zk-identity,zk-user-app",
-            "tls --ensemble zk" => "zk-identity,zk-tls-app",
-            _ => "zk-identity",
+            "user --ensemble zk" | "user tls --ensemble zk" => r#""zk-identity","zk-user-app""#,
+            "tls --ensemble zk" => r#""zk-identity","zk-tls-app""#,
+            _ => r#""zk-identity""#,
         };
-        let rules = entry.unwrap().1.replace("zk-identity", names).leak();
-        Self { release, rules }
+        let printed = World::default()
+            .zk(&format!("rbac {arguments} -n default -o json"))
+            .await;
+        let text = printed
+            .succeeded()
+            .stdout
+            .replace(r#""zk-identity""#, names);
+        let printed: Value = text.parse().unwrap();
+        let role = printed.pointer("/items/0").unwrap_or(&printed);
+        Self(role["rules"].as_array().unwrap().clone().leak())
     }
 
     fn allows(self, permission: &str, name: &str) -> bool {
         let (verb, resource) = permission.split_once(' ').unwrap();
-        let has = |list: &str, item| list.split(',').any(|it| it == item);
-        let has_name =
-            |names: &str| (1..=25).any(|id| has(&names.replace("{id}", &id.to_string()), name));
-        self.rules.split(" | ").any(|rule| {
-            let mut lists = rule.split(' ');
-            has(lists.next().unwrap(), verb)
-                && has(lists.next().unwrap(), resource)
-                && lists.all(has_name)
+        let (resource, group) = resource.split_once('.').unwrap_or((resource, ""));
+        let wanted = [
+            ("verbs", verb),
+            ("resources", resource),
+            ("apiGroups", group),
+            ("resourceNames", name),
+        ];
+        self.0.iter().any(|rule| {
+            wanted.iter().all(|(key, item)| {
+                rule[key]
+                    .as_array()
+                    .is_none_or(|all| all.contains(&json!(item)))
+            })
         })
     }
 
@@ -406,12 +364,7 @@ impl Role {
             .await;
         let output = capture.stdout() + &capture.stderr();
         let mut missing = output.lines().filter(|line| line.contains("missing: "));
-        let is_expected = |line: &str| {
-            WARNINGS
-                .iter()
-                .any(|(releases, text)| releases.contains(&self.release) && line.starts_with(text))
-        };
-        if exit == Exit::Success && missing.all(is_expected) {
+        if exit == Exit::Success && missing.all(|line| line.starts_with(WARNING)) {
             Ok(())
         } else {
             Err(output)
