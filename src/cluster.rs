@@ -8,16 +8,16 @@
 //! `bucket` (S3), `server` (connections to ZooKeeper servers), `observe` (reads), `change`
 //! (writes).
 
-pub mod api_client;
+pub(crate) mod api_client;
 pub(crate) mod bucket;
-pub mod change;
-pub mod fault;
-pub mod observe;
-pub mod server;
+pub(crate) mod change;
+pub(crate) mod fault;
+pub(crate) mod observe;
+pub(crate) mod server;
 
 pub use crate::cluster::api_client::client::Connected;
-pub use crate::cluster::api_client::client::connect;
-pub use crate::cluster::api_client::config_precedence::namespace;
+pub(crate) use crate::cluster::api_client::client::connect;
+pub(crate) use crate::cluster::api_client::config_precedence::namespace;
 pub(crate) use crate::cluster::api_client::env::Env;
 pub use crate::cluster::api_client::flags::Connection;
 pub use crate::cluster::api_client::warnings::Warnings;
@@ -77,15 +77,15 @@ impl<K> Object for K where
 #[derive(Clone)]
 pub struct Cluster {
     /// The API client.
-    pub client: Client,
+    pub(crate) client: Client,
     /// The namespace.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// The kubeconfig context; empty if none was used.
-    pub context: String,
+    pub(crate) context: String,
     /// The API server's warnings.
-    pub warnings: Warnings,
+    pub(crate) warnings: Warnings,
     /// The timeout for responses from ZooKeeper servers.
-    pub patience: ProbeTimeout,
+    pub(crate) patience: ProbeTimeout,
     /// The AdminServer port given with `--admin-port`.
     admin_port: Option<u16>,
     /// Whether the command's `--timeout` was left at its default.

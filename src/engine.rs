@@ -17,14 +17,14 @@ pub(crate) mod invocation;
 pub(crate) mod last_transient_fault;
 pub(crate) mod lease;
 pub(crate) mod leftover_hints;
-pub mod manifest_output;
+pub(crate) mod manifest_output;
 pub(crate) mod member_lookup;
 pub(crate) mod observation_for_reports;
 pub(crate) mod output_path_checks;
 pub(crate) mod plan_output;
 pub(crate) mod pod_references;
 pub(crate) mod policy_detection;
-pub mod quorum_wait;
+pub(crate) mod quorum_wait;
 pub(crate) mod refusal_hints;
 pub(crate) mod relabelled_error;
 pub(crate) mod rolling_flags;
@@ -50,11 +50,11 @@ use crate::poll::Pace;
 use crate::ui::Ui;
 
 /// The terminal and the cluster connection that are passed to a verb.
-pub struct Context<'a> {
+pub(crate) struct Context<'a> {
     /// The terminal.
-    pub ui: &'a Ui,
+    pub(crate) ui: &'a Ui,
     /// The cluster.
-    pub cluster: &'a Cluster,
+    pub(crate) cluster: &'a Cluster,
 }
 
 impl Context<'_> {

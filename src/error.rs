@@ -73,13 +73,13 @@ pub struct Error {
     /// The category of the failure.
     pub kind: Kind,
     /// One line: lower case, no full stop; or one of kubectl's own forms (`Error from server (NotFound): …`).
-    pub message: String,
+    pub(crate) message: String,
     /// The underlying cause.
-    pub source: Option<Box<dyn std::error::Error + Send + Sync>>,
+    pub(crate) source: Option<Box<dyn std::error::Error + Send + Sync>>,
     /// Suggested next steps, one line each.
-    pub hints: Vec<String>,
+    pub(crate) hints: Vec<String>,
     /// The denial, if a missing permission caused the failure.
-    pub lacks: Option<Box<Denied>>,
+    pub(crate) lacks: Option<Box<Denied>>,
 }
 
 /// A cause that records who may not read an ensemble's Secret. It adds nothing to the message.

@@ -5,23 +5,23 @@
 //! test.
 
 pub(crate) mod alerts;
-pub mod checks;
+pub(crate) mod checks;
 pub(crate) mod danger;
 pub(crate) mod declaration;
 pub(crate) mod election_causes;
 pub(crate) mod failure_domains;
-pub mod finding;
+pub(crate) mod finding;
 pub(crate) mod impact;
 mod max_buffer;
 pub(crate) mod mean_latency;
 pub(crate) mod outage;
 pub(crate) mod resource_limits;
-pub mod rule;
-pub mod rule_outcomes;
+pub(crate) mod rule;
+pub(crate) mod rule_outcomes;
 pub(crate) mod running;
 pub(crate) mod sizing;
 pub(crate) mod spreading;
-pub mod verdict;
+pub(crate) mod verdict;
 
 use crate::ensemble::Observed;
 use crate::health::checks::zones_network_and_probes::ONE_ZONE;
@@ -32,11 +32,11 @@ use crate::health::verdict::Verdict;
 
 /// The result of a health assessment.
 #[derive(Clone, Debug)]
-pub struct Health {
+pub(crate) struct Health {
     /// The verdict and the counts behind it.
-    pub summary: Summary,
+    pub(crate) summary: Summary,
     /// The findings, most severe first.
-    pub findings: Vec<Finding>,
+    pub(crate) findings: Vec<Finding>,
 }
 
 /// Runs the rules of `status`. Any warning or critical finding downgrades a healthy verdict:

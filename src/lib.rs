@@ -6,24 +6,24 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | [`cli`] | Parses the command line, and prints help and completions. |
-//! | [`verbs`] | The flags and output of each verb. No verb uses another. |
+//! | `cli` | Parses the command line, and prints help and completions. |
+//! | `verbs` | The flags and output of each verb. No verb uses another. |
 //! | `workflow` | The procedures that verbs share: creating, updating, securing, restoring and adopting an ensemble, and changing its znodes. |
-//! | [`backup`] | Captures an ensemble's data, writes the archive, and reads data in any form. |
-//! | [`engine`] | Finds the ensemble, holds the change lease, drives a planner and waits for a quorum. |
-//! | [`flags`] | The flags that several verbs share. |
-//! | [`error`] | A command's error, with its hints and exit code. |
-//! | [`view`] | The versioned output types. |
-//! | [`ui`] | The only module that prints. |
-//! | [`poll`] | Waits for a condition, a deadline or a signal. |
-//! | [`cluster`] | The only module that uses the network. Its own layers, from the bottom, are `fault`, `api_client`, `bucket`, `server`, `observe` and `change`. |
+//! | `backup` | Captures an ensemble's data, writes the archive, and reads data in any form. |
+//! | `engine` | Finds the ensemble, holds the change lease, drives a planner and waits for a quorum. |
+//! | `flags` | The flags that several verbs share. |
+//! | `error` | A command's error, with its hints and exit code. |
+//! | `view` | The versioned output types. |
+//! | `ui` | The only module that prints. |
+//! | `poll` | Waits for a condition, a deadline or a signal. |
+//! | `cluster` | The only module that uses the network. Its own layers, from the bottom, are `fault`, `api_client`, `bucket`, `server`, `observe` and `change`. |
 //! | `observation` | Builds observations from the objects and responses that `cluster` fetches. It is pure. |
-//! | [`plan`] | The planners, the guard that judges a change by the findings, and the next step of an incident. It is pure. |
-//! | [`manifest`], [`health`], [`rights`], [`zookeeper`] | Kubernetes objects, findings, Roles, and ZooKeeper's protocols over any byte stream. They do not use each other, and all but the last are pure. |
-//! | [`ensemble`] | The domain types. |
+//! | `plan` | The planners, the guard that judges a change by the findings, and the next step of an incident. It is pure. |
+//! | `manifest`, `health`, `rights`, `zookeeper` | Kubernetes objects, findings, Roles, and ZooKeeper's protocols over any byte stream. They do not use each other, and all but the last are pure. |
+//! | `ensemble` | The domain types. |
 //!
-//! [`Ensemble`](ensemble::Ensemble), the desired state, is the input of `manifest`.
-//! [`Observed`](ensemble::Observed), the actual state, is the input of `plan` and `health`. The
+//! `Ensemble`, the desired state, is the input of `manifest`.
+//! `Observed`, the actual state, is the input of `plan` and `health`. The
 //! start script (`manifest/files/start.sh`) decides from each server's own disk whether that server
 //! bootstraps, resumes or joins.
 //!
@@ -40,23 +40,27 @@
 //!
 //! CONTRIBUTING.md has a glossary.
 
-pub mod backup;
-pub mod cli;
-pub mod cluster;
-pub mod engine;
-pub mod ensemble;
-pub mod error;
-pub mod flags;
-pub mod health;
-pub mod manifest;
+mod backup;
+mod cli;
+mod cluster;
+mod engine;
+mod ensemble;
+mod error;
+mod flags;
+mod health;
+mod manifest;
 mod observation;
-pub mod plan;
-pub mod poll;
-pub mod rights;
+mod plan;
+mod poll;
+mod rights;
 #[cfg(test)]
 mod sample;
-pub mod ui;
-pub mod verbs;
-pub mod view;
+#[doc(hidden)]
+pub mod testing;
+mod ui;
+mod verbs;
+mod view;
 mod workflow;
-pub mod zookeeper;
+mod zookeeper;
+
+pub use crate::cli::main;

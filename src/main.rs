@@ -3,5 +3,5 @@
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    kubectl_zk::cli::main(std::env::args_os()).into()
+    kubectl_zk::main(std::env::args_os()).into()
 }

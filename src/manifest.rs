@@ -2,26 +2,26 @@
 
 pub(crate) mod adoption;
 pub(crate) mod client_secret;
-pub mod config_maps;
+pub(crate) mod config_maps;
 pub(crate) mod credential_secrets;
-pub mod disruption_budget;
+pub(crate) mod disruption_budget;
 mod env_escape;
 pub(crate) mod environment;
 mod helper_pods;
-pub mod identity_secret;
+pub(crate) mod identity_secret;
 pub(crate) mod network_policy;
-pub mod peer_address_config_map;
-pub mod pod;
+pub(crate) mod peer_address_config_map;
+pub(crate) mod pod;
 pub(crate) mod pod_overrides;
-pub mod predicted_pod_and_claim;
-pub mod restore_pods_and_claims;
+pub(crate) mod predicted_pod_and_claim;
+pub(crate) mod restore_pods_and_claims;
 pub(crate) mod scheduled_backup_access;
 pub(crate) mod scheduled_backup_objects;
 pub(crate) mod scheduled_backup_record;
-pub mod scheduling;
+pub(crate) mod scheduling;
 mod secret_volumes;
-pub mod services;
-pub mod stateful_set;
+pub(crate) mod services;
+pub(crate) mod stateful_set;
 pub(crate) mod trials;
 pub(crate) mod user_records;
 pub(crate) mod yaml_input;
@@ -40,17 +40,17 @@ use crate::ensemble::ServerId;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Objects {
     /// The intent.
-    pub intent: ConfigMap,
+    pub(crate) intent: ConfigMap,
     /// The disruption budget. It has no spec if the ensemble does without one.
-    pub budget: PodDisruptionBudget,
+    pub(crate) budget: PodDisruptionBudget,
     /// The network policy, if enabled.
-    pub network_policy: Option<NetworkPolicy>,
+    pub(crate) network_policy: Option<NetworkPolicy>,
     /// Peer, election and client Services.
-    pub services: Vec<Service>,
+    pub(crate) services: Vec<Service>,
     /// The servers' configuration.
-    pub config: ConfigMap,
+    pub(crate) config: ConfigMap,
     /// One per server.
-    pub stateful_sets: Vec<StatefulSet>,
+    pub(crate) stateful_sets: Vec<StatefulSet>,
 }
 
 impl Objects {
@@ -61,7 +61,7 @@ impl Objects {
 }
 
 /// Builds the objects for the desired state.
-pub fn build(ensemble: &Ensemble) -> Objects {
+pub(crate) fn build(ensemble: &Ensemble) -> Objects {
     let founders: Vec<ServerId> = ensemble.bootstrap_ids().collect();
     let servers: Vec<ServerId> = ensemble.roles().into_keys().collect();
     let config = config_maps::config(ensemble);

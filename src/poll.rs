@@ -17,8 +17,8 @@ use futures::future::join;
 use futures::stream::BoxStream;
 use tokio::time::Instant;
 
-pub use crate::poll::cancellation::Ended;
-pub use crate::poll::cancellation::signal;
+pub(crate) use crate::poll::cancellation::Ended;
+pub(crate) use crate::poll::cancellation::signal;
 
 /// The initial polling interval, a trade-off between API server load and responsiveness.
 const INITIAL_INTERVAL: Duration = Duration::from_millis(150);
@@ -42,7 +42,7 @@ pub(crate) type Notifications = BoxStream<'static, ()>;
 
 /// The polling interval. It grows with each round and resets after a change. A change notification
 /// ends the wait early.
-pub struct Pace {
+pub(crate) struct Pace {
     next: Cell<Duration>,
     fingerprint: RefCell<String>,
     changed: Cell<Instant>,
@@ -164,7 +164,7 @@ impl Pace {
 ///
 /// # Errors
 /// The step fails, `timeout` passes, or a signal arrives.
-pub async fn until<T, E, F>(timeout: Duration, step: impl FnMut() -> F) -> Result<T, E>
+pub(crate) async fn until<T, E, F>(timeout: Duration, step: impl FnMut() -> F) -> Result<T, E>
 where
     F: Future<Output = Result<Option<T>, E>>,
     E: From<Ended>,
@@ -193,7 +193,7 @@ where
 ///
 /// # Errors
 /// The step fails, or `timeout` passes.
-pub async fn within<T, E, F>(timeout: Duration, step: impl FnMut() -> F) -> Result<T, E>
+pub(crate) async fn within<T, E, F>(timeout: Duration, step: impl FnMut() -> F) -> Result<T, E>
 where
     F: Future<Output = Result<Option<T>, E>>,
     E: From<Ended>,

@@ -3,8 +3,8 @@
 //! verb against them.
 
 pub(crate) mod groups;
-pub mod requirement;
-pub mod verb_spec;
+pub(crate) mod requirement;
+pub(crate) mod verb_spec;
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -38,7 +38,7 @@ const ORDER: [&str; 5] = ["get", "list", "create", "patch", "delete"];
 
 /// The subject of a grant.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Holder {
+pub(crate) enum Holder {
     /// A user name, from a certificate or token.
     User(String),
     /// A group of users.
@@ -56,23 +56,23 @@ pub enum Holder {
 #[derive(Clone, Debug)]
 pub(crate) struct Grant {
     /// The plugin verbs to allow.
-    pub verbs: Vec<&'static VerbSpec>,
+    pub(crate) verbs: Vec<&'static VerbSpec>,
     /// Whether `verbs` includes every verb that needs a permission.
-    pub all: bool,
+    pub(crate) all: bool,
     /// The namespace, or `None` for all namespaces.
-    pub namespace: Option<String>,
+    pub(crate) namespace: Option<String>,
     /// The subject, or `None` for a Role without a binding.
-    pub holder: Option<Holder>,
+    pub(crate) holder: Option<Holder>,
     /// The ensemble to which rules are restricted where RBAC allows it, or `None` for all
     /// ensembles.
-    pub ensemble: Option<EnsembleName>,
+    pub(crate) ensemble: Option<EnsembleName>,
     /// The Role's name. If `None`, [`Grant::role_name`] derives one.
-    pub name: Option<String>,
+    pub(crate) name: Option<String>,
 }
 
 /// The objects of a grant.
 #[derive(Clone, Debug)]
-pub enum RbacObjects {
+pub(crate) enum RbacObjects {
     /// In one namespace.
     Here(Role, Option<RoleBinding>),
     /// In all namespaces.
@@ -145,7 +145,7 @@ impl Grant {
 /// Returns the combined rules of `verbs` in a fixed order. Resources in one API group that need the
 /// same permissions share a rule. With `ensemble`, rules are restricted to its servers, disks and
 /// identity where possible.
-pub fn rules(verbs: &[&VerbSpec], ensemble: Option<&EnsembleName>) -> Vec<PolicyRule> {
+pub(crate) fn rules(verbs: &[&VerbSpec], ensemble: Option<&EnsembleName>) -> Vec<PolicyRule> {
     let mut needed: BTreeMap<(&str, &str), BTreeSet<usize>> = BTreeMap::new();
     for need in verbs.iter().flat_map(|verb| verb.needs) {
         let rights = needed.entry(need.group_and_resource()).or_default();
@@ -244,7 +244,7 @@ fn resource_names(ensemble: &EnsembleName, resource: &str) -> Option<Vec<String>
 ///
 /// # Errors
 /// Returns the first unknown name.
-pub fn verbs<'a>(
+pub(crate) fn verbs<'a>(
     names: &'a [String],
     all: &[&'static VerbSpec],
 ) -> Result<Vec<&'static VerbSpec>, &'a str> {

@@ -4,9 +4,9 @@
 //! Start with `terminal` ([`Ui`]), then `format` (the `-o` formats and `format::render`) and
 //! `terminal::progress`. All of them sanitise text with `terminal::escape`.
 
-pub mod format;
+pub(crate) mod format;
 pub(crate) mod live_table;
-pub mod terminal;
+pub(crate) mod terminal;
 
 pub(crate) use format::Format;
 pub(crate) use format::FormatError;
@@ -17,7 +17,7 @@ pub(crate) use format::serialize::RenderError;
 pub(crate) use format::sort_by::SortBy;
 pub(crate) use format::sort_by::SortError;
 pub(crate) use format::spelling::nearest;
-pub use format::table::Cell;
+pub(crate) use format::table::Cell;
 pub(crate) use format::table::Table;
 pub(crate) use format::table::Tone;
 pub(crate) use terminal::PromptError;
@@ -25,6 +25,6 @@ pub use terminal::Ui;
 pub(crate) use terminal::UiError;
 pub(crate) use terminal::UiOptions;
 pub(crate) use terminal::color::ColorChoice;
-pub use terminal::progress::Line;
+pub(crate) use terminal::progress::Line;
 pub(crate) use terminal::progress::Progress;
 pub use terminal::test_capture::Capture;

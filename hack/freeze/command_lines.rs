@@ -10,7 +10,7 @@ use clap::ArgAction;
 use clap::Command;
 use clap::FromArgMatches as _;
 use clap::error::ErrorKind;
-use kubectl_zk::cli::Cli;
+use kubectl_zk::testing::Cli;
 
 /// An argument gets the first of these that its parser accepts.
 const PLACEHOLDERS: &str = "zk 512Mi 5s 3 /app a=b 10.0.0.0/8 http://localhost @daily pvc/zk \
@@ -20,7 +20,7 @@ const PLACEHOLDERS: &str = "zk 512Mi 5s 3 /app a=b 10.0.0.0/8 http://localhost @
 const KEYWORDS: &str = "table wide json yaml name jsonpath={.a} custom-columns=A:.a true false";
 
 fn main() {
-    let mut parser = kubectl_zk::cli::command();
+    let mut parser = kubectl_zk::testing::command();
     parser.build();
     let root = parser.clone();
     let globals = root.get_arguments().filter(|it| it.is_global_set());

@@ -4,13 +4,13 @@
 //! this module.
 
 pub(crate) mod admission;
-pub mod api_status;
-pub mod config_error;
-pub mod connection;
-pub mod connection_hints;
-pub mod forbidden;
-pub mod from_kube;
-pub mod plugin_error;
+pub(crate) mod api_status;
+pub(crate) mod config_error;
+pub(crate) mod connection;
+pub(crate) mod connection_hints;
+pub(crate) mod forbidden;
+pub(crate) mod from_kube;
+pub(crate) mod plugin_error;
 
 use std::fmt;
 use std::time::Duration;
@@ -334,9 +334,9 @@ impl Fault {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Owner {
     /// The field manager as in `managedFields`.
-    pub manager: String,
+    pub(crate) manager: String,
     /// Such as `.spec.replicas`.
-    pub field: String,
+    pub(crate) field: String,
 }
 
 impl fmt::Display for Owner {

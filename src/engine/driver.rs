@@ -142,7 +142,7 @@ impl<'a> Drive<'a> {
             }
         };
         // Not `until`: the user cannot be prompted once signal handlers are installed.
-        let result = poll::within(self.timeout, step).await;
+        let result = Box::pin(poll::within(self.timeout, step)).await;
         drop(progress);
         let (seen, plan) = result.map_err(|error| self.explain_error(error, state.into_inner()))?;
         let (force, verb) = (self.apply_options.force, self.attempt.action);

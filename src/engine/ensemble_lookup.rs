@@ -31,16 +31,15 @@ pub(crate) async fn require_managed(
     name: &EnsembleName,
     verb: &str,
 ) -> Result<Observed, Error> {
-    let seen = context
-        .cluster
-        .observe(name, ProbeOptions::default())
-        .await?;
+    let seen = Box::pin(context.cluster.observe(name, ProbeOptions::default())).await?;
     let Some(seen) = seen else {
         return Err(
-            match context
-                .cluster
-                .observe_third_party(name, ProbeOptions::default())
-                .await?
+            match Box::pin(
+                context
+                    .cluster
+                    .observe_third_party(name, ProbeOptions::default()),
+            )
+            .await?
             {
                 Some(seen) => unmanaged_error::change_error(context, &seen, verb),
                 None => not_found(context, name).await,

@@ -12,7 +12,6 @@ use crate::cluster::Fault;
 use crate::cluster::LeaseMode;
 use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::change::lease_and_fencing::FenceScope;
-use crate::cluster::change::lease_and_fencing::annotation;
 use crate::cluster::change::write_desired_state::Written;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;

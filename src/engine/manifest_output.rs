@@ -11,26 +11,6 @@ use crate::manifest::Objects;
 use crate::ui::Format;
 use crate::ui::format::serialize;
 
-/// Renders the objects in creation order, setting `namespace` on each if given. The output is YAML
-/// documents, names, or a JSON list, to which templates and custom columns also apply.
-///
-/// # Errors
-/// The format is unsupported, or an object cannot be serialised.
-pub fn text(
-    objects: &Objects,
-    secret: Option<&Secret>,
-    namespace: Option<&str>,
-    format: &Format,
-) -> Result<String, Error> {
-    with_secrets(
-        objects,
-        secret.map_or(&[], std::slice::from_ref),
-        namespace,
-        format,
-        true,
-    )
-}
-
 /// Like [`text`], with any number of Secrets.
 pub(crate) fn with_secrets(
     objects: &Objects,
@@ -90,7 +70,7 @@ pub(crate) fn render_documents(
 }
 
 /// Checks that manifests can be rendered in `format`. Call it before creating anything.
-pub fn check(format: &Format) -> Result<(), Error> {
+pub(crate) fn check(format: &Format) -> Result<(), Error> {
     match format {
         Format::Wide => Err(unsupported_format(format)),
         _ => Ok(()),

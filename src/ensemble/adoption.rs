@@ -39,7 +39,7 @@ pub(crate) const SCHEDULING_GATE: &str = "kubectl-zk/adopted";
 /// The progress of an adoption, and what the ensemble inherited from it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default, deny_unknown_fields)]
-pub struct Adoption {
+pub(crate) struct Adoption {
     pub(crate) method: Method,
     pub(crate) phase: Phase,
     /// The temporary servers that have been started.

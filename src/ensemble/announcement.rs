@@ -29,71 +29,71 @@ pub(crate) const NO_USABLE_DISK: &str = "no-usable-disk";
 #[serde(rename_all = "camelCase")]
 pub struct Announcement {
     /// A unique id, even among changes with the same arguments.
-    pub id: String,
+    pub(crate) id: String,
     /// The goal of the change.
     #[serde(rename = "goal")]
-    pub aim: ChangeGoal,
+    pub(crate) aim: ChangeGoal,
     /// The start time, in Unix seconds.
-    pub since: i64,
+    pub(crate) since: i64,
     /// The time of the last lease renewal, in Unix seconds.
-    pub seen: i64,
+    pub(crate) seen: i64,
     /// The UID of the disk to delete. A disk with another UID was created afterwards.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub disk: Option<String>,
+    pub(crate) disk: Option<String>,
     /// The restart timestamp (RFC 3339) for the pod templates. A template that has this value is
     /// already marked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub mark: Option<String>,
+    pub(crate) mark: Option<String>,
     /// The unfinished change that is announced again after this one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub suspended: Option<Box<Self>>,
+    pub(crate) suspended: Option<Box<Self>>,
     /// Set once a change that replaces the data has passed its point of no return.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub seeded: Option<Seeded>,
+    pub(crate) seeded: Option<Seeded>,
     /// The user who started the change, if the API server reports one.
-    pub by: String,
+    pub(crate) by: String,
     /// Whether the command exited before the change was complete.
     #[serde(default, skip_serializing_if = "is_false")]
-    pub left: bool,
+    pub(crate) left: bool,
     /// Whether a second command has resumed the change. The first can then no longer tell whether a
     /// step was performed.
     #[serde(default, skip_serializing_if = "is_false")]
-    pub continued: bool,
+    pub(crate) continued: bool,
 }
 
 /// Records that the new data is complete on the first disk, next to the old data.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Seeded {
+pub(crate) struct Seeded {
     /// The goal of the change that wrote the data.
-    pub aim: ChangeGoal,
+    pub(crate) aim: ChangeGoal,
     /// The UID of the first disk.
-    pub disk: String,
+    pub(crate) disk: String,
     /// The ensemble's new UUID.
-    pub uuid: String,
+    pub(crate) uuid: String,
 }
 
 /// The goal of a change. Equal arguments produce equal goals, so a repeated command recognises its
 /// own change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
-pub struct ChangeGoal {
+pub(crate) struct ChangeGoal {
     /// The operation.
-    pub verb: Operation,
+    pub(crate) verb: Operation,
     /// The servers named on the command line. Empty means all, or that the operation takes none.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub servers: BTreeSet<ServerId>,
+    pub(crate) servers: BTreeSet<ServerId>,
     /// The desired number of voters.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub voters: Option<u8>,
+    pub(crate) voters: Option<u8>,
     /// The desired number of observers.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub observers: Option<u8>,
+    pub(crate) observers: Option<u8>,
     /// Whether to delete disks that are no longer needed.
     #[serde(skip_serializing_if = "is_false")]
-    pub delete_data: bool,
+    pub(crate) delete_data: bool,
     /// Identifies the desired state, or the backup.
     #[serde(rename = "wish", skip_serializing_if = "Option::is_none")]
-    pub desired: Option<String>,
+    pub(crate) desired: Option<String>,
     #[serde(skip_serializing_if = "ChangeDetail::is_plain")]
     pub(crate) detail: ChangeDetail,
 }
@@ -118,7 +118,7 @@ pub(crate) enum ChangeDetail {
 /// An operation that changes an ensemble.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Operation {
+pub(crate) enum Operation {
     /// `create`
     Create,
     /// `scale`
@@ -189,7 +189,7 @@ impl Announcement {
     }
 
     /// Formats the start time: `since 14:03 UTC`, `for 3 days`.
-    pub fn since(&self, now: i64) -> String {
+    pub(crate) fn since(&self, now: i64) -> String {
         let (minutes, days) = (self.since / 60, (now - self.since) / 86_400);
         match days {
             ..1 => format!("since {:02}:{:02} UTC", minutes / 60 % 24, minutes % 60),
@@ -199,7 +199,7 @@ impl Announcement {
     }
 
     /// Describes the change: `server 1 is being replaced (since 14:03 UTC, by kubernetes-admin)`.
-    pub fn describe(&self, now: i64) -> String {
+    pub(crate) fn describe(&self, now: i64) -> String {
         let what = self.aim.describe_progress();
         match self.aim.verb {
             Operation::Other => what,
@@ -215,7 +215,7 @@ impl Announcement {
 
 impl ChangeGoal {
     /// Creates a goal without arguments.
-    pub fn of(verb: Operation) -> Self {
+    pub(crate) fn of(verb: Operation) -> Self {
         Self {
             verb,
             ..Self::default()
@@ -274,7 +274,7 @@ impl ChangeGoal {
     }
 
     /// Whether both goals lead to the same result.
-    pub fn is_same(&self, other: &Self) -> bool {
+    pub(crate) fn is_same(&self, other: &Self) -> bool {
         let changes = |goal: &Self| matches!(goal.verb, Operation::Update | Operation::Undo);
         let both_change = changes(self) && changes(other) && self.desired.is_some();
         let alike = Self {
@@ -322,10 +322,6 @@ impl ChangeGoal {
     }
 
     /// Returns the command that resumes the change, or `None` if that needs a newer release.
-    pub fn command(&self, name: &EnsembleName) -> Option<String> {
-        self.suggestion(name).map(|it| it.unscoped())
-    }
-
     pub(crate) fn suggestion(&self, name: &EnsembleName) -> Option<Suggestion> {
         match &self.detail {
             ChangeDetail::Adoption(source) => {

@@ -5,22 +5,22 @@ use serde::Serialize;
 use std::fmt;
 use std::str::FromStr;
 
-pub use crate::ensemble::znode_path::InvalidZnodePath as InvalidChroot;
+pub(crate) use crate::ensemble::znode_path::InvalidZnodePath as InvalidChroot;
 use crate::ensemble::znode_path::ZnodePath;
 
 /// A valid chroot. The default, also written `/`, gives clients the whole tree.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
-pub struct Chroot(ZnodePath);
+pub(crate) struct Chroot(ZnodePath);
 
 impl Chroot {
     /// Returns the path, or `None` for the root.
-    pub fn path(&self) -> Option<&str> {
+    pub(crate) fn path(&self) -> Option<&str> {
         Some(self.0.prefix()).filter(|path| !path.is_empty())
     }
 
     /// Returns the znodes that must exist, parents first: `/a` and `/a/b` for `/a/b`.
-    pub fn nodes(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn nodes(&self) -> impl Iterator<Item = &str> {
         self.0.with_ancestors()
     }
 }

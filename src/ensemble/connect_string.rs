@@ -10,7 +10,7 @@ use crate::ensemble::ServerId;
 
 /// A host and a port.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Address {
+pub(crate) struct Address {
     host: String,
     port: u16,
 }
@@ -18,14 +18,14 @@ pub struct Address {
 /// A host that is neither a DNS name nor an IP address.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0:?} is neither a DNS name nor an IP address")]
-pub struct InvalidHost(String);
+pub(crate) struct InvalidHost(String);
 
 impl Address {
     /// Creates an address from a DNS name or an IP address without brackets.
     ///
     /// # Errors
     /// Fails for any other host, which a connection string cannot contain.
-    pub fn new(host: &str, port: u16) -> Result<Self, InvalidHost> {
+    pub(crate) fn new(host: &str, port: u16) -> Result<Self, InvalidHost> {
         if is_ipv6(host) || is_dns_name(host) {
             let host = host.to_owned();
             return Ok(Self { host, port });
@@ -34,12 +34,12 @@ impl Address {
     }
 
     /// Returns the host. An IPv6 address has no brackets.
-    pub fn host(&self) -> &str {
+    pub(crate) fn host(&self) -> &str {
         &self.host
     }
 
     /// The port.
-    pub fn port(&self) -> u16 {
+    pub(crate) fn port(&self) -> u16 {
         self.port
     }
 
@@ -90,38 +90,38 @@ pub(crate) fn service_host(service: &str, namespace: &str, domain: Option<&str>)
 
 /// A client address with its Service and, if there is only one, the server behind it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Route {
+pub(crate) struct Route {
     /// The address that clients connect to.
-    pub address: Address,
+    pub(crate) address: Address,
     /// The Service's name.
-    pub service: String,
+    pub(crate) service: String,
     /// The only server behind the address, or `None` if any server may respond.
-    pub server: Option<ServerId>,
+    pub(crate) server: Option<ServerId>,
 }
 
 /// A client connection string.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ConnectString {
+pub(crate) struct ConnectString {
     /// The addresses of the ensemble. Never empty.
-    pub routes: Vec<Route>,
+    pub(crate) routes: Vec<Route>,
     /// The chroot suffix.
-    pub chroot: Chroot,
+    pub(crate) chroot: Chroot,
 }
 
 impl ConnectString {
     /// Returns the comma-separated addresses without the chroot.
-    pub fn hosts(&self) -> String {
+    pub(crate) fn hosts(&self) -> String {
         let texts: Vec<String> = self.addresses().map(ToString::to_string).collect();
         texts.join(",")
     }
 
     /// Returns the addresses in order.
-    pub fn addresses(&self) -> impl Iterator<Item = &Address> {
+    pub(crate) fn addresses(&self) -> impl Iterator<Item = &Address> {
         self.routes.iter().map(|route| &route.address)
     }
 
     /// Returns the port that all addresses share, or `None` if they differ.
-    pub fn port(&self) -> Option<u16> {
+    pub(crate) fn port(&self) -> Option<u16> {
         let first = self.addresses().next()?.port();
         self.addresses()
             .all(|address| address.port() == first)

@@ -29,16 +29,7 @@ pub(crate) enum Naming {
 }
 
 impl Ensemble {
-    /// Returns one entry for each field that differs: `image: zookeeper:3.9.4 -> zookeeper:3.9.5`.
-    pub fn differences(&self, desired: &Self) -> Vec<Difference> {
-        compare(
-            [self, desired].map(|it| json!(it)),
-            ListMode::Atomic,
-            |_| {},
-        )
-    }
-
-    /// Like `differences`, for output: confidential values are redacted. It is empty exactly if `differences` is.
+    /// Returns one entry for each field that differs, with confidential values redacted.
     pub(crate) fn changes(&self, desired: &Self, naming: Naming) -> Vec<Difference> {
         let stored = compare(
             [self, desired].map(|it| json!(it)),
@@ -197,11 +188,11 @@ impl ListMode {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
     /// The dotted field path: `storage.claim.size`.
-    pub field: String,
+    pub(crate) field: String,
     /// The current value.
-    pub have: String,
+    pub(crate) have: String,
     /// The desired value.
-    pub want: String,
+    pub(crate) want: String,
 }
 
 impl std::fmt::Display for Difference {
@@ -312,7 +303,7 @@ mod tests {
             ..intent()
         };
         let lines: Vec<String> = intent()
-            .differences(&desired)
+            .changes(&desired, Naming::Stored)
             .iter()
             .map(ToString::to_string)
             .collect();

@@ -5,7 +5,7 @@ use std::fmt::Display;
 use crate::ensemble::ServerId;
 
 /// Formats ids as `1, 2 and 3`.
-pub fn join(ids: impl Iterator<Item = ServerId>) -> String {
+pub(crate) fn join(ids: impl Iterator<Item = ServerId>) -> String {
     let mut words: Vec<String> = ids.map(|id| id.to_string()).collect();
     match words.pop() {
         Some(last) if words.is_empty() => last,
@@ -15,20 +15,20 @@ pub fn join(ids: impl Iterator<Item = ServerId>) -> String {
 }
 
 /// Formats ids as `server 1` or `servers 1, 2 and 3`.
-pub fn servers(ids: impl ExactSizeIterator<Item = ServerId>) -> String {
+pub(crate) fn servers(ids: impl ExactSizeIterator<Item = ServerId>) -> String {
     let noun = if ids.len() == 1 { "server" } else { "servers" };
     format!("{noun} {}", join(ids))
 }
 
 /// `1 node`, `3 nodes`
-pub fn count(number: impl Display, noun: &str) -> String {
+pub(crate) fn count(number: impl Display, noun: &str) -> String {
     let number = number.to_string();
     let plural = if number == "1" { "" } else { "s" };
     format!("{number} {noun}{plural}")
 }
 
 /// `3 voters`, `5 voters and 1 observer`
-pub fn format_member_counts(voters: usize, observers: usize) -> String {
+pub(crate) fn format_member_counts(voters: usize, observers: usize) -> String {
     match observers {
         0 => count(voters, "voter"),
         some => format!("{} and {}", count(voters, "voter"), count(some, "observer")),

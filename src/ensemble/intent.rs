@@ -2,25 +2,25 @@
 //! is stored as `ensemble.json` in the ensemble's ConfigMap.
 
 pub(crate) mod harmful_settings;
-pub mod heap;
-pub mod image;
+pub(crate) mod heap;
+pub(crate) mod image;
 pub(crate) mod init_limit;
 pub(crate) mod jvm_flags;
 pub(crate) mod kept_config;
-pub mod labels;
-pub mod name;
+pub(crate) mod labels;
+pub(crate) mod name;
 pub(crate) mod network_policy;
-pub mod placement;
-pub mod pod_template;
-pub mod quantity;
+pub(crate) mod placement;
+pub(crate) mod pod_template;
+pub(crate) mod quantity;
 pub(crate) mod recommended;
 pub(crate) mod recorded_defaults;
-pub mod roles;
+pub(crate) mod roles;
 pub(crate) mod security_settings;
-pub mod service;
-pub mod setting;
+pub(crate) mod service;
+pub(crate) mod setting;
 pub(crate) mod variable_defaults;
-pub mod voter_count;
+pub(crate) mod voter_count;
 pub(crate) mod warnings;
 
 use std::collections::BTreeMap;
@@ -54,80 +54,80 @@ const HEAP_LIMIT_PERCENT: i128 = 90;
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Ensemble {
     /// The ensemble's name.
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     /// The number of voters. Their ids are 1 to N.
-    pub replicas: Size,
+    pub(crate) replicas: Size,
     /// The number of observers. Their ids follow the voters'.
     #[serde(default, skip_serializing_if = "is_zero")]
-    pub observers: u8,
+    pub(crate) observers: u8,
     /// The number of servers in the bootstrap member list. Defaults to `replicas`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub founders: Option<Size>,
+    pub(crate) founders: Option<Size>,
     /// The container image, which must be compatible with the official one.
-    pub image: String,
+    pub(crate) image: String,
     /// When to pull the image; Kubernetes' default if not given.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub image_pull_policy: Option<PullPolicy>,
+    pub(crate) image_pull_policy: Option<PullPolicy>,
     /// Secrets to pull the image with.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub image_pull_secrets: Vec<String>,
+    pub(crate) image_pull_secrets: Vec<String>,
     /// The storage for the servers' data.
-    pub storage: Storage,
+    pub(crate) storage: Storage,
     /// CPU request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub cpu: Option<Quantity>,
+    pub(crate) cpu: Option<Quantity>,
     /// CPU limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub cpu_limit: Option<Quantity>,
+    pub(crate) cpu_limit: Option<Quantity>,
     /// Memory request and limit.
-    pub memory: Quantity,
+    pub(crate) memory: Quantity,
     /// Java's heap; 60 % of the memory if not given.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub heap: Option<Quantity>,
+    pub(crate) heap: Option<Quantity>,
     /// Additional flags for the server's JVM.
     #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub jvm_flags: String,
+    pub(crate) jvm_flags: String,
     /// User-defined `zoo.cfg` settings.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub config: BTreeMap<String, String>,
+    pub(crate) config: BTreeMap<String, String>,
     /// The settings of the client Service.
     #[serde(default)]
-    pub service: Exposure,
+    pub(crate) service: Exposure,
     /// The scheduling constraints and user of the pods.
     #[serde(default)]
-    pub placement: Placement,
+    pub(crate) placement: Placement,
     /// Extra labels for the StatefulSets, Services, disruption budget and network policy.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub labels: BTreeMap<String, String>,
+    pub(crate) labels: BTreeMap<String, String>,
     /// Extra annotations for the same objects as `labels`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub annotations: BTreeMap<String, String>,
+    pub(crate) annotations: BTreeMap<String, String>,
     /// Extra labels for the pods.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub pod_labels: BTreeMap<String, String>,
+    pub(crate) pod_labels: BTreeMap<String, String>,
     /// Annotations for the pods.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub pod_annotations: BTreeMap<String, String>,
+    pub(crate) pod_annotations: BTreeMap<String, String>,
     /// Pod customisations that have no flag of their own.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub pod_template: Option<PodTemplate>,
+    pub(crate) pod_template: Option<PodTemplate>,
     /// Whether a NetworkPolicy restricts the peer and election ports to members.
     #[serde(default, skip_serializing_if = "is_false")]
-    pub network_policy: bool,
+    pub(crate) network_policy: bool,
     /// The mode of that policy. Without one, it opens the client and metrics ports and no others.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub network_policy_mode: Option<PolicyMode>,
+    pub(crate) network_policy_mode: Option<PolicyMode>,
     /// The only clients that the policy admits. If empty, the mode decides.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub allow_from: Vec<ClientSource>,
+    pub(crate) allow_from: Vec<ClientSource>,
     /// Seconds for which a pod outlives its server, while kube-proxy removes it from its Services.
     /// Unset in ensembles of earlier releases, whose pods linger for one second and stay in their
     /// Services until they are deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub shutdown_delay_seconds: Option<u32>,
+    pub(crate) shutdown_delay_seconds: Option<u32>,
     /// TLS and authentication.
     #[serde(default, skip_serializing_if = "SecuritySettings::is_default")]
-    pub security: SecuritySettings,
+    pub(crate) security: SecuritySettings,
     #[serde(default, skip_serializing_if = "RecordedDefaults::is_empty")]
     pub(crate) defaults: RecordedDefaults,
     /// Whether the servers run without the Prometheus provider, unless `config` names it.
@@ -144,12 +144,12 @@ pub struct Ensemble {
     pub(crate) kept_config: KeptConfig,
     /// The adoption by which the ensemble took over another one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub adoption: Option<Box<Adoption>>,
+    pub(crate) adoption: Option<Box<Adoption>>,
 }
 
 /// The Kubernetes `imagePullPolicy`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum PullPolicy {
+pub(crate) enum PullPolicy {
     /// Pull at every container start.
     Always,
     /// Pull if the node does not have the image.
@@ -161,7 +161,7 @@ pub enum PullPolicy {
 /// The storage for a server's data.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Storage {
+pub(crate) enum Storage {
     /// One PersistentVolumeClaim per server.
     #[serde(rename_all = "camelCase")]
     Claim {
@@ -177,7 +177,7 @@ pub enum Storage {
 
 /// An error from validating an intent.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum InvalidIntent {
+pub(crate) enum InvalidIntent {
     /// The heap does not fit into the memory limit.
     #[error(
         "a heap of {heap} leaves too little of {memory} of memory for the JVM itself: at most {most}Mi"
@@ -309,7 +309,7 @@ impl Ensemble {
     ///
     /// # Errors
     /// Returns the first violated constraint.
-    pub fn validate(&self) -> Result<(), InvalidIntent> {
+    pub(crate) fn validate(&self) -> Result<(), InvalidIntent> {
         let most = self.heap_limit();
         if self.memory.mebibytes() < 128 {
             return Err(InvalidIntent::Memory(self.memory.clone()));

@@ -1,6 +1,6 @@
 //! Parses and formats the member list, which is ZooKeeper's dynamic configuration.
 
-pub mod hierarchical_quorum;
+pub(crate) mod hierarchical_quorum;
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -26,36 +26,36 @@ pub(crate) const WILDCARD_HOST: &str = "0.0.0.0";
 pub struct Membership {
     /// The zxid of the reconfiguration that produced the list, written in hexadecimal after
     /// `version=`.
-    pub version: Option<u64>,
+    pub(crate) version: Option<u64>,
     /// The servers by id. Empty for a standalone server.
-    pub servers: BTreeMap<ServerId, ServerLine>,
+    pub(crate) servers: BTreeMap<ServerId, ServerLine>,
     /// The groups and weights of a hierarchical quorum, if any.
     #[serde(skip)]
-    pub votes: Votes,
+    pub(crate) votes: Votes,
 }
 
 /// A server's addresses and role: the value of `server.N=` in the member list.
 #[derive(Clone, Debug, PartialEq, Eq, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
-pub struct ServerLine {
+pub(crate) struct ServerLine {
     /// The host of the peer and election ports. An IPv6 address has no brackets. If the line has
     /// several addresses, this is the verbatim text before the ports of the last one.
-    pub host: String,
+    pub(crate) host: String,
     /// The port on which followers connect to the leader, usually 2888.
-    pub peer_port: u16,
+    pub(crate) peer_port: u16,
     /// The leader election port, usually 3888.
-    pub election_port: u16,
+    pub(crate) election_port: u16,
     /// Whether the server votes.
-    pub role: Role,
+    pub(crate) role: Role,
     /// The client port with an optional listen address: the part after `;`, such as `2181`.
-    pub client: Option<String>,
+    pub(crate) client: Option<String>,
 }
 
 /// Whether a server votes (`ZooKeeper`: `LearnerType`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, JsonSchema, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Role {
+pub(crate) enum Role {
     /// Votes in elections and on every write.
     #[default]
     Participant,
@@ -87,12 +87,12 @@ pub enum InvalidMembership {
 
 impl Membership {
     /// The servers that vote.
-    pub fn voters(&self) -> impl Iterator<Item = (ServerId, &ServerLine)> {
+    pub(crate) fn voters(&self) -> impl Iterator<Item = (ServerId, &ServerLine)> {
         self.with_role(Role::Participant)
     }
 
     /// The servers that do not vote.
-    pub fn observers(&self) -> impl Iterator<Item = (ServerId, &ServerLine)> {
+    pub(crate) fn observers(&self) -> impl Iterator<Item = (ServerId, &ServerLine)> {
         self.with_role(Role::Observer)
     }
 
@@ -109,7 +109,7 @@ impl Membership {
     }
 
     /// Returns the size of a majority of the voters.
-    pub fn quorum(&self) -> usize {
+    pub(crate) fn quorum(&self) -> usize {
         self.voters().count() / 2 + 1
     }
 

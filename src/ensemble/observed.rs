@@ -1,20 +1,20 @@
 //! The observed state: Kubernetes objects and probe responses, joined per server. It is the only
 //! input of `plan` and `health`.
 
-pub mod backup_schedule;
-pub mod change_state;
+pub(crate) mod backup_schedule;
+pub(crate) mod change_state;
 mod claim;
 pub(crate) mod copied_namespace;
 pub(crate) mod data_comparison;
 pub(crate) mod disks_and_rescue_hints;
-pub mod drift;
+pub(crate) mod drift;
 pub(crate) mod external_and_standalone;
 pub(crate) mod hard_quotas;
 pub(crate) mod helper_trials;
-pub mod identity;
+pub(crate) mod identity;
 pub(crate) mod incident;
 pub(crate) mod inheritance;
-pub mod inspection;
+pub(crate) mod inspection;
 pub(crate) mod known_or_hidden;
 pub(crate) mod launch;
 pub(crate) mod live_objects;
@@ -23,18 +23,18 @@ mod long_activity;
 pub(crate) mod manual_peer_service;
 pub(crate) mod node_candidates;
 mod pod;
-pub mod probe;
-pub mod quorum;
+pub(crate) mod probe;
+pub(crate) mod quorum;
 pub(crate) mod room;
 pub(crate) mod security_state;
 pub(crate) mod server_metrics;
-pub mod server_stage;
-pub mod service_routing;
+pub(crate) mod server_stage;
+pub(crate) mod service_routing;
 pub(crate) mod stale_side;
-pub mod third_party;
-pub mod tls_client_credentials;
+pub(crate) mod third_party;
+pub(crate) mod tls_client_credentials;
 mod tree_size;
-pub mod trouble;
+pub(crate) mod trouble;
 mod update_progress;
 pub(crate) mod update_record;
 pub(crate) mod user_logins;
@@ -62,7 +62,7 @@ use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 pub(crate) use crate::ensemble::observed::claim::Claim;
 use crate::ensemble::observed::copied_namespace::Leftover;
 use crate::ensemble::observed::data_comparison::Comparison;
-pub use crate::ensemble::observed::drift::EditScope;
+pub(crate) use crate::ensemble::observed::drift::EditScope;
 pub(crate) use crate::ensemble::observed::drift::ExternalEdit;
 pub(crate) use crate::ensemble::observed::drift::Relabelled;
 pub(crate) use crate::ensemble::observed::drift::StrayPod;
@@ -81,12 +81,12 @@ use crate::ensemble::observed::live_objects::LiveObjects;
 use crate::ensemble::observed::live_objects::OtherBudget;
 use crate::ensemble::observed::live_objects::persistent_volumes::ServerVolume;
 use crate::ensemble::observed::node_candidates::NodeCandidates;
-pub use crate::ensemble::observed::pod::ContainerExit;
-pub use crate::ensemble::observed::pod::FailingContainer;
-pub use crate::ensemble::observed::pod::Pod;
+pub(crate) use crate::ensemble::observed::pod::ContainerExit;
+pub(crate) use crate::ensemble::observed::pod::FailingContainer;
+pub(crate) use crate::ensemble::observed::pod::Pod;
 pub(crate) use crate::ensemble::observed::probe::Monitor;
 pub(crate) use crate::ensemble::observed::probe::Probe;
-pub use crate::ensemble::observed::probe::ProbeResponse;
+pub(crate) use crate::ensemble::observed::probe::ProbeResponse;
 use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::security_state::SecurityState;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
@@ -103,79 +103,79 @@ use crate::ensemble::suggestion::Suggestion;
 #[derive(Clone, Debug)]
 pub struct Observed {
     /// The ensemble's name.
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     /// The ensemble's namespace.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// The time of the observation, in Unix seconds.
-    pub now: i64,
+    pub(crate) now: i64,
     /// The creation time of the oldest object, in Unix seconds.
-    pub created: Option<i64>,
+    pub(crate) created: Option<i64>,
     /// The managing tool and other details of a third-party ensemble.
-    pub maker: Option<ManagedBy>,
+    pub(crate) maker: Option<ManagedBy>,
     /// The desired state.
-    pub intent: Intent,
+    pub(crate) intent: Intent,
     /// Whether the seal exists, which records that bootstrap has completed.
-    pub sealed: Fact<bool>,
+    pub(crate) sealed: Fact<bool>,
     /// The number of pods that the disruption budget keeps available, or `None` without a budget.
-    pub budget: Fact<Option<i32>>,
+    pub(crate) budget: Fact<Option<i32>>,
     /// Whether the budget's selector misses one of the servers.
-    pub budget_strays: bool,
+    pub(crate) budget_strays: bool,
     /// The announced change. There is at most one.
-    pub change: Option<Announcement>,
+    pub(crate) change: Option<Announcement>,
     /// Servers that are being removed permanently, and whose objects may still exist.
-    pub leaving: BTreeSet<ServerId>,
+    pub(crate) leaving: BTreeSet<ServerId>,
     /// Whether the intent was changed by an unfinished update.
-    pub updating: bool,
+    pub(crate) updating: bool,
     /// Servers that have a Service of their own.
-    pub services: BTreeSet<ServerId>,
+    pub(crate) services: BTreeSet<ServerId>,
     /// The Services by name.
-    pub routes: Fact<BTreeMap<String, Route>>,
+    pub(crate) routes: Fact<BTreeMap<String, Route>>,
     /// The names of the ConfigMaps.
-    pub config_maps: Fact<BTreeSet<String>>,
+    pub(crate) config_maps: Fact<BTreeSet<String>>,
     /// The peer Service addresses that are stored for starting servers, or `None` if none are
     /// stored.
-    pub addresses: Fact<Option<BTreeMap<ServerId, String>>>,
+    pub(crate) addresses: Fact<Option<BTreeMap<ServerId, String>>>,
     /// The identity Secret, if it exists. Observed only by `status`.
-    pub identity: Fact<Option<Identity>>,
+    pub(crate) identity: Fact<Option<Identity>>,
     /// The backup schedule, if there is one. Observed only by `status` and `check`.
-    pub backups: Fact<Option<Backups>>,
+    pub(crate) backups: Fact<Option<Backups>>,
     /// The last scheduled backup.
-    pub last_backup: Option<LastBackup>,
+    pub(crate) last_backup: Option<LastBackup>,
     /// The reasons for recent evictions of each server's pod, newest last. Observed only by
     /// `status` and `check`.
-    pub evictions: Fact<BTreeMap<ServerId, Vec<String>>>,
+    pub(crate) evictions: Fact<BTreeMap<ServerId, Vec<String>>>,
     /// Whether the leader committed no write while requests were outstanding. Tested only by
     /// `status` and `check`.
-    pub stalled: bool,
+    pub(crate) stalled: bool,
     /// The znodes near the root. Observed only by `check`.
-    pub znodes: Fact<Znodes>,
+    pub(crate) znodes: Fact<Znodes>,
     /// The reports of the AdminServers that responded.
-    pub admins: Fact<BTreeMap<ServerId, AdminReport>>,
+    pub(crate) admins: Fact<BTreeMap<ServerId, AdminReport>>,
     /// The disk usage in each server's pod, or `None` if `df` was not run. Observed only by
     /// `check`.
-    pub volumes: Option<BTreeMap<ServerId, Volumes>>,
+    pub(crate) volumes: Option<BTreeMap<ServerId, Volumes>>,
     /// The zone of each server's node, if it has one. Observed only by `status NAME` and `check`.
-    pub zones: Fact<BTreeMap<ServerId, String>>,
+    pub(crate) zones: Fact<BTreeMap<ServerId, String>>,
     /// The network policies that block traffic between the servers. Observed only by `check`.
-    pub barriers: Fact<BTreeSet<String>>,
+    pub(crate) barriers: Fact<BTreeSet<String>>,
     /// The effect of the NetworkPolicies on the servers' ingress. Known whenever `barriers` is.
-    pub ingress: Fact<Ingress>,
+    pub(crate) ingress: Fact<Ingress>,
     /// External edits to the ensemble's objects.
-    pub foreign: Vec<ExternalEdit>,
+    pub(crate) foreign: Vec<ExternalEdit>,
     /// Pods that have the ensemble's labels but are not its servers.
-    pub strangers: Vec<StrayPod>,
+    pub(crate) strangers: Vec<StrayPod>,
     /// Objects whose instance label was changed or removed.
-    pub relabelled: Vec<Relabelled>,
+    pub(crate) relabelled: Vec<Relabelled>,
     /// Whether a disk has a readable copy of the intent.
-    pub remembered: bool,
+    pub(crate) remembered: bool,
     /// The servers that have a disk, including retained disks.
-    pub disks: BTreeSet<ServerId>,
+    pub(crate) disks: BTreeSet<ServerId>,
     /// Every server that appears in an object or in any server's member list.
-    pub members: BTreeMap<ServerId, Member>,
+    pub(crate) members: BTreeMap<ServerId, Member>,
     /// The missing permissions, without duplicates: `list persistentvolumeclaims`.
-    pub missing_rights: Vec<Permission>,
+    pub(crate) missing_rights: Vec<Permission>,
     /// The certificates and logins, if the ensemble has TLS or SASL and they were observed.
-    pub(crate) security: Option<SecurityState>,
+    pub(crate) security: Option<Box<SecurityState>>,
     /// The other Secrets that the identity records, if it could be read.
     pub(crate) registered_secrets: Option<SecretRegistry>,
     /// The users by name, including the plugin's own.
@@ -204,7 +204,7 @@ pub struct Observed {
     /// a healthy ensemble share a node, or a zone that the quorum needs.
     pub(crate) room: Option<Result<Room, String>>,
     /// The helper pod of a restore, with the disk that it mounts. Only reports have this.
-    pub(crate) restore_helper: Option<(ServerId, Pod, Option<Claim>)>,
+    pub(crate) restore_helper: Option<Box<(ServerId, Pod, Option<Claim>)>>,
     /// The nodes that each unschedulable server could use.
     pub(crate) node_candidates: BTreeMap<ServerId, NodeCandidates>,
     /// How the tree of each serving follower and observer compares with the leader's.
@@ -233,7 +233,7 @@ pub struct Observed {
     /// Observed only by `check`, and only if it could open a session.
     pub(crate) hard_quotas: Option<HardQuotas>,
     /// What a finished adoption by or of this ensemble has left. Observed only for reports.
-    pub(crate) inheritance: Option<Inheritance>,
+    pub(crate) inheritance: Option<Box<Inheritance>>,
     /// The inherited Services that the user has declared retired, or not retired.
     pub(crate) retired_services: BTreeMap<String, bool>,
     /// The record of an unfinished update. Earlier releases wrote none.
@@ -241,7 +241,7 @@ pub struct Observed {
     /// The previous intent. Observed only during an update.
     pub(crate) intent_before_update: Option<Box<Ensemble>>,
     /// The record of the last `apply`.
-    pub(crate) applied: Option<AppliedRecord>,
+    pub(crate) applied: Option<Box<AppliedRecord>>,
     /// The runs of the chart's CronJob. Only reports have this.
     pub(crate) daily_runs: Option<Fact<Option<Backups>>>,
     /// The other namespace that the stored addresses or a CronJob name.
@@ -276,26 +276,26 @@ pub enum Intent {
 
 /// The observed state of one server.
 #[derive(Clone, Debug)]
-pub struct Member {
+pub(crate) struct Member {
     /// The server id.
-    pub id: ServerId,
+    pub(crate) id: ServerId,
     /// The server's StatefulSet, if the plugin manages the ensemble.
-    pub workload: Option<Workload>,
+    pub(crate) workload: Option<Workload>,
     /// The server's pod.
-    pub pod: Option<Pod>,
+    pub(crate) pod: Option<Pod>,
     /// The server's disk.
-    pub claim: Option<Claim>,
+    pub(crate) claim: Option<Claim>,
     /// The address of the peer Service.
-    pub address: Option<String>,
+    pub(crate) address: Option<String>,
     /// The peer Service, in a manually created ensemble.
-    pub peer_service: Option<PeerService>,
+    pub(crate) peer_service: Option<PeerService>,
     /// The result of probing the server.
-    pub probe: Probe,
+    pub(crate) probe: Probe,
 }
 
 impl Member {
     /// Creates a member with only an id.
-    pub fn new(id: ServerId) -> Self {
+    pub(crate) fn new(id: ServerId) -> Self {
         Self {
             id,
             workload: None,
@@ -325,7 +325,7 @@ impl Member {
     }
 
     /// Returns the probe response if the server is serving.
-    pub fn answer(&self) -> Option<&ProbeResponse> {
+    pub(crate) fn answer(&self) -> Option<&ProbeResponse> {
         match &self.probe {
             Probe::Answered(answer) => Some(answer),
             _ => None,
@@ -335,38 +335,38 @@ impl Member {
 
 /// The controller of a server's pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Workload {
+pub(crate) struct Workload {
     /// The StatefulSet's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The UID, which distinguishes StatefulSets of the same name.
-    pub uid: String,
+    pub(crate) uid: String,
     /// The ensemble named by the pods' instance label, which is immutable.
-    pub ensemble: Option<String>,
+    pub(crate) ensemble: Option<String>,
     /// The desired number of pods; 1 unless someone scaled it.
-    pub replicas: i32,
+    pub(crate) replicas: i32,
     /// The template's revision, or `None` until the controller has observed the latest spec. This
     /// is not `currentRevision`, which never advances with `OnDelete`.
-    pub revision: Option<String>,
+    pub(crate) revision: Option<String>,
     /// The reason why the controller could not create the pod, such as a quota or admission.
-    pub failed_create: Option<String>,
+    pub(crate) failed_create: Option<String>,
     /// Whether the pod exists but lacks its selector labels.
-    pub unlabelled: bool,
+    pub(crate) unlabelled: bool,
     /// The time at which the template was last marked for a restart, in Unix seconds.
-    pub marked: Option<i64>,
+    pub(crate) marked: Option<i64>,
     /// The verbatim value of the restart mark.
-    pub mark: Option<String>,
+    pub(crate) mark: Option<String>,
     /// The image of the server's container.
-    pub image: Option<String>,
+    pub(crate) image: Option<String>,
     /// Whether the next pod gets environment variables for all Services in the namespace, and uses
     /// them to find its peers.
-    pub service_links: bool,
+    pub(crate) service_links: bool,
     /// The TLS stage of the next pod.
-    pub tls: TlsStage,
+    pub(crate) tls: TlsStage,
     /// The ConfigMaps that the pod needs in order to start.
-    pub config_maps: Vec<String>,
+    pub(crate) config_maps: Vec<String>,
     /// Required fields missing from the server container of a managed ensemble, such as
     /// `env[ZK_ENSEMBLE]`.
-    pub lacks: Vec<String>,
+    pub(crate) lacks: Vec<String>,
 }
 
 impl Observed {
@@ -484,7 +484,7 @@ impl Observed {
 
     /// The record of the last `apply`, if a file manages the ensemble.
     pub(crate) fn applied_record(&self) -> Option<&AppliedRecord> {
-        self.applied.as_ref()
+        self.applied.as_deref()
     }
 
     pub(crate) fn apply_history(&self) -> Option<&History> {
@@ -493,7 +493,7 @@ impl Observed {
 
     /// The certificates and logins, if the ensemble has TLS or SASL and they were observed.
     pub(crate) fn security_state(&self) -> Option<&SecurityState> {
-        self.security.as_ref()
+        self.security.as_deref()
     }
 
     /// Whether a TLS server has the script of an earlier release, which neither tests nor normalises
@@ -565,7 +565,7 @@ impl Observed {
     }
 
     /// The intent, if it is known.
-    pub fn ensemble(&self) -> Option<&Ensemble> {
+    pub(crate) fn ensemble(&self) -> Option<&Ensemble> {
         match &self.intent {
             Intent::Known(ensemble) => Some(ensemble),
             _ => None,

@@ -5,7 +5,7 @@ use std::fmt;
 
 /// A permission that a request lacked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Permission {
+pub(crate) enum Permission {
     /// A rule of a Role.
     Rule {
         /// The RBAC verbs, such as `get`. WebSocket requests need more than one.
@@ -23,7 +23,7 @@ pub enum Permission {
 impl Permission {
     /// Creates a permission for a resource in kubectl syntax: `pods`, `pods/portforward`,
     /// `statefulsets.apps`.
-    pub fn new(verb: &str, resource: &str) -> Self {
+    pub(crate) fn new(verb: &str, resource: &str) -> Self {
         let (name, subresource) = split_subresource(resource);
         let (name, group) = name.split_once('.').unwrap_or((name, ""));
         Self::in_group(verb, &format!("{name}{subresource}"), group)
@@ -44,7 +44,7 @@ impl Permission {
     }
 
     /// Whether this is the given permission: `permission.is("list", "statefulsets.apps")`.
-    pub fn is(&self, verb: &str, resource: &str) -> bool {
+    pub(crate) fn is(&self, verb: &str, resource: &str) -> bool {
         *self == Self::new(verb, resource)
     }
 
@@ -59,7 +59,7 @@ impl Permission {
     }
 
     /// Whether a Role can grant the permission.
-    pub fn is_named(&self) -> bool {
+    pub(crate) fn is_named(&self) -> bool {
         matches!(self, Self::Rule { .. })
     }
 
@@ -101,7 +101,7 @@ pub(crate) fn sorted_unique(rights: impl IntoIterator<Item = Permission>) -> Vec
 }
 
 /// Joins permissions with commas: `list configmaps, list services`.
-pub fn listed(rights: &[Permission]) -> String {
+pub(crate) fn listed(rights: &[Permission]) -> String {
     let texts: Vec<String> = rights.iter().map(Permission::to_string).collect();
     texts.join(", ")
 }

@@ -12,21 +12,21 @@ use crate::ensemble::observed::Intent;
 
 /// The state that `create` reads before it changes anything.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Existing {
+pub(crate) struct Existing {
     /// The intent of the ensemble that has this name.
-    pub intent: Intent,
+    pub(crate) intent: Intent,
     /// The announced change, if any.
-    pub change: Option<Announcement>,
+    pub(crate) change: Option<Announcement>,
     /// Whether the seal exists.
-    pub sealed: bool,
+    pub(crate) sealed: bool,
     /// The identity, if its Secret exists.
-    pub identity: Option<Identity>,
+    pub(crate) identity: Option<Identity>,
     /// The disks by server.
-    pub claims: BTreeMap<ServerId, RetainedDisk>,
+    pub(crate) claims: BTreeMap<ServerId, RetainedDisk>,
     /// Unrelated objects that have names which the ensemble needs.
-    pub strangers: Vec<ConflictingObject>,
+    pub(crate) strangers: Vec<ConflictingObject>,
     /// Unrelated Services that would select the ensemble's pods.
-    pub rivals: Vec<String>,
+    pub(crate) rivals: Vec<String>,
 }
 
 impl Existing {
@@ -38,11 +38,11 @@ impl Existing {
 
 /// An unrelated object that has a name which the ensemble needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ConflictingObject {
+pub(crate) struct ConflictingObject {
     /// The kind, such as `Service`.
-    pub kind: String,
+    pub(crate) kind: String,
     /// The object's name.
-    pub name: String,
+    pub(crate) name: String,
 }
 
 impl ConflictingObject {
@@ -62,22 +62,22 @@ impl fmt::Display for ConflictingObject {
 
 /// The non-secret parts of the identity Secret.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Identity {
+pub(crate) struct Identity {
     /// The ensemble's UUID.
-    pub uuid: String,
+    pub(crate) uuid: String,
     /// The ids of the bootstrap servers.
-    pub founders: BTreeSet<ServerId>,
+    pub(crate) founders: BTreeSet<ServerId>,
 }
 
 /// A disk, as its PersistentVolumeClaim describes it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct RetainedDisk {
+pub(crate) struct RetainedDisk {
     /// The ensemble UUID recorded after bootstrap, or `None` if no quorum was ever verified.
-    pub founded: Option<String>,
+    pub(crate) founded: Option<String>,
     /// The voters at the time the disk was annotated.
-    pub voters: BTreeSet<ServerId>,
+    pub(crate) voters: BTreeSet<ServerId>,
     /// Whether `restore` has started writing to the disk and not finished.
-    pub restoring: bool,
+    pub(crate) restoring: bool,
     /// Whether a backup was restored to the disk and no `create` has completed since.
-    pub restored: bool,
+    pub(crate) restored: bool,
 }

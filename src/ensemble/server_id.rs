@@ -25,12 +25,12 @@ pub struct InvalidServerId {
 
 impl ServerId {
     /// Creates an id from any number, including 0, as a server or a member list may report it.
-    pub const fn any(number: u8) -> Self {
+    pub(crate) const fn any(number: u8) -> Self {
         Self(number)
     }
 
     /// The id as a plain number.
-    pub fn get(self) -> u8 {
+    pub(crate) fn get(self) -> u8 {
         self.0
     }
 }

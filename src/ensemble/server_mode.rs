@@ -10,7 +10,7 @@ use serde::Serialize;
 /// removed server continues as a follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, JsonSchema, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Mode {
+pub(crate) enum Mode {
     /// Proposes writes.
     Leader,
     /// Acknowledges writes.
@@ -26,11 +26,11 @@ pub enum Mode {
 /// An error from parsing a mode.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the mode must be leader, follower, observer, standalone or read-only, not {0:?}")]
-pub struct UnknownMode(String);
+pub(crate) struct UnknownMode(String);
 
 impl Mode {
     /// Returns ZooKeeper's name for the mode.
-    pub fn as_str(self) -> &'static str {
+    pub(crate) fn as_str(self) -> &'static str {
         match self {
             Self::Leader => "leader",
             Self::Follower => "follower",

@@ -17,7 +17,7 @@ pub(crate) const RESTART_TRACKING_CLIENTS: &str = "every server has a new addres
 
 /// Returns the servers whose entry differs from their Service's address, or differs between member
 /// lists of the same version.
-pub fn drifted(seen: &Observed, config: &Membership) -> BTreeSet<ServerId> {
+pub(crate) fn drifted(seen: &Observed, config: &Membership) -> BTreeSet<ServerId> {
     let mut lists = seen
         .serving()
         .filter_map(|(_, answer)| answer.config.as_ref());

@@ -79,7 +79,7 @@ pub(crate) fn differing(
 impl Ensemble {
     /// An ensemble of three servers with the defaults that all releases share. `create` also records
     /// a default CPU request and tuned settings.
-    pub fn new(name: EnsembleName) -> Self {
+    pub(crate) fn new(name: EnsembleName) -> Self {
         Self {
             name,
             replicas: Size::default(),

@@ -12,16 +12,16 @@ use crate::ensemble::intent::image;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, JsonSchema, Serialize)]
 #[serde(into = "String")]
 #[schemars(extend("pattern" = "^[0-9]+\\.[0-9]+\\.[0-9]+$"))]
-pub struct Version(pub u8, pub u8, pub u8);
+pub(crate) struct Version(pub u8, pub u8, pub u8);
 
 /// The text does not begin with three numbers.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0:?} does not begin with a version such as 3.9.5")]
-pub struct InvalidVersion(String);
+pub(crate) struct InvalidVersion(String);
 
 impl Version {
     /// The version in an image's tag, if it begins with one: `registry:5000/zookeeper:3.9.5-jre17@sha256:…`.
-    pub fn of_image(image: &str) -> Option<Self> {
+    pub(crate) fn of_image(image: &str) -> Option<Self> {
         image::release(image)?.parse().ok()
     }
 

@@ -82,7 +82,7 @@ impl fmt::Display for ZnodePath {
 
 /// An error from parsing a path. Positions are in characters and start at 1.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum InvalidZnodePath {
+pub(crate) enum InvalidZnodePath {
     /// The path is empty or does not start with a slash.
     #[error("a path must begin with /")]
     Relative,

@@ -19,7 +19,7 @@ pub struct InvalidZxid(String);
 
 impl Zxid {
     /// Returns the leader epoch, which increases with each election.
-    pub fn epoch(self) -> u32 {
+    pub(crate) fn epoch(self) -> u32 {
         (self.0 >> 32) as u32
     }
 
@@ -28,7 +28,7 @@ impl Zxid {
         clippy::cast_possible_truncation,
         reason = "the low half is what is asked for"
     )]
-    pub fn counter(self) -> u32 {
+    pub(crate) fn counter(self) -> u32 {
         self.0 as u32
     }
 }
@@ -38,7 +38,7 @@ impl Zxid {
 ///
 /// Returns `None` if the epochs differ. Right after an election, the leader reports 0x100000000
 /// while its followers still report 0x0, and the difference is meaningless.
-pub fn lag(leader: Zxid, follower: Zxid) -> Option<u64> {
+pub(crate) fn lag(leader: Zxid, follower: Zxid) -> Option<u64> {
     (leader.epoch() == follower.epoch()).then(|| leader.0.saturating_sub(follower.0))
 }
 

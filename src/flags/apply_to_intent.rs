@@ -36,7 +36,7 @@ impl UpdateFlags {
     ///
     /// # Errors
     /// Fails on the first invalid flag or conflict between flags.
-    pub fn over(self, current: Ensemble) -> Result<Ensemble, Error> {
+    pub(crate) fn over(self, current: Ensemble) -> Result<Ensemble, Error> {
         let before = current.clone();
         let mut desired = current;
         let heap = self.jvm_flags.is_some() || self.memory.is_some() || self.heap.is_some();

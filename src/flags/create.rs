@@ -18,7 +18,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::security::SecurityFlags;
 
-pub use crate::flags::update::UpdateFlags;
+pub(crate) use crate::flags::update::UpdateFlags;
 use crate::flags::value_parsers::User;
 use crate::flags::value_parsers::check_release;
 use crate::flags::value_parsers::object_name;
@@ -26,25 +26,25 @@ use crate::flags::value_parsers::user;
 
 /// The desired ensemble.
 #[derive(Args, Clone, Debug, Default, PartialEq)]
-pub struct EnsembleFlags {
+pub(crate) struct EnsembleFlags {
     /// Number of voting servers, 1 to 9, preferably odd
     #[arg(long, value_name = "N")]
-    pub replicas: Option<Size>,
+    pub(crate) replicas: Option<Size>,
     /// Number of additional, non-voting servers
     #[arg(long, value_name = "K", value_parser = clap::value_parser!(u8).range(0..=i64::from(MAX_OBSERVERS)))]
-    pub observers: Option<u8>,
+    pub(crate) observers: Option<u8>,
     /// StorageClass of the disks
     #[arg(long, value_name = "NAME", value_parser = object_name)]
-    pub storage_class: Option<String>,
+    pub(crate) storage_class: Option<String>,
     /// Use no persistent disks; the data is lost with the pods
     #[arg(long, conflicts_with_all = ["storage", "storage_class"])]
-    pub ephemeral: bool,
+    pub(crate) ephemeral: bool,
     /// User and group that own the data, or none to let the cluster choose
     #[arg(long, value_name = "UID|none", value_parser = user, help_heading = "Pod options")]
-    pub run_as_user: Option<User>,
+    pub(crate) run_as_user: Option<User>,
     /// The flags shared with `update`.
     #[command(flatten)]
-    pub change: UpdateFlags,
+    pub(crate) change: UpdateFlags,
 }
 
 /// Adds a setting's default to the help of its flag. Only a new ensemble gets the defaults: the
@@ -65,7 +65,7 @@ impl EnsembleFlags {
     ///
     /// # Errors
     /// Fails on the first invalid flag or conflict between flags.
-    pub fn intent(self, name: EnsembleName) -> Result<Ensemble, Error> {
+    pub(crate) fn intent(self, name: EnsembleName) -> Result<Ensemble, Error> {
         if let Some(key) = self.change.first_removed_key() {
             let text = format!("{key}- removes {key}, but there is nothing to remove yet");
             return Err(Error::new(Kind::Usage, text));
@@ -78,7 +78,7 @@ impl EnsembleFlags {
     ///
     /// # Errors
     /// Fails on the first invalid flag or conflict between flags.
-    pub fn over(self, mut usual: Ensemble) -> Result<Ensemble, Error> {
+    pub(crate) fn over(self, mut usual: Ensemble) -> Result<Ensemble, Error> {
         usual.replicas = self.replicas.unwrap_or(usual.replicas);
         usual.observers = self.observers.unwrap_or(usual.observers);
         let kept = usual.placement.run_as_user;

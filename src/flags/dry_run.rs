@@ -4,7 +4,7 @@ use crate::ui::Format;
 
 /// How objects are changed, if at all (kubectl's `--dry-run`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
-pub enum DryRun {
+pub(crate) enum DryRun {
     /// Apply the changes.
     #[default]
     None,
@@ -16,7 +16,7 @@ pub enum DryRun {
 
 impl DryRun {
     /// Returns the suffix that kubectl prints after an object in this mode.
-    pub fn suffix(self) -> &'static str {
+    pub(crate) fn suffix(self) -> &'static str {
         match self {
             Self::None => "",
             Self::Client => " (dry run)",

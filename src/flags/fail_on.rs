@@ -10,7 +10,7 @@ use crate::view::preflight::PreflightView;
 
 /// Which findings are a failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum FailOn {
+pub(crate) enum FailOn {
     /// Warnings and critical findings
     Warning,
     /// Critical findings only
@@ -28,13 +28,13 @@ impl From<FailOn> for Severity {
 
 /// When a look at ensembles is a failure.
 #[derive(Args, Clone, Copy, Debug)]
-pub struct ExitCodeFlags {
+pub(crate) struct ExitCodeFlags {
     /// Exit with 3 if an ensemble is not healthy
     #[arg(long)]
-    pub exit_code: bool,
+    pub(crate) exit_code: bool,
     /// Exit with 3 if there is a finding of this severity or higher
     #[arg(long, value_name = "SEVERITY")]
-    pub fail_on: Option<FailOn>,
+    pub(crate) fail_on: Option<FailOn>,
 }
 
 impl ExitCodeFlags {

@@ -22,7 +22,7 @@ use crate::flags::value_parsers;
 
 /// The flags that decide which of an ensemble's ports are open, and to whom.
 #[derive(Args, Clone, Debug, Default, PartialEq)]
-pub struct PolicyFlags {
+pub(crate) struct PolicyFlags {
     /// Admit only members to the peer and election ports. open allows all other ports, isolated
     /// leaves them to the namespace's policies, auto chooses between the two, and true allows only
     /// the client and metrics ports

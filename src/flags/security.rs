@@ -31,7 +31,7 @@ use crate::flags::value_parsers;
 
 /// The flags that describe an ensemble's TLS and authentication.
 #[derive(Args, Clone, Debug, Default, PartialEq)]
-pub struct SecurityFlags {
+pub(crate) struct SecurityFlags {
     /// Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default
     /// without a value) also serves plaintext clients, and only does not
     #[arg(long, value_enum, num_args = 0..=1, require_equals = true, default_missing_value = "both", value_name = "MODE", help_heading = "Security options")]

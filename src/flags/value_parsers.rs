@@ -24,7 +24,7 @@ use crate::error::Kind;
 
 /// A user id, or none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct User(pub Option<i64>);
+pub(crate) struct User(pub Option<i64>);
 
 /// Parses `zk`, or `ensemble/zk` as printed by `-o name`.
 pub(crate) fn ensemble(text: &str) -> Result<EnsembleName, InvalidName> {

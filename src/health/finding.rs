@@ -34,15 +34,15 @@ impl Severity {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     /// The rule's id, such as `server-down`.
-    pub id: &'static str,
+    pub(crate) id: &'static str,
     /// The severity of the problem.
-    pub severity: Severity,
+    pub(crate) severity: Severity,
     /// The affected servers.
-    pub servers: Vec<ServerId>,
+    pub(crate) servers: Vec<ServerId>,
     /// A one-sentence description, without a final period.
-    pub what: String,
+    pub(crate) what: String,
     /// The command that fixes or diagnoses the problem, or the edit of the ensemble's file.
-    pub fix: Option<String>,
+    pub(crate) fix: Option<String>,
 }
 
 /// Returns the command that recreates missing objects. Given only a name, `create` keeps the

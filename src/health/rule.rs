@@ -21,7 +21,7 @@ pub(super) const DURING_ADOPTION: [&str; 6] = [
 
 /// An input of a rule. If one is unavailable, the absence of findings is not a pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Source {
+pub(crate) enum Source {
     /// The servers' probe responses.
     Answers,
     /// The member list, which not every server reports.
@@ -139,11 +139,11 @@ pub struct Rule {
     /// The default severity of the rule's cases.
     pub severity: Severity,
     /// The text shown when the rule passes, such as `every server serves`.
-    pub fine: &'static str,
+    pub(crate) fine: &'static str,
     /// The inputs that the rule depends on.
-    pub sees: &'static [Source],
+    pub(crate) sees: &'static [Source],
     /// Returns the violations in an observation.
-    pub check: fn(&Observed) -> Vec<Case>,
+    pub(crate) check: fn(&Observed) -> Vec<Case>,
 }
 
 impl Rule {
@@ -199,29 +199,29 @@ pub struct Group {
     pub title: &'static str,
     /// Whether `status` also runs these rules. The other groups need extra queries or report latent
     /// risks.
-    pub is_of_status: bool,
+    pub(crate) is_of_status: bool,
     /// Whether the rules apply only to manually created ensembles.
-    pub is_of_hand_made: bool,
+    pub(crate) is_of_hand_made: bool,
     /// The rules, in display order.
-    pub rules: &'static [Rule],
+    pub(crate) rules: &'static [Rule],
 }
 
 /// One violation of a rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Case {
+pub(crate) struct Case {
     /// The affected servers.
-    pub servers: Vec<ServerId>,
+    pub(crate) servers: Vec<ServerId>,
     /// A one-sentence description, without a final period.
-    pub what: String,
+    pub(crate) what: String,
     /// The command that fixes or diagnoses the problem, or the edit of the ensemble's file.
-    pub fix: Option<String>,
+    pub(crate) fix: Option<String>,
     /// Overrides the rule's severity.
-    pub severity: Option<Severity>,
+    pub(crate) severity: Option<Severity>,
 }
 
 impl Case {
     /// Creates a case with no servers, no fix and the rule's severity.
-    pub fn new(what: impl Into<String>) -> Self {
+    pub(crate) fn new(what: impl Into<String>) -> Self {
         Self {
             servers: Vec::new(),
             what: what.into(),
@@ -232,7 +232,7 @@ impl Case {
 
     /// Adds affected servers.
     #[must_use]
-    pub fn about(mut self, servers: impl IntoIterator<Item = ServerId>) -> Self {
+    pub(crate) fn about(mut self, servers: impl IntoIterator<Item = ServerId>) -> Self {
         self.servers.extend(servers);
         self
     }

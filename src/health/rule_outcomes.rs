@@ -31,18 +31,18 @@ const ALSO_OF_THIRD_PARTIES: [&str; 2] = ["filling-disk", "no-purge"];
 
 /// A rule and its outcome.
 #[derive(Clone, Debug)]
-pub struct Reviewed {
+pub(crate) struct Reviewed {
     /// The title of the rule's group.
-    pub group: &'static str,
+    pub(crate) group: &'static str,
     /// The evaluated rule.
-    pub rule: &'static Rule,
+    pub(crate) rule: &'static Rule,
     /// The result of the evaluation.
-    pub outcome: Outcome,
+    pub(crate) outcome: Outcome,
 }
 
 /// The result of evaluating a rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub(crate) enum Outcome {
     /// The rule passed.
     Fine,
     /// The rule produced findings.
@@ -54,7 +54,7 @@ pub enum Outcome {
 }
 
 /// Evaluates all rules. Those for third-party ensembles, TLS and SASL are included only where they apply.
-pub fn review(seen: &Observed) -> Vec<Reviewed> {
+pub(crate) fn review(seen: &Observed) -> Vec<Reviewed> {
     let applies = |it: &Reviewed| {
         if let Some(conditions) = preconditions(it.rule) {
             (conditions.applies)(it.rule, seen) || matches!(it.outcome, Outcome::Found(_))

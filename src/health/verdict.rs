@@ -22,7 +22,7 @@ pub(super) const DIVERGING: &str = "their data may differ";
 /// The overall health of an ensemble.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, JsonSchema)]
 #[schemars(rename_all = "lowercase")]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// Every voter is serving and in sync, so the ensemble has its full fault tolerance.
     Healthy,
     /// The ensemble is serving, but a voter is missing or behind, or there is a warning or critical
@@ -37,7 +37,7 @@ pub enum Verdict {
 
 impl Verdict {
     /// Returns the name used in text and structured output.
-    pub fn as_str(self) -> &'static str {
+    pub(crate) fn as_str(self) -> &'static str {
         match self {
             Self::Healthy => "healthy",
             Self::Degraded => "degraded",
@@ -49,34 +49,34 @@ impl Verdict {
 
 /// The verdict and the numbers behind it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Summary {
+pub(crate) struct Summary {
     /// The overall health.
-    pub verdict: Verdict,
+    pub(crate) verdict: Verdict,
     /// The leader, if there is exactly one.
-    pub leader: Option<ServerId>,
+    pub(crate) leader: Option<ServerId>,
     /// The number of servers that claim to be the leader.
-    pub leaders: usize,
+    pub(crate) leaders: usize,
     /// The number of voters: from the member list, else the desired state, else the server count.
-    pub voters: usize,
+    pub(crate) voters: usize,
     /// The number of voters in sync, if known.
-    pub in_sync: Option<usize>,
+    pub(crate) in_sync: Option<usize>,
     /// The number of serving servers, including non-voters.
-    pub serving: usize,
+    pub(crate) serving: usize,
     /// The number of further failures that the quorum survives. `None` if unknown or there is no
     /// quorum.
-    pub survives: Option<usize>,
+    pub(crate) survives: Option<usize>,
     /// The total number of servers.
-    pub servers: usize,
+    pub(crate) servers: usize,
     /// The number of servers that could not be probed.
-    pub silent: usize,
+    pub(crate) silent: usize,
     /// Whether servers are following a leader that could not be probed.
-    pub unseen_leader: bool,
+    pub(crate) unseen_leader: bool,
     /// Whether some voters have more votes than others.
-    pub weighted: bool,
+    pub(crate) weighted: bool,
     /// Whether the voter count is the expected pod count, because no server reports the voters.
-    pub counted: bool,
+    pub(crate) counted: bool,
     /// The number of standalone servers, if there are several and no other leader; otherwise 0.
-    pub standalone: usize,
+    pub(crate) standalone: usize,
 }
 
 /// Assesses the quorum.
@@ -254,7 +254,7 @@ impl InSync {
 
 impl Summary {
     /// `healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure`
-    pub fn line(&self) -> String {
+    pub(crate) fn line(&self) -> String {
         if 0 < self.standalone {
             let (verdict, count) = (self.verdict.as_str(), self.standalone);
             return format!("{verdict} · {count} standalone servers · each has its own data");

@@ -32,7 +32,7 @@ const TLS_SCRIPTS: [(&str, &str); 2] = [
 const LOGBACK: &str = include_str!("files/logback.xml");
 
 /// Builds the ConfigMap with the current intent and, if given, the previous one.
-pub fn intent(ensemble: &Ensemble, before: Option<&Ensemble>) -> ConfigMap {
+pub(crate) fn intent(ensemble: &Ensemble, before: Option<&Ensemble>) -> ConfigMap {
     let text = |ensemble| serde_json::to_string_pretty(ensemble).unwrap_or_default() + "\n";
     let before = before.map(|before| (BEFORE.to_owned(), text(before)));
     let now = (INTENT.to_owned(), text(ensemble));
@@ -55,7 +55,7 @@ pub(crate) fn with_announcement(mut intent: ConfigMap, change: &str) -> ConfigMa
 
 /// Builds the immutable ConfigMap with the servers' configuration. Different content gets a
 /// different name, so it reaches a server only when that server is switched to it.
-pub fn config(ensemble: &Ensemble) -> ConfigMap {
+pub(crate) fn config(ensemble: &Ensemble) -> ConfigMap {
     let data = match ensemble.kept_config() {
         Some(kept) => kept.files.clone(),
         None => files(ensemble),
@@ -96,7 +96,7 @@ pub(super) fn embed(scripts: &[(&str, &str)]) -> BTreeMap<String, String> {
 }
 
 /// Builds the seal. Once it exists, servers only join the ensemble and never bootstrap it.
-pub fn seal(ensemble: &Ensemble) -> ConfigMap {
+pub(crate) fn seal(ensemble: &Ensemble) -> ConfigMap {
     let name = &ensemble.name;
     let text = "This ensemble has had a quorum. Never delete this: without it a server that lost its disk would vote with an empty memory.\n";
     config_map(

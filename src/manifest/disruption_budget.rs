@@ -10,7 +10,7 @@ use crate::ensemble::intent::labels;
 /// Builds a budget that keeps all but one of `servers` available. `maxUnavailable: 1` would count
 /// only the controllers whose pod exists. If the ensemble does without a budget, the result has no
 /// spec, and so selects no pod.
-pub fn budget(ensemble: &Ensemble, servers: usize) -> PodDisruptionBudget {
+pub(crate) fn budget(ensemble: &Ensemble, servers: usize) -> PodDisruptionBudget {
     let kept = i32::try_from(servers).unwrap_or(i32::MAX) - 1;
     PodDisruptionBudget {
         metadata: labels::applied_metadata(

@@ -19,18 +19,18 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::security::SUPERUSER;
 
 /// The key of the ensemble's UUID.
-pub const ENSEMBLE: &str = "ensemble";
+pub(crate) const ENSEMBLE: &str = "ensemble";
 /// The key of the superuser's plain-text password, which the plugin reads and never passes to a
 /// pod.
 pub(crate) const PASSWORD: &str = "password";
 /// The key of the password digest that the servers use.
-pub const DIGEST: &str = "superDigest";
+pub(crate) const DIGEST: &str = "superDigest";
 /// The key of the seal's second copy. No container starts without this Secret, and each start reads
 /// it anew.
 pub(crate) const FOUNDED: &str = "founded";
 
 /// A UUID of version 4 from 16 random bytes (RFC 9562).
-pub fn uuid(mut random: [u8; 16]) -> String {
+pub(crate) fn uuid(mut random: [u8; 16]) -> String {
     random[6] = (random[6] & 0x0f) | 0x40;
     random[8] = (random[8] & 0x3f) | 0x80;
     let hex: Vec<String> = random.iter().map(|byte| format!("{byte:02x}")).collect();
@@ -39,13 +39,13 @@ pub fn uuid(mut random: [u8; 16]) -> String {
 }
 
 /// A password from 24 random bytes.
-pub fn password(random: [u8; 24]) -> String {
+pub(crate) fn password(random: [u8; 24]) -> String {
     base64::prelude::BASE64_URL_SAFE_NO_PAD.encode(random)
 }
 
 /// Builds the Secret. It records the bootstrap server ids, so that a partially created ensemble
 /// keeps them.
-pub fn secret(ensemble: &Ensemble, uuid: &str, password: &str) -> Secret {
+pub(crate) fn secret(ensemble: &Ensemble, uuid: &str, password: &str) -> Secret {
     let name = &ensemble.name;
     let data = [
         (ENSEMBLE, uuid.to_owned()),

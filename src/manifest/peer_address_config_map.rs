@@ -20,10 +20,10 @@ pub(crate) const ADDRESSES: &str = "addresses";
 const NAMESPACE: &str = "ZK_NAMESPACE=";
 
 /// The address of each server's peer Service.
-pub type Addresses = BTreeMap<ServerId, String>;
+pub(crate) type Addresses = BTreeMap<ServerId, String>;
 
 /// Builds the ConfigMap with the namespace and the convention's variables, one per line.
-pub fn config_map(ensemble: &Ensemble, namespace: &str, addresses: &Addresses) -> ConfigMap {
+pub(crate) fn config_map(ensemble: &Ensemble, namespace: &str, addresses: &Addresses) -> ConfigMap {
     let name = &ensemble.name;
     let mut text = format!("{NAMESPACE}{namespace}\n");
     for (id, host) in addresses {
@@ -45,7 +45,7 @@ pub(crate) fn recorded_namespace(map: &ConfigMap) -> Option<&str> {
 }
 
 /// Parses the addresses. Like the start script, it ignores those recorded for another namespace.
-pub fn read(map: &ConfigMap) -> Addresses {
+pub(crate) fn read(map: &ConfigMap) -> Addresses {
     let text = map.data.as_ref().and_then(|data| data.get(ADDRESSES));
     let text = text.map_or("", String::as_str);
     let of = recorded_namespace(map);

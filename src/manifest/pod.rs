@@ -39,7 +39,7 @@ use crate::manifest::scheduling;
 use crate::manifest::secret_volumes;
 
 /// The volume with the data; the claim's template has the same name.
-pub const DATA: &str = "data";
+pub(crate) const DATA: &str = "data";
 
 /// The writable volumes other than the data disk, with their mount paths.
 const SCRATCH: [(&str, &str); 2] = [("tmp", "/tmp"), ("logs", "/logs")];
@@ -48,13 +48,13 @@ const SCRATCH: [(&str, &str); 2] = [("tmp", "/tmp"), ("logs", "/logs")];
 const LIVENESS_PERIOD: u32 = 15;
 
 /// The per-server parameters of a pod.
-pub struct ServerParams<'a> {
+pub(crate) struct ServerParams<'a> {
     /// The server id.
-    pub id: ServerId,
+    pub(crate) id: ServerId,
     /// The ids in the bootstrap member list.
-    pub founders: &'a [ServerId],
+    pub(crate) founders: &'a [ServerId],
     /// The name of the configuration ConfigMap.
-    pub config: &'a str,
+    pub(crate) config: &'a str,
 }
 
 /// Returns the labels of a server's pod, by which Services select it.
@@ -66,7 +66,7 @@ pub(crate) fn pod_labels(ensemble: &Ensemble, id: ServerId) -> labels::Labels {
 }
 
 /// The template of a server's pod.
-pub fn template(ensemble: &Ensemble, role: &ServerParams<'_>) -> PodTemplateSpec {
+pub(crate) fn template(ensemble: &Ensemble, role: &ServerParams<'_>) -> PodTemplateSpec {
     let own = base_template(ensemble, role);
     match &ensemble.pod_template {
         Some(more) => pod_overrides::merge(own, &container_name(role.id), more),

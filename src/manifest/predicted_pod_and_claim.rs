@@ -16,7 +16,7 @@ use crate::manifest::pod::DATA;
 const NO_UID: &str = "00000000-0000-0000-0000-000000000000";
 
 /// Builds the claim, or returns `None` if the StatefulSet has no claim template.
-pub fn disk(set: &StatefulSet) -> Option<PersistentVolumeClaim> {
+pub(crate) fn disk(set: &StatefulSet) -> Option<PersistentVolumeClaim> {
     let spec = set.spec.as_ref()?;
     let template = spec.volume_claim_templates.as_ref()?.first()?;
     let name = format!("{DATA}-{}-0", set.metadata.name.as_ref()?);
@@ -34,7 +34,7 @@ pub fn disk(set: &StatefulSet) -> Option<PersistentVolumeClaim> {
 }
 
 /// Builds the pod with ordinal 0.
-pub fn pod(set: &StatefulSet) -> Option<Pod> {
+pub(crate) fn pod(set: &StatefulSet) -> Option<Pod> {
     let template = set.spec.as_ref()?.template.clone();
     let mut metadata = template.metadata.unwrap_or_default();
     let owner = set.metadata.name.as_ref()?;
@@ -60,7 +60,7 @@ pub fn pod(set: &StatefulSet) -> Option<Pod> {
 }
 
 /// Builds the data volume for the claim named `disk`.
-pub fn volume(disk: String) -> Volume {
+pub(crate) fn volume(disk: String) -> Volume {
     Volume {
         name: DATA.to_owned(),
         persistent_volume_claim: Some(PersistentVolumeClaimVolumeSource {

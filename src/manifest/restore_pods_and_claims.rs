@@ -25,11 +25,11 @@ const READ_SCRIPT: &str = include_str!("files/read.sh");
 const SWAP_SCRIPT: &str = include_str!("files/swap.sh");
 
 /// The loopback port on which the helper pod listens.
-pub const PORT: u16 = RESTORE_PORT;
+pub(crate) const PORT: u16 = RESTORE_PORT;
 
 /// The helper pod's greeting. Its last message is the new UUID, after which the data is complete
 /// and the pod no longer touches the disk.
-pub const READY: &[u8] = b"ready";
+pub(crate) const READY: &[u8] = b"ready";
 
 /// Sent to the helper pod before the data. The pod clears the disk only after receiving it.
 pub(crate) const GO: &[u8] = b"go\n";
@@ -49,20 +49,20 @@ fn epoch(zxid: i64, now: i64) -> i64 {
 const DEADLINE_SECS: i64 = 24 * 60 * 60;
 
 /// The parameters for writing a snapshot to a disk.
-pub struct FillParams<'a> {
+pub(crate) struct FillParams<'a> {
     /// The new ensemble's UUID.
-    pub uuid: &'a str,
+    pub(crate) uuid: &'a str,
     /// The last transaction in the data.
-    pub zxid: i64,
+    pub(crate) zxid: i64,
     /// The highest epoch observed on the servers, if the ensemble exists. The new data is then
     /// written next to the old.
-    pub beside: Option<u32>,
+    pub(crate) beside: Option<u32>,
     /// The current time, in Unix seconds.
-    pub now: i64,
+    pub(crate) now: i64,
     /// The snapshot's size in bytes.
-    pub size: u64,
+    pub(crate) size: u64,
     /// The snapshot's SHA-256, in hexadecimal.
-    pub sha256: &'a str,
+    pub(crate) sha256: &'a str,
 }
 
 /// The name of the helper pod's container.
@@ -74,7 +74,7 @@ pub(crate) fn pod_name(name: &EnsembleName) -> String {
 
 /// Builds the first server's claim, annotated as being restored for `uuid`. Returns `None` for
 /// ephemeral storage.
-pub fn claim(ensemble: &Ensemble, uuid: &str) -> Option<PersistentVolumeClaim> {
+pub(crate) fn claim(ensemble: &Ensemble, uuid: &str) -> Option<PersistentVolumeClaim> {
     let mut disk = empty_claim(ensemble)?;
     let uuid = (labels::RESTORING.to_owned(), uuid.to_owned());
     disk.metadata
@@ -90,7 +90,7 @@ pub(crate) fn empty_claim(ensemble: &Ensemble) -> Option<PersistentVolumeClaim> 
 }
 
 /// Builds the helper pod that fills the first disk.
-pub fn pod(ensemble: &Ensemble, params: &FillParams<'_>) -> Option<Pod> {
+pub(crate) fn pod(ensemble: &Ensemble, params: &FillParams<'_>) -> Option<Pod> {
     let seen = i64::from(params.beside.unwrap_or(0)) << 32;
     let env = [
         ("BESIDE", params.beside.map_or("", |_| "yes")),

@@ -15,7 +15,7 @@ use crate::ensemble::intent::placement::Placement;
 
 /// Builds the anti-affinity between servers for every topology key. The first key has the highest
 /// weight.
-pub fn affinity(ensemble: &Ensemble) -> Option<Affinity> {
+pub(crate) fn affinity(ensemble: &Ensemble) -> Option<Affinity> {
     let keys = &ensemble.placement.topology_keys;
     let term = |key: &String| PodAffinityTerm {
         label_selector: Some(labels::matching(labels::selector(&ensemble.name))),
@@ -51,7 +51,7 @@ pub fn affinity(ensemble: &Ensemble) -> Option<Affinity> {
 }
 
 /// Builds the constraint that spreads the ensemble's pods evenly over a topology key.
-pub fn spread(ensemble: &Ensemble) -> Option<Vec<TopologySpreadConstraint>> {
+pub(crate) fn spread(ensemble: &Ensemble) -> Option<Vec<TopologySpreadConstraint>> {
     let key = ensemble.placement.topology_spread.clone()?;
     Some(vec![TopologySpreadConstraint {
         max_skew: 1,

@@ -20,7 +20,7 @@ use crate::ensemble::selectors;
 /// Builds `zk-peer-N`. It has both the peer and election ports, because a server line has only one
 /// host, and the client port for clients that follow the dynamic configuration. `peer` comes first
 /// because `ZK_PEER_N_SERVICE_PORT` is a Service's first port.
-pub fn peer(ensemble: &Ensemble, id: ServerId) -> Service {
+pub(crate) fn peer(ensemble: &Ensemble, id: ServerId) -> Service {
     server_service(
         ensemble,
         id,
@@ -31,7 +31,7 @@ pub fn peer(ensemble: &Ensemble, id: ServerId) -> Service {
 
 /// Builds `zk-election-N`, the convention's second Service, which defines
 /// `ZK_ELECTION_N_SERVICE_PORT`.
-pub fn election(ensemble: &Ensemble, id: ServerId) -> Service {
+pub(crate) fn election(ensemble: &Ensemble, id: ServerId) -> Service {
     let mut service = server_service(
         ensemble,
         id,
@@ -49,7 +49,7 @@ pub fn election(ensemble: &Ensemble, id: ServerId) -> Service {
 }
 
 /// Builds `zk-client`, which routes to all ready servers.
-pub fn client(ensemble: &Ensemble) -> Service {
+pub(crate) fn client(ensemble: &Ensemble) -> Service {
     let (exposure, routing) = (&ensemble.service, &ensemble.routing);
     let client_port = |named: NamedPort| ServicePort {
         node_port: routing.node_ports.get(named.0).map(|it| it.get().into()),
@@ -133,7 +133,7 @@ pub(super) fn port((name, number): NamedPort) -> ServicePort {
 }
 
 /// Returns the Kubernetes name of a Service type.
-pub fn kind(kind: ServiceType) -> &'static str {
+pub(crate) fn kind(kind: ServiceType) -> &'static str {
     match kind {
         ServiceType::ClusterIp => "ClusterIP",
         ServiceType::NodePort => "NodePort",
@@ -146,6 +146,6 @@ fn non_empty<T>(list: Vec<T>) -> Option<Vec<T>> {
 }
 
 /// Whether a Service with this selector selects a pod with these labels.
-pub fn selects(selector: &BTreeMap<String, String>, pod: &Labels) -> bool {
+pub(crate) fn selects(selector: &BTreeMap<String, String>, pod: &Labels) -> bool {
     selectors::service_selects(selector, pod)
 }

@@ -17,7 +17,7 @@ use crate::manifest::pod;
 use crate::manifest::pod::ServerParams;
 
 /// Builds the StatefulSet of one server.
-pub fn build(ensemble: &Ensemble, role: &ServerParams<'_>) -> StatefulSet {
+pub(crate) fn build(ensemble: &Ensemble, role: &ServerParams<'_>) -> StatefulSet {
     let name = &ensemble.name;
     let id = role.id;
     let mut labels = labels::versioned(ensemble);

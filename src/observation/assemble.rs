@@ -5,25 +5,17 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::ConfigMap;
 
-use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::announcement::Announcement;
-use crate::ensemble::apply_history::HISTORY;
-use crate::ensemble::declaration::APPLIED;
-use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::intent::labels;
 use crate::ensemble::log_lines;
 use crate::ensemble::observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::observed::inheritance::RETIRED;
-use crate::ensemble::observed::update_record::UpdateProgress;
 use crate::ensemble::store;
-use crate::manifest::config_maps;
 use crate::manifest::peer_address_config_map;
 use crate::manifest::scheduled_backup_objects;
 use crate::observation::copied_namespace;
@@ -137,7 +129,8 @@ pub(crate) fn assemble_ensemble(
         seen.retired_services = retired.unwrap_or_default();
         seen.applied = named(seen.name.intent())
             .flatten()
-            .and_then(store::applied_record);
+            .and_then(store::applied_record)
+            .map(Box::new);
         let updated = named(seen.name.intent())
             .flatten()
             .filter(|_| seen.updating);

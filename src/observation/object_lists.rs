@@ -14,15 +14,15 @@ use crate::observation::object_summary::Summary;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ObjectLists {
     /// All pods with the convention's label.
-    pub pods: Vec<Summary<object_summary::Pod>>,
-    pub config_maps: Option<Vec<Summary<ConfigMap>>>,
-    pub stateful_sets: Vec<Summary<Workload>>,
-    pub claims: Vec<Summary<object_summary::Claim>>,
+    pub(crate) pods: Vec<Summary<object_summary::Pod>>,
+    pub(crate) config_maps: Option<Vec<Summary<ConfigMap>>>,
+    pub(crate) stateful_sets: Vec<Summary<Workload>>,
+    pub(crate) claims: Vec<Summary<object_summary::Claim>>,
     /// Includes unmanaged Services when searching for manually created ensembles.
-    pub services: Vec<Summary<object_summary::Service>>,
-    pub budgets: Option<Vec<Summary<object_summary::Budget>>>,
+    pub(crate) services: Vec<Summary<object_summary::Service>>,
+    pub(crate) budgets: Option<Vec<Summary<object_summary::Budget>>>,
     /// The budgets of any owner, which all ensembles in the scope share.
-    pub all_budgets: Arc<[Summary<object_summary::Budget>]>,
+    pub(crate) all_budgets: Arc<[Summary<object_summary::Budget>]>,
     /// The missing permissions, such as `list statefulsets.apps`.
-    pub missing_rights: Vec<Permission>,
+    pub(crate) missing_rights: Vec<Permission>,
 }

@@ -18,7 +18,6 @@ use serde::Deserialize;
 use serde::Deserializer;
 use serde::de::DeserializeOwned;
 
-use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
@@ -61,34 +60,34 @@ const RETAINED_KEYS: [&str; 6] = [
 /// The summary of one object.
 #[derive(Clone, Debug)]
 pub(crate) struct Summary<T> {
-    pub meta: Metadata,
+    pub(crate) meta: Metadata,
     /// The part specific to the object's kind.
-    pub fact: T,
+    pub(crate) fact: T,
 }
 
 /// The metadata common to all summaries.
 #[derive(Clone, Debug)]
 pub(crate) struct Metadata {
-    pub kind: &'static str,
-    pub namespace: String,
-    pub name: String,
+    pub(crate) kind: &'static str,
+    pub(crate) namespace: String,
+    pub(crate) name: String,
     /// Whether the managed-by label names the plugin.
-    pub is_managed: bool,
+    pub(crate) is_managed: bool,
     /// The ensemble named by the instance label; `None` for a manually created object.
-    pub instance: Option<String>,
+    pub(crate) instance: Option<String>,
     /// The instance label's actual value if it was edited; empty if it was removed.
-    pub relabelled: Option<String>,
+    pub(crate) relabelled: Option<String>,
     /// The value of the server label.
-    pub server: Option<ServerId>,
+    pub(crate) server: Option<ServerId>,
     /// The creation time in Unix seconds.
-    pub created: Option<i64>,
+    pub(crate) created: Option<i64>,
     /// The fields set by other managers.
-    pub external_edits: Vec<ExternalEdit>,
+    pub(crate) external_edits: Vec<ExternalEdit>,
     /// The SASL users of a pod template. `Workload` is public, so it cannot hold them.
-    pub template_users: Option<Revisions>,
+    pub(crate) template_users: Option<Revisions>,
     /// What a pod or a StatefulSet passes to its server.
-    pub launch: Option<Box<Launch>>,
-    pub set_spec: Option<Box<SetSpec>>,
+    pub(crate) launch: Option<Box<Launch>>,
+    pub(crate) set_spec: Option<Box<SetSpec>>,
 }
 
 /// The kind-specific part of a summary.
@@ -121,49 +120,49 @@ pub(crate) trait Fact: Clone + Debug {
 #[derive(Clone, Debug)]
 pub(crate) struct Pod {
     /// Needed to evaluate Service selectors.
-    pub labels: Labels,
-    pub requests_cpu: bool,
-    pub mount: DataMount,
-    pub facts: observed::Pod,
+    pub(crate) labels: Labels,
+    pub(crate) requests_cpu: bool,
+    pub(crate) mount: DataMount,
+    pub(crate) facts: observed::Pod,
 }
 
 /// A server's disk.
 #[derive(Clone, Debug)]
 pub(crate) struct Claim {
     /// Whether the claim is annotated with its ensemble's desired state.
-    pub has_intent: bool,
-    pub voters: BTreeSet<ServerId>,
+    pub(crate) has_intent: bool,
+    pub(crate) voters: BTreeSet<ServerId>,
     /// The kind and name of each owner.
-    pub owners: Vec<(String, String)>,
-    pub volume: Option<String>,
-    pub facts: observed::Claim,
+    pub(crate) owners: Vec<(String, String)>,
+    pub(crate) volume: Option<String>,
+    pub(crate) facts: observed::Claim,
 }
 
 #[derive(Clone, Debug)]
 pub(crate) struct Service {
     /// The cluster IP.
-    pub address: Option<String>,
+    pub(crate) address: Option<String>,
     /// The cluster IPs, the external IPs and the load balancer's addresses.
-    pub all_addresses: Box<[String]>,
+    pub(crate) all_addresses: Box<[String]>,
     /// The ensemble and server id, if the Service is named like a peer Service.
-    pub peer: Option<(String, ServerId)>,
-    pub selector: Labels,
-    pub ports: Vec<i32>,
+    pub(crate) peer: Option<(String, ServerId)>,
+    pub(crate) selector: Labels,
+    pub(crate) ports: Vec<i32>,
     /// The ports whose target follows the convention.
-    pub direct_ports: BTreeSet<i32>,
+    pub(crate) direct_ports: BTreeSet<i32>,
     /// Whether the Service routes only to ready pods.
-    pub needs_ready: bool,
+    pub(crate) needs_ready: bool,
 }
 
 /// A disruption budget.
 #[derive(Clone, Debug)]
 pub(crate) struct Budget {
     /// The value of `minAvailable`.
-    pub min_available: i32,
+    pub(crate) min_available: i32,
     /// Without a selector, it selects no pod.
-    pub selector: Option<LabelSelector>,
+    pub(crate) selector: Option<LabelSelector>,
     /// How many of its pods may be down at once. `None` until its status is current.
-    pub max_unavailable: Option<usize>,
+    pub(crate) max_unavailable: Option<usize>,
 }
 
 impl<'de, T: Fact> Deserialize<'de> for Summary<T> {

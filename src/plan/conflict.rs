@@ -15,7 +15,7 @@ use crate::ensemble::observed::change_state::classify_change;
 
 /// Whether a change may acquire the change lease.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Resolution {
+pub(crate) enum Resolution {
     /// Nothing is announced, or the announced change is finished.
     Free,
     /// The same change is already announced, and this command resumes it.
@@ -27,14 +27,14 @@ pub enum Resolution {
 }
 
 /// Resolves `goal` against the announcement in an observation.
-pub fn resolve_observed(goal: &ChangeGoal, seen: &Observed) -> Resolution {
+pub(crate) fn resolve_observed(goal: &ChangeGoal, seen: &Observed) -> Resolution {
     resolve(goal, seen.change.as_ref(), |change| {
         classify_change(change, seen)
     })
 }
 
 /// Resolves `goal` against an announcement, without requiring an observation of the servers.
-pub fn resolve(
+pub(crate) fn resolve(
     goal: &ChangeGoal,
     announced: Option<&Announcement>,
     state: impl Fn(&Announcement) -> ChangeState,

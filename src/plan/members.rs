@@ -1,6 +1,6 @@
 //! Planners that change the member list.
 
-pub mod addresses;
+pub(crate) mod addresses;
 pub(crate) mod reconfig;
-pub mod scale;
+pub(crate) mod scale;
 pub(crate) mod unfinished;

@@ -12,7 +12,7 @@ use crate::ensemble::permission::listed;
 
 /// A reason for refusing a change.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Refusal {
+pub(crate) enum Refusal {
     /// Missing permissions leave the observation too incomplete for a safe change.
     #[error("not everything can be seen; these rights are missing: {}", listed(.0))]
     Unseen(Vec<Permission>),

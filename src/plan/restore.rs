@@ -31,15 +31,15 @@ const RESUME_WINDOW: i64 = 3_600;
 
 /// The ensemble's existing objects, as far as they matter to a restore.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct RestoreState {
+pub(crate) struct RestoreState {
     /// Whether any StatefulSet exists.
-    pub has_sets: bool,
+    pub(crate) has_sets: bool,
     /// The server pods, in the format of `-o name`.
-    pub pods: Vec<String>,
+    pub(crate) pods: Vec<String>,
     /// The disks, including those retained from removed servers.
-    pub disks: BTreeMap<ServerId, Disk>,
+    pub(crate) disks: BTreeMap<ServerId, Disk>,
     /// The UUID in the identity Secret.
-    pub identity: Option<String>,
+    pub(crate) identity: Option<String>,
 }
 
 impl RestoreState {
@@ -55,20 +55,20 @@ impl RestoreState {
 
 /// A server's PersistentVolumeClaim.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Disk {
+pub(crate) struct Disk {
     /// The claim's UID.
-    pub uid: String,
+    pub(crate) uid: String,
     /// Whether the claim is being deleted.
-    pub going: bool,
+    pub(crate) going: bool,
     /// Whether the claim has lost its volume.
-    pub lost: bool,
+    pub(crate) lost: bool,
     /// The ensemble UUID that the claim is marked with.
-    pub founded: Option<String>,
+    pub(crate) founded: Option<String>,
 }
 
 /// The progress of this run's data transfer. It is not persisted, so the next run starts over.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Data {
+pub(crate) enum Data {
     /// The data has not been read, or servers have run since.
     #[default]
     Unread,
@@ -82,7 +82,7 @@ pub enum Data {
 
 /// The next step of a restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Next {
+pub(crate) enum Next {
     /// Delete the StatefulSets.
     Stop,
     /// Wait for this object to be deleted.
@@ -146,7 +146,7 @@ impl fmt::Display for Next {
 }
 
 /// Decides the next step.
-pub fn next(change: &Announcement, state: &RestoreState, data: &Data) -> Next {
+pub(crate) fn next(change: &Announcement, state: &RestoreState, data: &Data) -> Next {
     let first = state.disks.get(&ServerId::any(1));
     let holds = |it: &Seeded| {
         it.aim == change.aim

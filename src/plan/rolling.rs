@@ -8,10 +8,10 @@ pub(crate) mod canary;
 pub(crate) mod client_checks;
 pub(crate) mod image_trial;
 pub(crate) mod move_disks;
-pub mod replace;
-pub mod restart;
+pub(crate) mod replace;
+pub(crate) mod restart;
 pub(crate) mod unresponsive;
-pub mod update;
+pub(crate) mod update;
 
 use std::collections::BTreeSet;
 

@@ -14,38 +14,38 @@ use crate::plan::step::Step;
 
 /// The in-memory state of one run of a command. It is not persisted, so the next run rebuilds it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Run {
+pub(crate) struct Run {
     /// Whether the run has performed any step.
-    pub acted: bool,
+    pub(crate) acted: bool,
     /// Whether the run has changed the member list.
-    pub changed: bool,
+    pub(crate) changed: bool,
     /// Whether the run has written its goal to the intent.
-    pub intended: bool,
+    pub(crate) intended: bool,
     /// Whether the run has marked templates for a restart, or resumed another run's restart.
-    pub marked: bool,
+    pub(crate) marked: bool,
     /// Whether the run has applied objects.
-    pub applied: bool,
+    pub(crate) applied: bool,
     /// Whether the run has expanded disks.
-    pub grown: bool,
+    pub(crate) grown: bool,
     /// The server whose disk the run has deleted.
-    pub emptied: Option<ServerId>,
+    pub(crate) emptied: Option<ServerId>,
     /// Every `(voters, observers)` goal observed in the intent.
-    pub found: BTreeSet<(Size, u8)>,
+    pub(crate) found: BTreeSet<(Size, u8)>,
     /// The last observed version of the committed member list.
-    pub version: Option<u64>,
+    pub(crate) version: Option<u64>,
     /// The elapsed seconds at which `version` was first observed under this run's goal.
-    pub since: i64,
+    pub(crate) since: i64,
     /// The time since the run started, in seconds.
-    pub elapsed: i64,
+    pub(crate) elapsed: i64,
     /// The elapsed seconds since which no leader has been observed, or `None` if there is one.
-    pub leaderless: Option<i64>,
+    pub(crate) leaderless: Option<i64>,
     /// The member list version under which the run committed a write.
-    pub barrier: Option<u64>,
+    pub(crate) barrier: Option<u64>,
 }
 
 impl Run {
     /// Records an observation made `elapsed` seconds into the run.
-    pub fn look(&mut self, seen: &Observed, elapsed: i64) {
+    pub(crate) fn look(&mut self, seen: &Observed, elapsed: i64) {
         let version = seen
             .leader()
             .and_then(|(_, answer)| answer.config.as_ref()?.version);
@@ -63,7 +63,7 @@ impl Run {
     }
 
     /// Records a completed step.
-    pub fn did(&mut self, step: &Step) {
+    pub(crate) fn did(&mut self, step: &Step) {
         self.acted = true;
         match step {
             // Restart the timer, so that another run's in-flight step lands before any server is
@@ -87,7 +87,7 @@ impl Run {
 
     /// Returns the seconds for which the committed member list has been unchanged under this run's
     /// goal.
-    pub fn steady(&self) -> i64 {
+    pub(crate) fn steady(&self) -> i64 {
         self.elapsed - self.since
     }
 }

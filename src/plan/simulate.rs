@@ -35,19 +35,19 @@ const MAX_ITERATIONS: usize = 200;
 
 /// The result of a dry run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Plan {
+pub(crate) struct Plan {
     /// The steps, in order.
-    pub steps: Vec<Step>,
+    pub(crate) steps: Vec<Step>,
     /// The wait that the simulation could not get past. Without a quorum, the later steps are
     /// unknown.
-    pub waits: Option<Reason>,
+    pub(crate) waits: Option<Reason>,
 }
 
 /// Simulates the planner `next` until it is done, and returns its steps.
 ///
 /// # Errors
 /// Returns the planner's refusal.
-pub fn plan(
+pub(crate) fn plan(
     mut seen: Observed,
     mut run: Run,
     next: impl Fn(&Observed, &Run) -> Next,
@@ -290,7 +290,8 @@ fn change_list(
 }
 
 /// Makes every server with a StatefulSet serve in sync in its role, and removes the others' pods.
-pub fn settle(seen: &mut Observed) {
+#[cfg(test)]
+pub(crate) fn settle(seen: &mut Observed) {
     if let Some(list) = seen.committed().cloned() {
         settle_by(seen, &list);
     }

@@ -22,7 +22,7 @@ use crate::plan::refusal::Refusal;
 
 /// A planner's decision, made from a fresh observation after each step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Next {
+pub(crate) enum Next {
     /// Perform this step.
     Do(Step),
     /// Wait and observe again.
@@ -37,7 +37,7 @@ pub enum Next {
 #[derive(Clone, Debug, PartialEq, Eq, JsonSchema, Serialize)]
 #[serde(tag = "action", rename_all = "camelCase")]
 #[schemars(inline)]
-pub enum Step {
+pub(crate) enum Step {
     /// Create the seal, which records that bootstrap has completed, and mark the disks.
     Seal,
     /// Store the desired size in the ensemble's ConfigMap.
@@ -155,7 +155,7 @@ pub enum Step {
 
 /// A reason to wait.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Reason {
+pub(crate) enum Reason {
     /// The quorum is not verified.
     #[error("{0}")]
     Quorum(Unverified),

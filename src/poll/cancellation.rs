@@ -7,7 +7,7 @@ use futures::FutureExt as _;
 
 /// The reason why a wait was cancelled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Ended {
+pub(crate) enum Ended {
     /// The deadline passed.
     #[error("timed out after {0:?}")]
     Deadline(Duration),
@@ -21,7 +21,7 @@ pub enum Ended {
 
 /// Waits for SIGINT or SIGTERM.
 #[cfg(unix)]
-pub async fn signal() -> Ended {
+pub(crate) async fn signal() -> Ended {
     let Some([mut interrupt, mut terminate]) = listeners() else {
         return std::future::pending().await;
     };
@@ -39,7 +39,7 @@ pub async fn signal() -> Ended {
 
 /// Waits for Ctrl-C.
 #[cfg(not(unix))]
-pub async fn signal() -> Ended {
+pub(crate) async fn signal() -> Ended {
     drop(tokio::signal::ctrl_c().await);
     Ended::Interrupted
 }

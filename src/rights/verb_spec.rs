@@ -8,20 +8,20 @@ pub struct VerbSpec {
     /// The name on the command line.
     pub name: &'static str,
     /// The help heading under which the verb is listed.
-    pub group: Group,
+    pub(crate) group: Group,
     /// The position under that heading, from 0. Ties keep the order of the command-line definition.
-    pub place: u8,
+    pub(crate) place: u8,
     /// The examples for `--help`: a description, and the arguments after `kubectl zk`.
     pub examples: &'static [(&'static str, &'static str)],
     /// The permissions that the verb needs, in order of use.
     pub needs: &'static [Need],
     /// The values that completion offers for `-o`.
-    pub formats: &'static [&'static str],
+    pub(crate) formats: &'static [&'static str],
 }
 
 /// The headings under which the help lists verbs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Group {
+pub(crate) enum Group {
     /// Management commands.
     Change,
     /// Inspection and client commands.

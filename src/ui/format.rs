@@ -8,13 +8,13 @@ pub(crate) mod jsonpath;
 pub(crate) mod jsonpath_error;
 pub(crate) mod jsonpath_quotes;
 pub(crate) mod jsonpath_to_rfc9535;
-pub mod render;
-pub mod serialize;
+pub(crate) mod render;
+pub(crate) mod serialize;
 pub(crate) mod sort_by;
 pub(crate) mod spelling;
-pub mod table;
-pub mod units;
-pub mod wrap;
+pub(crate) mod table;
+pub(crate) mod units;
+pub(crate) mod wrap;
 
 use std::fs;
 use std::io::Read as _;
@@ -32,7 +32,7 @@ const ALLOWED: &str =
 
 /// An output format.
 #[derive(Clone, Debug, Default)]
-pub enum Format {
+pub(crate) enum Format {
     /// `table`, the human-readable default.
     #[default]
     Table,
@@ -53,7 +53,7 @@ pub enum Format {
 
 /// An invalid output format. The messages match kubectl's.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum FormatError {
+pub(crate) enum FormatError {
     /// An unsupported format.
     #[error(
         "unable to match a printer suitable for the output format {format:?}, \
@@ -105,7 +105,7 @@ impl Format {
 
 impl FormatError {
     /// The format that was probably meant.
-    pub fn meant(&self) -> Option<&'static str> {
+    pub(crate) fn meant(&self) -> Option<&'static str> {
         let Self::NoPrinter { format, allowed } = self else {
             return None;
         };

@@ -1,9 +1,9 @@
 //! [`Ui`] writes data, messages and prompts to the appropriate streams.
 
 pub(crate) mod color;
-pub mod escape;
+pub(crate) mod escape;
 pub(crate) mod messages;
-pub mod progress;
+pub(crate) mod progress;
 pub(crate) mod progress_redraw;
 pub(crate) mod streams;
 pub(crate) mod test_capture;
@@ -32,11 +32,11 @@ use crate::ui::terminal::test_capture::Capture;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct UiOptions {
     /// `--color`.
-    pub color: ColorChoice,
+    pub(crate) color: ColorChoice,
     /// `--quiet`: no status and no progress. Warnings, hints, errors and prompts stay.
-    pub quiet: bool,
+    pub(crate) quiet: bool,
     /// `--yes`: confirms every prompt.
-    pub yes: bool,
+    pub(crate) yes: bool,
 }
 
 /// The terminal. All methods take `&self`, so that it can be used while a `Progress` borrows it.
@@ -72,7 +72,7 @@ pub enum UiError {
 
 /// A failure to prompt the user.
 #[derive(Debug, thiserror::Error)]
-pub enum PromptError {
+pub(crate) enum PromptError {
     /// There is no terminal to ask on.
     #[error("cannot ask for confirmation without a terminal; pass --yes to go ahead")]
     NotATerminal,
@@ -248,7 +248,7 @@ impl Ui {
     /// Prompts on stderr and reads the answer from stdin; only `y` and `yes` confirm.
     ///
     /// This blocks, so call it before installing signal handlers.
-    pub fn confirm(&self, question: &str) -> Result<bool, PromptError> {
+    pub(crate) fn confirm(&self, question: &str) -> Result<bool, PromptError> {
         if self.options.yes || self.assumes_yes.load(Ordering::Relaxed) {
             return Ok(true);
         }

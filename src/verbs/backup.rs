@@ -49,7 +49,7 @@ use crate::verbs::backup::prune::prune;
 use crate::workflow::backup_schedule::objects::BACKUP_NEEDS;
 
 /// Examples and required permissions of `backup`.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "backup",
     group: Group::Look,
     place: 3,
@@ -117,7 +117,7 @@ pub(crate) fn spec(args: &BackupArgs) -> &'static VerbSpec {
 /// # Errors
 /// The ensemble does not exist or has no leader, the leader does not send its data, or the file
 /// cannot be written.
-pub async fn run(context: &Context<'_>, args: BackupArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: BackupArgs) -> Result<Exit, Error> {
     if let Some((before, mut name, timeout)) =
         args.offline.as_ref().and_then(|it| it.against_ensemble())
     {
@@ -129,7 +129,7 @@ pub async fn run(context: &Context<'_>, args: BackupArgs) -> Result<Exit, Error>
     }
     match (&args.name, &args.schedule.at) {
         (None, _) => Ok(Exit::Success),
-        (Some(name), Some(_)) => schedule::run(context, name, &args).await,
+        (Some(name), Some(_)) => Box::pin(schedule::run(context, name, &args)).await,
         (Some(name), None) => back_up(context, name, &args)
             .await
             .map_err(|error| with_job_hint(context, name, args.record, error))

@@ -14,7 +14,6 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::create::EnsembleFlags;
 use crate::flags::fail_on::ExitCodeFlags;
 use crate::flags::preflight::PreflightFlags;
 use crate::flags::value_parsers;
@@ -28,13 +27,12 @@ use crate::ui::Format;
 use crate::ui::View;
 use crate::ui::render;
 use crate::view::check::CheckView;
-use crate::view::preflight::PreflightView;
 use crate::workflow::create::preflight::run_checks;
 use crate::workflow::helper_admission;
 use crate::workflow::pod_admission;
 
 /// Examples and required permissions of `check`.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "check",
     group: Group::Look,
     place: 1,
@@ -63,10 +61,10 @@ pub const VERB: VerbSpec = VerbSpec {
 /// group whose checks are all ok or skipped is shown as one line, unless you add -o wide.
 #[derive(Args, Debug)]
 #[command(about = "Check an ensemble", long_about)]
-pub struct CheckArgs {
+pub(crate) struct CheckArgs {
     /// Name of the ensemble [default: the only one in the namespace]
     #[arg(value_parser = value_parsers::ensemble_or_member)]
-    pub name: Option<EnsembleName>,
+    pub(crate) name: Option<EnsembleName>,
     /// Run the preflight checks of `create` without creating anything; accepts the flags of
     /// `create` that describe an ensemble
     #[arg(long, requires = "name")]

@@ -35,7 +35,7 @@ use crate::workflow::restore::safety_backup;
 use crate::workflow::restore::step_report::StepReport;
 
 /// Examples and required permissions of `clone`.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "clone",
     group: Group::Change,
     place: 5,
@@ -64,7 +64,7 @@ pub const VERB: VerbSpec = VerbSpec {
 pub(crate) struct CloneArgs {
     /// Name of the source ensemble
     #[arg(value_parser = value_parsers::ensemble_or_member)]
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     /// Name of the new ensemble
     #[arg(value_name = "NEW")]
     new: EnsembleName,

@@ -22,7 +22,7 @@ use crate::verbs::completion::link::LINK;
 use crate::verbs::completion::link::LinkState;
 
 /// Examples of `completion`, which needs no permissions.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "completion",
     group: Group::Other,
     place: 0,

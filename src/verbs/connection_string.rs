@@ -50,7 +50,7 @@ use crate::view::connection::client_security::ClientSecurity;
 use crate::view::connection::objects;
 
 /// Examples and required permissions of `connection-string`.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "connection-string",
     group: Group::Look,
     place: 1,
@@ -98,10 +98,10 @@ pub const VERB: VerbSpec = VerbSpec {
 /// Service, which is reachable inside the cluster and does not change when servers are added or
 /// removed. If the ensemble has TLS, it names the TLS port.
 #[derive(Args, Debug)]
-pub struct ConnectionStringArgs {
+pub(crate) struct ConnectionStringArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble_or_member)]
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     /// List every server by its own address: the members of the committed configuration
     #[arg(long, conflicts_with = "external")]
     servers: bool,
@@ -234,13 +234,13 @@ struct Resolved {
 /// # Errors
 /// The ensemble does not exist, has no address of the requested kind, or fails verification.
 /// Nothing is printed in these cases.
-pub async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Result<Exit, Error> {
     validate_args(&args)?;
     let began = Instant::now();
     let mut found = if args.external {
         external::find(context, &args).await?
     } else if args.servers {
-        in_cluster::resolve_servers(context, &args).await?
+        Box::pin(in_cluster::resolve_servers(context, &args)).await?
     } else {
         in_cluster::resolve_client_service(context, &args).await?
     };

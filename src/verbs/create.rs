@@ -39,7 +39,7 @@ use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `create`.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "create",
     group: Group::Change,
     place: 0,
@@ -71,9 +71,9 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 #[command(mut_args(with_default))]
 #[command(about = "Create an ensemble", long_about)]
-pub struct CreateArgs {
+pub(crate) struct CreateArgs {
     /// Name of the ensemble
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     #[command(flatten)]
     desired: EnsembleFlags,
     /// Backup to take the data and settings from; flags override its settings. Also accepts
@@ -90,7 +90,7 @@ pub struct CreateArgs {
     /// Only show what would be created: client (the default without a value) prints it, server
     /// validates it on the API server. With --from, both check the backup and print the steps
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
-    pub dry_run: DryRun,
+    pub(crate) dry_run: DryRun,
     /// With --dry-run=client, also print a fresh identity and any certificates and passwords (Secrets)
     #[arg(long)]
     with_identity: bool,
@@ -249,7 +249,7 @@ const CLUSTER_TIMEOUT: Duration = Duration::from_secs(5);
 ///
 /// # Errors
 /// The flags are invalid, or the output cannot be written.
-pub async fn print(
+pub(crate) async fn print(
     ui: &Ui,
     args: CreateArgs,
     namespace: Option<&str>,

@@ -53,7 +53,7 @@ use crate::rights::verb_spec::VerbSpec;
 use crate::workflow::apply::monitoring::leftovers_hint;
 
 /// Examples and required permissions of `delete`. Permissions are listed in request order.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "delete",
     group: Group::Change,
     place: 6,
@@ -104,10 +104,10 @@ pub const VERB: VerbSpec = VerbSpec {
 /// `create` with the same name reuses the kept disks and their data.
 #[derive(Args, Debug)]
 #[command(about = "Delete an ensemble", long_about)]
-pub struct DeleteArgs {
+pub(crate) struct DeleteArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     /// Also delete the disks and the identity: the data is lost permanently
     #[arg(long)]
     delete_data: bool,
@@ -131,7 +131,7 @@ pub struct DeleteArgs {
 /// # Errors
 /// The ensemble is missing or unmanaged, the user does not confirm, disks to be retained are being
 /// deleted, a request fails, or the timeout expires.
-pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error> {
     let name = &args.name;
     let seen = context
         .cluster

@@ -55,7 +55,7 @@ use crate::workflow::apply::targets;
 use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `diff`.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "diff",
     group: Group::Look,
     place: 3,
@@ -95,12 +95,12 @@ pub(crate) const WITH_FILE: VerbSpec = VerbSpec::subcommand("apply.diff", SURVEY
     about = "Compare an ensemble's objects with its desired state",
     long_about
 )]
-pub struct DiffArgs {
+pub(crate) struct DiffArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble_or_member, required = false, required_unless_present = "filename")]
     // The released field cannot become optional, so it has a placeholder beside a file.
     #[arg(default_value_if("filename", ArgPredicate::IsPresent, "unused"))]
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     /// Ensemble file, directory of such files, or - for standard input (can be repeated)
     #[arg(short = 'f', long, conflicts_with = "name", value_name = "FILE", value_hint = clap::ValueHint::AnyPath)]
     filename: Vec<PathBuf>,
@@ -135,7 +135,7 @@ pub(crate) fn spec(args: &DiffArgs) -> &'static VerbSpec {
 
 pub(crate) async fn dispatch(invocation: &Invocation<'_>, args: DiffArgs) -> Result<Exit, Error> {
     if args.filename.is_empty() {
-        return run(&invocation.context().await?, args).await;
+        return Box::pin(run(&invocation.context().await?, args)).await;
     }
     let namespace = invocation.connection.namespace.as_deref();
     let result =
@@ -235,7 +235,7 @@ async fn diff_file(
 }
 
 /// Prints the differences, and exits with a failure if there are any.
-pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
     if !args.filename.is_empty() {
         return Box::pin(diff_files(context, None, &args)).await;
     }

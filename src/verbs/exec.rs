@@ -38,7 +38,7 @@ use crate::zookeeper::four_letter::word::Word;
 const QUERY_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Examples and required permissions of `exec`.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "exec",
     group: Group::Look,
     place: 2,
@@ -61,10 +61,10 @@ pub const VERB: VerbSpec = VerbSpec {
 /// Words: ruok srvr stat mntr conf cons envi isro dump wchs wchc wchp dirs hash; srst and crst reset statistics.
 #[derive(Args, Debug)]
 #[command(about = "Send four-letter words to the servers", long_about)]
-pub struct ExecArgs {
+pub(crate) struct ExecArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble_or_member)]
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     /// Four-letter words to send
     #[arg(required = true, value_name = "WORD")]
     pub(super) words: Vec<Word>,
@@ -100,7 +100,7 @@ struct Reply {
 /// # Errors
 /// The ensemble or server does not exist, or a word that resets statistics lacks `--id` or `--all`.
 /// If a server does not respond, the other responses are still printed.
-pub async fn run(context: &Context<'_>, args: ExecArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: ExecArgs) -> Result<Exit, Error> {
     validate_args(&args)?;
     let Some(seen) = context.cluster.observe_pods(&args.name).await? else {
         return Err(not_found_for_verb(context, &args.name, VERB.needs).await);

@@ -41,7 +41,7 @@ use crate::view::log_json_and_excerpts::LogLine;
 const MERGE_WINDOW: Duration = Duration::from_millis(200);
 
 /// Examples and required permissions of `logs`.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "logs",
     group: Group::Look,
     place: 1,
@@ -72,10 +72,10 @@ pub const VERB: VerbSpec = VerbSpec {
 /// Each line is prefixed with its server. With --follow, streaming resumes after a server restarts.
 #[derive(Args, Debug)]
 #[command(about = "Print the logs of all servers", long_about)]
-pub struct LogsArgs {
+pub(crate) struct LogsArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble_or_member)]
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     /// Only the server with this id (can be repeated)
     #[arg(long = "id", value_name = "N", value_delimiter = ',')]
     ids: Vec<ServerId>,
@@ -112,7 +112,7 @@ pub struct LogsArgs {
 ///
 /// # Errors
 /// The ensemble or server does not exist. If a log cannot be read, the others are still printed.
-pub async fn run(context: &Context<'_>, args: LogsArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: LogsArgs) -> Result<Exit, Error> {
     if !matches!(args.output, Format::Table | Format::Json) {
         return Err(args.output.unsupported_error("json").into());
     }

@@ -26,7 +26,7 @@ use crate::ui::Ui;
 use crate::ui::nearest;
 
 /// Examples of `rbac`, which needs no permissions.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "rbac",
     group: Group::Other,
     place: 0,
@@ -56,7 +56,7 @@ const KINDS: [&str; 3] = ["user", "group", "serviceaccount"];
 /// backup --schedule and restore --discard.
 #[derive(Args, Debug)]
 #[command(about = "Print the Role that verbs need", long_about)]
-pub struct RbacArgs {
+pub(crate) struct RbacArgs {
     /// Verbs to grant permissions for [default: most; the output names the others]
     #[arg(value_name = "VERB")]
     verbs: Vec<String>,
@@ -90,7 +90,7 @@ pub struct RbacArgs {
 /// # Errors
 /// The verbs need no permissions, the subject, name or format is invalid, or the kubeconfig cannot
 /// be read.
-pub fn run(
+pub(crate) fn run(
     ui: &Ui,
     args: RbacArgs,
     all: &[&'static VerbSpec],

@@ -51,7 +51,7 @@ use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `repair`.
-pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
+pub(crate) const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
     name: "repair",
     group: Group::Change,
     place: 5,
@@ -99,10 +99,10 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
 /// the commands that keep one of the trees. It changes no znode, and exits with 1 if they differ.
 #[derive(Args, Debug)]
 #[command(group(clap::ArgGroup::new("what").required(true).args(["addresses", "quorum", "data"])))]
-pub struct RepairArgs {
+pub(crate) struct RepairArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     /// Update member addresses that differ from those of their Services
     #[arg(long, conflicts_with = "confirm")]
     addresses: bool,
@@ -130,7 +130,7 @@ pub struct RepairArgs {
 }
 
 /// Repairs the quorum, the data or the addresses.
-pub async fn run(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error> {
     if args.quorum {
         Box::pin(repair_quorum(context, args)).await
     } else if args.data {

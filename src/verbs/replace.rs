@@ -57,7 +57,7 @@ use crate::workflow::saved_tree::TreeSaver;
 use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `replace`.
-pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
+pub(crate) const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
     name: "replace",
     group: Group::Change,
     place: 4,
@@ -93,10 +93,10 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
 /// is saved first. If interrupted, run the same command again to continue.
 #[derive(Args, Debug)]
 #[command(about = "Replace a server whose disk or node is gone", long_about)]
-pub struct ReplaceArgs {
+pub(crate) struct ReplaceArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     /// ID of the server to replace
     #[arg(long, value_name = "ID")]
     id: ServerId,
@@ -105,7 +105,7 @@ pub struct ReplaceArgs {
 }
 
 /// Replaces the server's disk after confirmation, and waits for the server to rejoin.
-pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "replace a server of").await?;
     required_secrets::require_restartable(context, &first).await?;
     let id = args.id;

@@ -67,7 +67,7 @@ const MAX_LOG_LINES: i64 = 20_000;
 const MAX_LOG_BYTES: i64 = 8 << 20;
 
 /// Examples and required permissions of `report`.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "report",
     group: Group::Look,
     place: 3,
@@ -94,10 +94,10 @@ pub const VERB: VerbSpec = VerbSpec {
 /// before you share it.
 #[derive(Args, Debug)]
 #[command(about = "Collect diagnostics for troubleshooting", long_about)]
-pub struct ReportArgs {
+pub(crate) struct ReportArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble_or_member)]
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     /// Output file (a gzipped tar archive), directory, or - for standard output
     /// [default: NAME-report-TIME.tgz]
     #[arg(short = 'o', long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
@@ -108,7 +108,7 @@ pub struct ReportArgs {
 ///
 /// # Errors
 /// The pods cannot be listed, the ensemble does not exist, or the file cannot be written.
-pub async fn run(context: &Context<'_>, args: ReportArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: ReportArgs) -> Result<Exit, Error> {
     let seen = observe(context, &args.name, Depth::Diagnostics).await?;
     let now = Timestamp::from_second(seen.now).unwrap_or_default();
     let folder = format!("{}-report-{}", args.name, now.strftime("%Y%m%d-%H%M%S"));

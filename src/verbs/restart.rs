@@ -46,7 +46,7 @@ use crate::workflow::pod_admission;
 use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `restart`.
-pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
+pub(crate) const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
     name: "restart",
     group: Group::Change,
     place: 3,
@@ -90,10 +90,10 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
 /// server that does not come back; the others keep serving. If interrupted, run the same command again to continue.
 #[derive(Args, Debug)]
 #[command(about = "Restart the servers one at a time", long_about)]
-pub struct RestartArgs {
+pub(crate) struct RestartArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     /// Server to restart (can be repeated) [default: all]
     #[arg(long, value_name = "ID")]
     id: Vec<ServerId>,
@@ -102,7 +102,7 @@ pub struct RestartArgs {
 }
 
 /// Performs the rolling restart. Stops at the first server that does not come back.
-pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "restart").await?;
     required_secrets::require_restartable(context, &first).await?;
     let ids: BTreeSet<ServerId> = args.id.iter().copied().collect();

@@ -45,7 +45,7 @@ use crate::workflow::restore::subtree;
 use crate::workflow::restore::subtree::SubtreeOptions;
 
 /// Examples and required permissions of `restore`.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "restore",
     group: Group::Change,
     place: 5,
@@ -85,7 +85,7 @@ pub const VERB: VerbSpec = VerbSpec {
 pub(crate) struct RestoreArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     /// A backup, also as s3://BUCKET/KEY; a server's data directory; an archive of either; or a snapshot; - for standard input
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, required_unless_present_any = ["undo", "discard"])]
     from: Option<PathBuf>,

@@ -26,7 +26,7 @@ use crate::workflow::scale;
 use crate::workflow::scale::ScaleOptions;
 
 /// Examples and required permissions of `scale`. Permissions are listed in request order.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "scale",
     group: Group::Change,
     place: 1,
@@ -53,10 +53,10 @@ pub const VERB: VerbSpec = VerbSpec {
 /// command again to continue, or run it with the old number to go back.
 #[derive(Args, Debug)]
 #[command(about = "Change the number of voting servers", long_about)]
-pub struct ScaleArgs {
+pub(crate) struct ScaleArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     /// Number of voting servers, 1 to 9, preferably odd
     #[arg(long, value_name = "N", required_unless_present = "observers")]
     replicas: Option<Size>,
@@ -93,7 +93,7 @@ pub struct ScaleArgs {
 }
 
 /// Scales the ensemble. Prompts for confirmation before removing servers or disks.
-pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "scale").await?;
     let goal = goal(&args, &first);
     if let Some(advice) = goal.voters.even_size_warning() {

@@ -44,7 +44,7 @@ use crate::view::status::EnsembleStatus;
 use crate::view::status_list::EnsembleList;
 
 /// Examples and required permissions of `status`.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "status",
     group: Group::Look,
     place: 0,
@@ -81,22 +81,22 @@ const WATCH_INTERVAL: Duration = Duration::from_secs(2);
 /// Without NAME, prints a row for every ensemble in the namespace.
 #[derive(Args, Debug)]
 #[command(about = "Show the health of ensembles", long_about)]
-pub struct StatusArgs {
+pub(crate) struct StatusArgs {
     /// Name of the ensemble [default: all in the namespace]
     #[arg(value_parser = value_parsers::ensemble_or_member)]
-    pub name: Option<EnsembleName>,
+    pub(crate) name: Option<EnsembleName>,
     /// List ensembles in all namespaces
     #[arg(short = 'A', long, conflicts_with = "name")]
-    pub all_namespaces: bool,
+    pub(crate) all_namespaces: bool,
     /// Only ensembles whose objects match this label selector
     #[arg(short = 'l', long, value_name = "LABELS", conflicts_with = "name", value_parser = selector)]
-    pub selector: Option<String>,
+    pub(crate) selector: Option<String>,
     /// Sort by the field at this path, such as .ageSeconds [default: by namespace and name]
     #[arg(long, value_name = "PATH", conflicts_with = "name")]
-    pub sort_by: Option<SortBy>,
+    pub(crate) sort_by: Option<SortBy>,
     /// Number of objects to request from the API server at once; 0 for all
     #[arg(long, value_name = "N", default_value_t = CHUNK, conflicts_with = "name", value_parser = count)]
-    pub chunk_size: u32,
+    pub(crate) chunk_size: u32,
     /// Output format: table, wide, json, yaml, name, jsonpath=…, jsonpath-file=…, custom-columns=…,
     /// custom-columns-file=…
     #[arg(
@@ -106,16 +106,16 @@ pub struct StatusArgs {
         hide_default_value = true,
         value_name = "FORMAT"
     )]
-    pub output: Format,
+    pub(crate) output: Format,
     /// Do not print the table's headers
     #[arg(long)]
-    pub no_headers: bool,
+    pub(crate) no_headers: bool,
     /// Do not print the last log lines of servers that are not serving
     #[arg(long, requires = "name")]
-    pub no_logs: bool,
+    pub(crate) no_logs: bool,
     /// Refresh every two seconds until Ctrl-C
     #[arg(short = 'w', long)]
-    pub watch: bool,
+    pub(crate) watch: bool,
     #[command(flatten)]
     fails: ExitCodeFlags,
     /// Wait until the ensemble is healthy, has a quorum, or has all voters in sync
@@ -128,17 +128,17 @@ pub struct StatusArgs {
         require_equals = true,
         default_missing_value = "healthy"
     )]
-    pub wait: Option<Goal>,
+    pub(crate) wait: Option<Goal>,
     /// Maximum time to wait
     #[arg(long, default_value = "5m", value_name = "DURATION", value_parser = duration, requires = "wait")]
-    pub timeout: Duration,
+    pub(crate) timeout: Duration,
 }
 
 /// Prints the status once, or repeatedly with `--watch`.
 ///
 /// # Errors
 /// The pods cannot be listed, the ensemble does not exist, or `--wait` times out.
-pub async fn run(context: &Context<'_>, args: StatusArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: StatusArgs) -> Result<Exit, Error> {
     if let (Some(name), Some(goal)) = (&args.name, args.wait) {
         wait(context, name, goal, ProbeOptions::default(), args.timeout).await?;
     }

@@ -26,7 +26,7 @@ use crate::workflow::update;
 use crate::workflow::update::options::UpdateOptions;
 
 /// Examples and required permissions of `update`. Permissions are listed in request order.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "update",
     group: Group::Change,
     place: 2,
@@ -59,7 +59,7 @@ pub const VERB: VerbSpec = VerbSpec {
 };
 
 /// Applies the update. Stops at the first server that does not come back.
-pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "update").await?;
     let desired = desired_ensemble(context, &args, &first).await?;
     if first.ensemble().is_some_and(|it| it.image != desired.image) {

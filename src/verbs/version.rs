@@ -16,7 +16,7 @@ use crate::view::version::ClientVersion;
 use crate::view::version::VersionView;
 
 /// Examples of `version`, which needs no permissions.
-pub const VERB: VerbSpec = VerbSpec {
+pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "version",
     group: Group::Other,
     place: 0,
@@ -30,10 +30,10 @@ pub const VERB: VerbSpec = VerbSpec {
 
 /// Print the versions of the plugin and of the API server
 #[derive(Args, Debug)]
-pub struct VersionArgs {
+pub(crate) struct VersionArgs {
     /// Print only the plugin's version, without contacting a server
     #[arg(long)]
-    pub client: bool,
+    pub(crate) client: bool,
     /// Output format: json, yaml [default: plain text]
     #[arg(
         short = 'o',
@@ -55,7 +55,7 @@ enum VersionFormat {
 }
 
 /// Prints the versions. If the API server's is unavailable, prints the others and then fails.
-pub async fn run(
+pub(crate) async fn run(
     ui: &Ui,
     args: &VersionArgs,
     reach: impl AsyncFnOnce() -> Result<Cluster, Error>,

@@ -15,7 +15,7 @@ use crate::view::API_VERSION;
 use crate::zookeeper::snapshot::statistics::Contents;
 
 /// The `kind` of a backup manifest.
-pub const KIND: &str = "Backup";
+pub(crate) const KIND: &str = "Backup";
 
 /// The manifest of a backup.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
@@ -24,82 +24,82 @@ pub const KIND: &str = "Backup";
 pub(crate) struct BackupView {
     /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
-    pub api_version: String,
+    pub(crate) api_version: String,
     /// The kind of this object.
     #[schemars(extend("const" = KIND))]
-    pub kind: String,
+    pub(crate) kind: String,
     /// The ensemble's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The ensemble's namespace.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// Distinguishes ensembles of the same name: the UID of the ConfigMap, or else of the first
     /// pod's controller. Null if neither is known.
-    pub uid: Option<String>,
+    pub(crate) uid: Option<String>,
     /// The time of the backup, such as `2026-12-18T21:13:04Z`.
-    pub taken_at: String,
+    pub(crate) taken_at: String,
     /// The moment of `backup --before`: a time, or `transaction 0x…`. Absent if the data is from the
     /// time of the backup.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub before: Option<String>,
+    pub(crate) before: Option<String>,
     /// The version of the plugin that took the backup.
-    pub made_by: String,
+    pub(crate) made_by: String,
     /// The leader's ZooKeeper version; null if unknown.
-    pub version: Option<String>,
+    pub(crate) version: Option<String>,
     /// The member list stored in the data, one line per server. Omitted if it was not recorded or
     /// there is none, as before ZooKeeper 3.5.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub members: Vec<String>,
+    pub(crate) members: Vec<String>,
     /// The last transaction included, in hexadecimal.
     #[schemars(regex(pattern = "^0x[0-9a-f]+$"))]
-    pub zxid: String,
+    pub(crate) zxid: String,
     /// ZooKeeper's digest of the tree, in hexadecimal.
     #[schemars(regex(pattern = "^[0-9a-f]+$"))]
-    pub digest: String,
+    pub(crate) digest: String,
     /// Whether the digest matches the leader's at that transaction; null if the leader has none.
-    pub verified: Option<bool>,
+    pub(crate) verified: Option<bool>,
     /// Whether the data is from a single point in time. If not, it is a fuzzy snapshot from the
     /// AdminServer that mixes older and newer znodes.
-    pub exact: bool,
+    pub(crate) exact: bool,
     /// The number of znodes, including ZooKeeper's own.
-    pub nodes: u64,
+    pub(crate) nodes: u64,
     /// The number of ephemeral znodes.
-    pub ephemerals: u64,
+    pub(crate) ephemerals: u64,
     /// The number of sessions.
-    pub sessions: u64,
+    pub(crate) sessions: u64,
     /// The total size of all znode data, in bytes.
-    pub bytes: u64,
+    pub(crate) bytes: u64,
     /// The znodes with the most data.
-    pub largest: Vec<Subtree>,
+    pub(crate) largest: Vec<Subtree>,
     /// The top-level subtrees with the most data.
-    pub top: Vec<Subtree>,
+    pub(crate) top: Vec<Subtree>,
     /// The snapshot file, in the format that servers load.
-    pub snapshot: FileView,
+    pub(crate) snapshot: FileView,
     /// The desired state from the ensemble's ConfigMap; null if the plugin did not create the
     /// ensemble.
     #[schemars(with = "Option<std::collections::BTreeMap<String, Value>>")]
-    pub ensemble: Option<Value>,
+    pub(crate) ensemble: Option<Value>,
     /// The names of the ensemble's users; absent if it has none, or if they could not be read.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub users: BTreeSet<String>,
+    pub(crate) users: BTreeSet<String>,
     /// The names of the users that had been deleted.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub deleted_users: BTreeSet<String>,
+    pub(crate) deleted_users: BTreeSet<String>,
     /// The file with the CAs and passwords, which only an encrypted backup has.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub secrets: Option<FileView>,
+    pub(crate) secrets: Option<FileView>,
     /// The Secrets that an encrypted backup lacks because they could not be read.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub unread_secrets: Vec<String>,
+    pub(crate) unread_secrets: Vec<String>,
     /// The Secrets that an encrypted backup lacks because they, or the record of them, were lost.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub missing_secrets: Vec<String>,
+    pub(crate) missing_secrets: Vec<String>,
     /// The ids of the findings that put the data in doubt when the backup was taken, such as
     /// `diverged-data`.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub findings: BTreeSet<String>,
+    pub(crate) findings: BTreeSet<String>,
     /// The SHA-256 of all other fields as compact JSON with sorted keys, in hexadecimal. A backup without it is valid.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub checksum: Option<String>,
+    pub(crate) checksum: Option<String>,
 }
 
 /// Returns the text that follows the time of a backup, given its field `before`.
@@ -113,13 +113,13 @@ pub(crate) fn describe_past(before: Option<&str>) -> String {
 #[derive(Clone, Debug, PartialEq, Eq, JsonSchema, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
-pub struct Subtree {
+pub(crate) struct Subtree {
     /// The znode's path.
-    pub path: String,
+    pub(crate) path: String,
     /// The number of znodes.
-    pub nodes: u64,
+    pub(crate) nodes: u64,
     /// The size of the data, in bytes.
-    pub bytes: u64,
+    pub(crate) bytes: u64,
 }
 
 /// A file of the backup.
@@ -128,24 +128,24 @@ pub struct Subtree {
 #[schemars(rename = "File", deny_unknown_fields)]
 pub(crate) struct FileView {
     /// The file's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The file's size, in bytes.
-    pub size: u64,
+    pub(crate) size: u64,
     /// The file's SHA-256, in hexadecimal.
-    pub sha256: String,
+    pub(crate) sha256: String,
 }
 
 /// The most recent scheduled backup.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "LastBackup", deny_unknown_fields)]
-pub struct LastBackupView {
+pub(crate) struct LastBackupView {
     /// Seconds since the backup started.
-    pub age_seconds: i64,
+    pub(crate) age_seconds: i64,
     /// The size of the backup file, in bytes.
-    pub size: u64,
+    pub(crate) size: u64,
     /// The file's location: a path in the Job's pod or in a bucket.
-    pub place: String,
+    pub(crate) place: String,
 }
 
 impl LastBackupView {
@@ -170,19 +170,19 @@ impl LastBackupView {
 
 /// The origin of a backup.
 #[derive(Clone)]
-pub struct Source<'a> {
+pub(crate) struct Source<'a> {
     /// The ensemble's name.
-    pub name: &'a str,
+    pub(crate) name: &'a str,
     /// The ensemble's namespace.
-    pub namespace: &'a str,
+    pub(crate) namespace: &'a str,
     /// Distinguishes ensembles of the same name.
-    pub uid: Option<String>,
+    pub(crate) uid: Option<String>,
     /// The time of the backup.
-    pub taken_at: String,
+    pub(crate) taken_at: String,
     /// The leader's version.
-    pub version: Option<String>,
+    pub(crate) version: Option<String>,
     /// The ensemble's intent.
-    pub ensemble: Option<Value>,
+    pub(crate) ensemble: Option<Value>,
 }
 
 impl<'a> Source<'a> {
@@ -210,7 +210,7 @@ pub(crate) fn largest(contents: &Contents) -> Vec<Subtree> {
 }
 
 /// Returns the top-level subtrees, largest first.
-pub fn parts(contents: &Contents) -> Vec<Subtree> {
+pub(crate) fn parts(contents: &Contents) -> Vec<Subtree> {
     let one = |(name, (nodes, bytes)): (&String, &(u64, u64))| Subtree {
         path: format!("{}/{name}", contents.of),
         nodes: *nodes,

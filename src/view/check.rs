@@ -47,19 +47,19 @@ pub(crate) struct CheckView {
     #[schemars(extend("const" = "Check"))]
     kind: &'static str,
     /// The ensemble's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The ensemble's namespace.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// `healthy`, `degraded`, `no quorum` or `unknown`, as in `status`.
     #[schemars(with = "Verdict")]
-    pub verdict: &'static str,
+    pub(crate) verdict: &'static str,
     /// A one-line summary of the verdict and the quorum.
-    pub summary: String,
+    pub(crate) summary: String,
     /// The last scheduled backup, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub last_backup: Option<LastBackupView>,
+    pub(crate) last_backup: Option<LastBackupView>,
     /// The results. A rule with several findings has one entry for each.
-    pub checks: Vec<CheckedView>,
+    pub(crate) checks: Vec<CheckedView>,
     #[serde(skip)]
     next_step: Option<NextStepView>,
 }
@@ -68,22 +68,22 @@ pub(crate) struct CheckView {
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Checked", deny_unknown_fields)]
-pub struct CheckedView {
+pub(crate) struct CheckedView {
     /// The rule's group, such as `Members`.
-    pub group: &'static str,
+    pub(crate) group: &'static str,
     /// The rule's id, such as `server-down`.
-    pub id: &'static str,
+    pub(crate) id: &'static str,
     /// The outcome of the check.
-    pub result: CheckResult,
+    pub(crate) result: CheckResult,
     /// The affected servers.
     #[schemars(with = "Vec<ServerId>")]
-    pub servers: Vec<u8>,
+    pub(crate) servers: Vec<u8>,
     /// The verified condition, the problem, or the reason why the check has no result.
-    pub message: String,
+    pub(crate) message: String,
     /// The command that fixes or diagnoses the problem, or the edit of the ensemble's file.
-    pub fix: Option<String>,
+    pub(crate) fix: Option<String>,
     /// The location of the rule's documentation.
-    pub documentation: String,
+    pub(crate) documentation: String,
     /// The server's latest log warnings. Text output only.
     #[serde(skip)]
     log: Vec<String>,
@@ -241,7 +241,7 @@ pub(crate) fn table(checks: &[CheckedView]) -> Table {
 
 impl CheckedView {
     /// Creates the result of a preflight check for `create`.
-    pub fn before(
+    pub(crate) fn before(
         id: &'static str,
         result: CheckResult,
         message: String,
@@ -400,7 +400,7 @@ impl View for CheckView {
 /// The outcome of a check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, JsonSchema, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub enum CheckResult {
+pub(crate) enum CheckResult {
     /// The check passed.
     Ok,
     /// Data or availability is at risk now.

@@ -1,11 +1,11 @@
 //! The output of `connection-string`: the addresses that clients connect to.
 
-pub mod client_formats;
+pub(crate) mod client_formats;
 pub(crate) mod client_security;
-pub mod config_files;
-pub mod objects;
+pub(crate) mod config_files;
+pub(crate) mod objects;
 mod patroni_and_solr_operator;
-pub mod shell;
+pub(crate) mod shell;
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -25,7 +25,11 @@ use crate::view::server_status::optional_cell;
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "ConnectionString", deny_unknown_fields)]
-pub struct Connection {
+#[expect(
+    clippy::struct_field_names,
+    reason = "the fields are those of the JSON output"
+)]
+pub(crate) struct Connection {
     /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
@@ -33,17 +37,17 @@ pub struct Connection {
     #[schemars(extend("const" = "ConnectionString"))]
     kind: &'static str,
     /// The ensemble's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The ensemble's namespace.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// The connection string for clients.
-    pub connection_string: String,
+    pub(crate) connection_string: String,
     /// The addresses in the connection string.
-    pub hosts: Vec<Host>,
+    pub(crate) hosts: Vec<Host>,
     /// The znode that clients see as their root; null if they see the whole tree.
-    pub chroot: Option<String>,
+    pub(crate) chroot: Option<String>,
     /// Whether the addresses are reachable from outside the cluster.
-    pub external: bool,
+    pub(crate) external: bool,
     /// The client's TLS and login settings; absent if it needs none.
     #[serde(default, skip_serializing_if = "ClientSecurity::is_empty")]
     pub(crate) security: ClientSecurity,
@@ -53,21 +57,25 @@ pub struct Connection {
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
-pub struct Host {
+#[expect(
+    clippy::struct_field_names,
+    reason = "the fields are those of the JSON output"
+)]
+pub(crate) struct Host {
     /// The host name or IP address. An IPv6 address has no brackets.
-    pub host: String,
+    pub(crate) host: String,
     /// The port.
-    pub port: u16,
+    pub(crate) port: u16,
     /// The Service that provides the address.
-    pub service: String,
+    pub(crate) service: String,
     /// The one server behind the address; null if it routes to any server.
     #[schemars(with = "Option<ServerId>")]
-    pub server: Option<u8>,
+    pub(crate) server: Option<u8>,
 }
 
 impl Connection {
     /// The view of an ensemble's connection string.
-    pub fn new(name: &str, namespace: &str, string: &ConnectString, external: bool) -> Self {
+    pub(crate) fn new(name: &str, namespace: &str, string: &ConnectString, external: bool) -> Self {
         Self {
             api_version: API_VERSION,
             kind: "ConnectionString",

@@ -30,13 +30,13 @@ pub(crate) struct DiffView {
     #[schemars(extend("const" = "Diff"))]
     kind: &'static str,
     /// The ensemble's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The ensemble's namespace.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// The fields of the desired state that the flags change.
-    pub intent: Vec<FieldView>,
+    pub(crate) intent: Vec<FieldView>,
     /// The objects that differ from the desired state.
-    pub objects: Vec<ObjectView>,
+    pub(crate) objects: Vec<ObjectView>,
     #[serde(skip)]
     intent_heading: String,
 }
@@ -47,13 +47,13 @@ pub(crate) struct DiffView {
 #[schemars(rename = "DifferentObject", deny_unknown_fields)]
 pub(crate) struct ObjectView {
     /// The object, in the format of `-o name`.
-    pub object: String,
+    pub(crate) object: String,
     /// `missing`, `differs`, or `unwanted` if the object exists but should not.
-    pub state: &'static str,
+    pub(crate) state: &'static str,
     /// Whether applying the change restarts the object's server.
-    pub restarts: bool,
+    pub(crate) restarts: bool,
     /// The fields that differ.
-    pub fields: Vec<FieldView>,
+    pub(crate) fields: Vec<FieldView>,
 }
 
 /// A field that differs from the desired state.
@@ -62,11 +62,11 @@ pub(crate) struct ObjectView {
 #[schemars(rename = "DifferentField", deny_unknown_fields)]
 pub(crate) struct FieldView {
     /// The field's path.
-    pub field: String,
+    pub(crate) field: String,
     /// The current value.
-    pub have: String,
+    pub(crate) have: String,
     /// The desired value.
-    pub want: String,
+    pub(crate) want: String,
 }
 
 impl From<Difference> for FieldView {

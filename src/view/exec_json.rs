@@ -19,7 +19,7 @@ use crate::zookeeper::four_letter::word::Word;
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
-pub struct AnswerList {
+pub(crate) struct AnswerList {
     /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
@@ -27,14 +27,14 @@ pub struct AnswerList {
     #[schemars(extend("const" = "AnswerList"))]
     kind: &'static str,
     /// The ensemble's name.
-    pub ensemble: String,
+    pub(crate) ensemble: String,
     /// The responses, ordered by word and then by server.
-    pub items: Vec<AnswerView>,
+    pub(crate) items: Vec<AnswerView>,
 }
 
 /// One server's response to one word.
 #[derive(Clone, Debug, Serialize)]
-pub struct AnswerView {
+pub(crate) struct AnswerView {
     server: ServerId,
     word: &'static str,
     #[serde(flatten)]
@@ -44,7 +44,7 @@ pub struct AnswerView {
 /// A response or an error.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Said {
+pub(crate) enum Said {
     /// The response: parsed if the word has a known format, or else text. For a word that is not
     /// whitelisted, the AdminServer's JSON object.
     Answer(Value),
@@ -54,7 +54,7 @@ pub enum Said {
 
 impl AnswerList {
     /// Creates the view of an ensemble's responses.
-    pub fn new(ensemble: &EnsembleName, items: Vec<AnswerView>) -> Self {
+    pub(crate) fn new(ensemble: &EnsembleName, items: Vec<AnswerView>) -> Self {
         Self {
             api_version: API_VERSION,
             kind: "AnswerList",
@@ -66,7 +66,7 @@ impl AnswerList {
 
 impl AnswerView {
     /// Creates the view of one response.
-    pub fn new(server: ServerId, word: Word, said: Said) -> Self {
+    pub(crate) fn new(server: ServerId, word: Word, said: Said) -> Self {
         Self {
             server,
             word: word.as_str(),

@@ -28,7 +28,7 @@ impl RecentWarnings {
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
-pub struct LogLine {
+pub(crate) struct LogLine {
     /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
@@ -36,21 +36,26 @@ pub struct LogLine {
     #[schemars(extend("const" = "LogLine"))]
     kind: &'static str,
     /// The server that logged the line.
-    pub server: ServerId,
+    pub(crate) server: ServerId,
     /// The time by the node's clock, such as `2026-12-18T21:13:04.123456789Z`.
-    pub time: String,
+    pub(crate) time: String,
     /// `ERROR`, `WARN`, `INFO`, `DEBUG` or `TRACE`. Omitted if the line is not part of a message
     /// with a level.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "String")]
-    pub level: Option<&'static str>,
+    pub(crate) level: Option<&'static str>,
     /// The text of the line.
-    pub text: String,
+    pub(crate) text: String,
 }
 
 impl LogLine {
     /// The view of a line.
-    pub fn new(server: ServerId, time: String, level: Option<&'static str>, text: &str) -> Self {
+    pub(crate) fn new(
+        server: ServerId,
+        time: String,
+        level: Option<&'static str>,
+        text: &str,
+    ) -> Self {
         Self {
             api_version: API_VERSION,
             kind: "LogLine",

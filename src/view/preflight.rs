@@ -21,7 +21,7 @@ use crate::view::check::table;
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Preflight", deny_unknown_fields)]
-pub struct PreflightView {
+pub(crate) struct PreflightView {
     /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
@@ -29,18 +29,18 @@ pub struct PreflightView {
     #[schemars(extend("const" = "Preflight"))]
     kind: &'static str,
     /// The ensemble's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The ensemble's namespace.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// True if no check found a problem that would stop `create`.
-    pub ready: bool,
+    pub(crate) ready: bool,
     /// The results. A check with several problems has one entry for each.
-    pub checks: Vec<CheckedView>,
+    pub(crate) checks: Vec<CheckedView>,
 }
 
 impl PreflightView {
     /// Creates the view of the preflight results.
-    pub fn new(ensemble: &Ensemble, namespace: &str, checks: Vec<CheckedView>) -> Self {
+    pub(crate) fn new(ensemble: &Ensemble, namespace: &str, checks: Vec<CheckedView>) -> Self {
         Self {
             api_version: API_VERSION,
             kind: "Preflight",
@@ -52,7 +52,7 @@ impl PreflightView {
     }
 
     /// Returns whether any finding is at least as severe as `severity`.
-    pub fn has(&self, severity: Severity) -> bool {
+    pub(crate) fn has(&self, severity: Severity) -> bool {
         let mut found = self.checks.iter().filter_map(|it| it.result.severity());
         found.any(|it| it <= severity)
     }

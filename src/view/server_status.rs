@@ -22,56 +22,56 @@ use crate::ui::format::units;
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
-pub struct ServerStatus {
+pub(crate) struct ServerStatus {
     /// The server's id.
     #[schemars(with = "ServerId")]
-    pub id: u8,
+    pub(crate) id: u8,
     /// `leader`, `follower`, `observer`, `standalone` or `read-only`; null if the server is not
     /// serving.
     #[schemars(with = "Option<Mode>")]
-    pub role: Option<&'static str>,
+    pub(crate) role: Option<&'static str>,
     /// `serving`, `read-only`, `looking`, `starting`, `unreachable`, `crashed`, `preparing`, `pending`, `stopping`, `no pod`, `unknown`.
     #[schemars(extend("enum" = ["serving", "read-only", "looking", "starting", "unreachable", "crashed", "preparing", "pending", "stopping", "no pod", "unknown"]))]
-    pub state: String,
+    pub(crate) state: String,
     /// The reason for the state, if known.
-    pub reason: Option<String>,
+    pub(crate) reason: Option<String>,
     /// `voter`, `observer` or `none`, according to the committed member list; null if unknown.
     #[schemars(extend("enum" = ["voter", "observer", "none", null]))]
-    pub member: Option<&'static str>,
+    pub(crate) member: Option<&'static str>,
     /// The name of the server's pod.
-    pub pod: Option<String>,
+    pub(crate) pod: Option<String>,
     /// Whether the pod is ready, so that Services route clients to it.
-    pub ready: bool,
+    pub(crate) ready: bool,
     /// The node that runs the pod.
-    pub node: Option<String>,
+    pub(crate) node: Option<String>,
     /// Transactions behind the leader; null across epochs.
-    pub lag: Option<u64>,
+    pub(crate) lag: Option<u64>,
     /// Client connections.
-    pub clients: Option<u64>,
+    pub(crate) clients: Option<u64>,
     /// Average latency in milliseconds.
-    pub latency_ms: Option<f64>,
+    pub(crate) latency_ms: Option<f64>,
     /// Seconds since the pod was created.
-    pub age_seconds: Option<i64>,
+    pub(crate) age_seconds: Option<i64>,
     /// The server's last transaction.
     #[schemars(with = "Option<Zxid>")]
-    pub zxid: Option<String>,
+    pub(crate) zxid: Option<String>,
     /// The epoch of the last transaction.
-    pub epoch: Option<u32>,
+    pub(crate) epoch: Option<u32>,
     /// The number of outstanding requests.
-    pub outstanding: Option<u64>,
+    pub(crate) outstanding: Option<u64>,
     /// The number of watches.
-    pub watches: Option<u64>,
+    pub(crate) watches: Option<u64>,
     /// The number of znodes.
-    pub znodes: Option<u64>,
+    pub(crate) znodes: Option<u64>,
     /// The approximate size of all znodes, in bytes.
-    pub data_bytes: Option<u64>,
+    pub(crate) data_bytes: Option<u64>,
     /// The server's ZooKeeper version.
     #[schemars(with = "Option<Version>")]
-    pub version: Option<String>,
+    pub(crate) version: Option<String>,
     /// Milliseconds since the server began serving.
-    pub uptime_ms: Option<u64>,
+    pub(crate) uptime_ms: Option<u64>,
     /// The size of the data directory, in bytes.
-    pub disk_bytes: Option<u64>,
+    pub(crate) disk_bytes: Option<u64>,
     /// The size of the claim. Text output only.
     #[serde(skip)]
     capacity: Option<String>,

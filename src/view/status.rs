@@ -35,7 +35,7 @@ const HEADERS: [&str; 9] = [
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
-pub struct EnsembleStatus {
+pub(crate) struct EnsembleStatus {
     /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
@@ -43,50 +43,50 @@ pub struct EnsembleStatus {
     #[schemars(extend("const" = "EnsembleStatus"))]
     kind: &'static str,
     /// The ensemble's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The ensemble's namespace.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// `healthy`, `degraded`, `no quorum` or `unknown`.
     #[schemars(with = "Verdict")]
-    pub verdict: &'static str,
+    pub(crate) verdict: &'static str,
     /// A one-line summary of the verdict and the quorum.
-    pub summary: String,
+    pub(crate) summary: String,
     /// The leader's id; null if unknown.
     #[schemars(with = "Option<ServerId>")]
-    pub leader: Option<u8>,
+    pub(crate) leader: Option<u8>,
     /// The number of voters: from the member list, else the desired state, else the server count.
-    pub voters: usize,
+    pub(crate) voters: usize,
     /// The number of voters in sync; null if too few could be probed or none reports the voters.
-    pub in_sync: Option<usize>,
+    pub(crate) in_sync: Option<usize>,
     /// The number of further failures that the quorum survives; null if there is no quorum or not
     /// all servers could be probed.
-    pub survives: Option<usize>,
+    pub(crate) survives: Option<usize>,
     /// The number of ready pods.
-    pub ready: usize,
+    pub(crate) ready: usize,
     /// The version of the committed member list, in hexadecimal; null if no server reports it.
     #[schemars(regex(pattern = "^[0-9a-f]+$"))]
-    pub config_version: Option<String>,
+    pub(crate) config_version: Option<String>,
     /// The oldest ZooKeeper version among the servers; null if none reports one.
     #[schemars(with = "Option<Version>")]
-    pub version: Option<String>,
+    pub(crate) version: Option<String>,
     /// Whether the plugin manages the ensemble; null without permission to list ConfigMaps.
-    pub managed: Option<bool>,
+    pub(crate) managed: Option<bool>,
     /// The tool that created a third-party ensemble, or `hand` if it was created manually with a
     /// layout other than the plugin's.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub made_by: Option<String>,
+    pub(crate) made_by: Option<String>,
     /// Seconds since the ensemble's oldest object was created.
-    pub age_seconds: Option<i64>,
+    pub(crate) age_seconds: Option<i64>,
     /// The last scheduled backup, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub last_backup: Option<LastBackupView>,
+    pub(crate) last_backup: Option<LastBackupView>,
     /// Whether backups are scheduled.
     #[serde(skip)]
-    pub has_schedule: bool,
+    pub(crate) has_schedule: bool,
     /// The servers, ordered by id.
-    pub servers: Vec<ServerStatus>,
+    pub(crate) servers: Vec<ServerStatus>,
     /// The findings, most severe first.
-    pub findings: Vec<FindingView>,
+    pub(crate) findings: Vec<FindingView>,
     /// The root cause of an incident, and what to do about it.
     #[serde(skip_serializing_if = "Option::is_none")]
     next_step: Option<NextStepView>,
@@ -103,19 +103,19 @@ fn can_list_config_maps(seen: &Observed) -> bool {
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Finding", deny_unknown_fields)]
-pub struct FindingView {
+pub(crate) struct FindingView {
     /// The rule's id, such as `server-down`.
-    pub id: &'static str,
+    pub(crate) id: &'static str,
     /// `critical`, `warning` or `info`.
     #[schemars(with = "Severity")]
-    pub severity: &'static str,
+    pub(crate) severity: &'static str,
     /// The affected servers.
     #[schemars(with = "Vec<ServerId>")]
-    pub servers: Vec<u8>,
+    pub(crate) servers: Vec<u8>,
     /// A description of the problem.
-    pub message: String,
+    pub(crate) message: String,
     /// The command that fixes or diagnoses the problem, or the edit of the ensemble's file.
-    pub fix: Option<String>,
+    pub(crate) fix: Option<String>,
     /// The server's latest log warnings. Text output only.
     #[serde(skip)]
     log: Vec<String>,
@@ -129,7 +129,7 @@ pub struct FindingView {
 
 impl EnsembleStatus {
     /// Creates the view of an observation and its health assessment.
-    pub fn new(seen: &Observed, health: &Health) -> Self {
+    pub(crate) fn new(seen: &Observed, health: &Health) -> Self {
         let summary = &health.summary;
         let step = incident::next_step(seen);
         let symptom = |it| FindingView::new(it).beside(step.as_ref(), it);

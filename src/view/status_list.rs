@@ -25,7 +25,7 @@ pub(crate) struct EnsembleList {
     #[schemars(extend("const" = "EnsembleStatusList"))]
     kind: &'static str,
     /// The ensembles, ordered by namespace and name.
-    pub items: Vec<EnsembleStatus>,
+    pub(crate) items: Vec<EnsembleStatus>,
     #[serde(skip)]
     with_namespace: bool,
 }

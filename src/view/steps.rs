@@ -31,16 +31,16 @@ pub(crate) struct StepsView {
     #[schemars(extend("const" = "Steps"))]
     kind: &'static str,
     /// The ensemble's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The ensemble's namespace.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// Whether the steps were only planned.
-    pub dry_run: bool,
+    pub(crate) dry_run: bool,
     /// The steps, in order.
-    pub steps: Vec<StepView>,
+    pub(crate) steps: Vec<StepView>,
     /// Why the command failed after these steps, if it did.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub error: Option<String>,
+    pub(crate) error: Option<String>,
 }
 
 /// One step.

@@ -14,13 +14,13 @@ use crate::ui::terminal::escape;
 #[expect(clippy::struct_field_names, reason = "they are kubectl's")]
 pub(crate) struct VersionView {
     /// The plugin's version.
-    pub client_version: ClientVersion,
+    pub(crate) client_version: ClientVersion,
     /// The ZooKeeper version of the default image.
-    pub zookeeper_version: String,
+    pub(crate) zookeeper_version: String,
     /// The API server's version information, unmodified.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Map<String, Value>")]
-    pub server_version: Option<Value>,
+    pub(crate) server_version: Option<Value>,
 }
 
 /// The plugin's version.
@@ -29,17 +29,17 @@ pub(crate) struct VersionView {
 #[schemars(deny_unknown_fields)]
 pub(crate) struct ClientVersion {
     /// The major version: `0` in `v0.1.2`.
-    pub major: String,
+    pub(crate) major: String,
     /// The minor version: `1` in `v0.1.2`.
-    pub minor: String,
+    pub(crate) minor: String,
     /// The full version, with a leading `v` as in kubectl.
-    pub git_version: String,
+    pub(crate) git_version: String,
     /// The commit of a build from Git, with `-dirty` if the sources differed from it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "String")]
-    pub git_commit: Option<String>,
+    pub(crate) git_commit: Option<String>,
     /// The operating system and architecture, such as `linux/amd64`.
-    pub platform: String,
+    pub(crate) platform: String,
 }
 
 impl VersionView {

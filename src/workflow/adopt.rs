@@ -590,7 +590,7 @@ async fn after_failure(
     };
     if !adoption.stopped.is_empty() {
         if !matches!(error.kind, Kind::Interrupted | Kind::Terminated) {
-            match undo::undo(context, options, name, lease).await {
+            match Box::pin(undo::undo(context, options, name, lease)).await {
                 Ok(()) => {
                     return error.hint("the adoption was undone, and the old server serves again");
                 }

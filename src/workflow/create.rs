@@ -34,7 +34,7 @@ use crate::workflow::security::required_secrets;
 
 pub(super) mod admission;
 mod apply;
-pub mod discard_data;
+pub(crate) mod discard_data;
 pub(crate) mod options;
 pub(crate) mod permissions;
 pub(crate) mod preflight;
@@ -142,7 +142,14 @@ async fn finish(
     lease: &ChangeLease<'_>,
 ) -> Result<Exit, Error> {
     let ensemble = &found.ensemble;
-    let seen = quorum_wait::wait(context, lease, &ensemble.name, since, options.timeout).await?;
+    let seen = Box::pin(quorum_wait::wait(
+        context,
+        lease,
+        &ensemble.name,
+        since,
+        options.timeout,
+    ))
+    .await?;
     if !lease.is_held_in(&seen) {
         require_restored_uuid(context, &ensemble.name, options).await?;
     }
@@ -201,7 +208,7 @@ async fn add_missing_members(
         context,
         name: &seen.name.clone(),
         attempt: Attempt::members(),
-        next: Box::new(move |seen, run| scale::next(&goal, seen, run)),
+        next: Box::new(move |seen, run| scale::next(goal, seen, run)),
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout,

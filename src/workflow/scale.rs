@@ -88,7 +88,13 @@ pub(crate) async fn preview(
     options: &ScaleOptions,
     first: &Observed,
 ) -> Result<(Observed, Plan), Error> {
-    checked_plan(context, options, &guard(context, options), first).await
+    Box::pin(checked_plan(
+        context,
+        options,
+        &guard(context, options),
+        first,
+    ))
+    .await
 }
 
 fn guard<'a>(context: &'a Context<'a>, options: &ScaleOptions) -> Guard<'a> {
@@ -256,7 +262,7 @@ fn drive<'a>(
         context,
         name: &options.name,
         attempt: Attempt::members(),
-        next: Box::new(move |seen, run| scale::next(&options.goal, seen, run)),
+        next: Box::new(move |seen, run| scale::next(options.goal, seen, run)),
         desired,
         apply_options: ApplyOptions {
             force: options.force_conflicts,

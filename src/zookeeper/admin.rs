@@ -31,7 +31,7 @@ const EXCERPT_LENGTH: usize = 200;
 
 /// An AdminServer command failed.
 #[derive(Debug, thiserror::Error)]
-pub enum AdminError {
+pub(crate) enum AdminError {
     /// The command name is invalid. Nothing was sent.
     #[error("{0:?} is not a valid AdminServer command: use lower-case letters, digits and _")]
     Name(String),
@@ -68,7 +68,11 @@ pub enum AdminError {
 
 /// Sends `GET /commands/NAME`. Returns a JSON object with `command`, `error` (null) and the
 /// requested data.
-pub async fn command<S>(stream: S, name: &str, deadline: Duration) -> Result<Value, AdminError>
+pub(crate) async fn command<S>(
+    stream: S,
+    name: &str,
+    deadline: Duration,
+) -> Result<Value, AdminError>
 where
     S: AsyncRead + AsyncWrite + Unpin,
 {
@@ -141,7 +145,7 @@ async fn read(
 /// Requests a snapshot and streams it to `output` (ZooKeeper 3.9: `SnapshotCommand`). Returns the
 /// last zxid before the snapshot began. `user` is `NAME:PASSWORD`, and `silence` is the idle
 /// timeout.
-pub async fn snapshot(
+pub(crate) async fn snapshot(
     mut stream: impl AsyncRead + AsyncWrite + Unpin,
     user: &SecretString,
     silence: Duration,

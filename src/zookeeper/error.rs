@@ -18,10 +18,11 @@ macro_rules! codes {
 
         impl Code {
             /// Every code that has a name.
-            pub const ALL: &[Self] = &[$(Self::$name),*];
+            #[cfg(test)]
+            pub(crate) const ALL: &[Self] = &[$(Self::$name),*];
 
             /// The number on the wire.
-            pub fn number(self) -> i32 {
+            pub(crate) fn number(self) -> i32 {
                 match self {
                     $(Self::$name => $number,)*
                     Self::Unknown(number) => number,
@@ -29,7 +30,7 @@ macro_rules! codes {
             }
 
             /// Returns a one-sentence description.
-            pub fn meaning(self) -> &'static str {
+            pub(crate) fn meaning(self) -> &'static str {
                 match self {
                     $(Self::$name => $meaning,)*
                     Self::Unknown(_) => "an error that this version of kubectl-zk does not know",

@@ -3,16 +3,16 @@
 //! The parsers skip unknown lines and keys, and never panic. A missing line yields `None` rather
 //! than a default, so a truncated response does not look complete.
 
-pub mod conf;
-pub mod cons;
-pub mod line_parser;
-pub mod mntr;
-pub mod query;
-pub mod response_end;
-pub mod short_responses;
-pub mod srvr;
-pub mod stat;
-pub mod word;
+pub(crate) mod conf;
+pub(crate) mod cons;
+pub(crate) mod line_parser;
+pub(crate) mod mntr;
+pub(crate) mod query;
+pub(crate) mod response_end;
+pub(crate) mod short_responses;
+pub(crate) mod srvr;
+pub(crate) mod stat;
+pub(crate) mod word;
 
 use schemars::Schema;
 use schemars::SchemaGenerator;

@@ -8,19 +8,19 @@ const MAX_HEADERS: usize = 128;
 
 /// An HTTP response.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Response {
+pub(crate) struct Response {
     /// The status code.
-    pub status: u16,
+    pub(crate) status: u16,
     /// The unparsed `Date` header (RFC 9110).
-    pub date: Option<String>,
+    pub(crate) date: Option<String>,
     /// The body, chunks joined.
-    pub body: Vec<u8>,
+    pub(crate) body: Vec<u8>,
 }
 
 /// The input is not a valid HTTP response.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not an HTTP response: {0}")]
-pub struct NotHttp(&'static str);
+pub(crate) struct NotHttp(&'static str);
 
 /// The framing of a body.
 enum Body {
@@ -32,7 +32,7 @@ enum Body {
 /// Parses a response, or returns `None` if more input is needed.
 ///
 /// If the stream has `ended`, an incomplete response is an error.
-pub fn response(bytes: &[u8], ended: bool) -> Result<Option<Response>, NotHttp> {
+pub(crate) fn response(bytes: &[u8], ended: bool) -> Result<Option<Response>, NotHttp> {
     let read = read(bytes, ended)?;
     match (read, ended) {
         (None, true) => Err(NotHttp("the stream ended in the middle of it")),

@@ -1,14 +1,13 @@
 //! Encodes the requests and decodes the replies of the client protocol.
 
-pub mod multi;
-pub mod reply;
-pub mod stat_and_acl;
+pub(crate) mod multi;
+pub(crate) mod reply;
+pub(crate) mod stat_and_acl;
 pub(crate) mod watch_event;
 
 use std::collections::BTreeMap;
 
 use crate::ensemble::ServerId;
-use crate::ensemble::membership::Membership;
 use crate::ensemble::membership::ServerLine;
 use crate::zookeeper::jute::Encoder;
 use crate::zookeeper::message::stat_and_acl::Acl;
@@ -142,14 +141,14 @@ pub(crate) enum ZnodeKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reconfig {
     /// The change to the member list.
-    pub change: MembershipChange,
+    pub(crate) change: MembershipChange,
     /// The expected configuration version ([`Membership::version`]).
-    pub expected_version: Option<u64>,
+    pub(crate) expected_version: Option<u64>,
 }
 
 /// A change to the member list.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum MembershipChange {
+pub(crate) enum MembershipChange {
     /// Adds, updates or removes individual servers.
     Incremental {
         /// The servers to add. An existing member's line is replaced.
@@ -158,7 +157,8 @@ pub enum MembershipChange {
         leaving: Vec<ServerId>,
     },
     /// Replaces the whole member list. The list's version is ignored.
-    Members(Membership),
+    #[cfg(test)]
+    Members(crate::ensemble::Membership),
 }
 
 impl Request<'_> {
@@ -270,6 +270,7 @@ impl MembershipChange {
             Self::Incremental { joining, leaving } => {
                 [comma_list(lines(joining)), comma_list(leaving), None]
             }
+            #[cfg(test)]
             Self::Members(membership) => [None, None, comma_list(lines(&membership.servers))],
         }
     }
@@ -287,13 +288,13 @@ fn comma_list<T: ToString>(items: impl IntoIterator<Item = T>) -> Option<String>
 /// The first message on a connection, which has no xid.
 pub(crate) struct Connect<'a> {
     /// The requested session timeout, which the server clamps to its limits.
-    pub timeout_ms: i32,
+    pub(crate) timeout_ms: i32,
     /// The session to resume, or `None` for a new one.
-    pub resume: Option<&'a Credentials>,
+    pub(crate) resume: Option<&'a Credentials>,
     /// The last zxid the client saw: a server that is behind it refuses.
-    pub last_zxid_seen: i64,
+    pub(crate) last_zxid_seen: i64,
     /// Whether a read-only server is acceptable.
-    pub read_only: bool,
+    pub(crate) read_only: bool,
 }
 
 impl Connect<'_> {

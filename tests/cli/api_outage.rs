@@ -1,7 +1,7 @@
 //! The API server hangs or drops the connection, at each request of each verb. The verb recovers or
 //! reports the outage in bounded time, and a rerun finishes the work.
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 use tokio::time::Instant;
 
 use crate::fake::Outcome;

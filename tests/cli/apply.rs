@@ -18,7 +18,7 @@ mod values;
 mod wording;
 mod year;
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 use serde_json::Value;
 use serde_json::json;
 

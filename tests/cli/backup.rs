@@ -20,11 +20,11 @@ use std::io::Read as _;
 use std::path::PathBuf;
 
 use flate2::read::GzDecoder;
-use kubectl_zk::error::Exit;
-use kubectl_zk::zookeeper::jute::Encoder;
-use kubectl_zk::zookeeper::snapshot::file_format::Digest;
-use kubectl_zk::zookeeper::snapshot::file_format::Reader;
-use kubectl_zk::zookeeper::snapshot::tree_records::Part;
+use kubectl_zk::testing::Digest;
+use kubectl_zk::testing::Encoder;
+use kubectl_zk::testing::Exit;
+use kubectl_zk::testing::Part;
+use kubectl_zk::testing::Reader;
 use serde_json::Value;
 use simd_adler32::Adler32;
 

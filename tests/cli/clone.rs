@@ -1,7 +1,7 @@
 //! `clone` creates an ensemble with the data and settings of another. It resumes, and never
 //! replaces data.
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 
 use crate::fake::World;
 use crate::fake::faults::ApiFault;

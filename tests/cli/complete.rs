@@ -7,10 +7,10 @@ mod znodes;
 
 use std::ffi::OsString;
 
-use kubectl_zk::cli::offered;
-use kubectl_zk::cluster::Connection;
-use kubectl_zk::error::Error;
-use kubectl_zk::error::Kind;
+use kubectl_zk::testing::Connection;
+use kubectl_zk::testing::Error;
+use kubectl_zk::testing::Kind;
+use kubectl_zk::testing::offered;
 
 use crate::fake::World;
 use crate::fake::faults::ApiFault;

@@ -7,8 +7,8 @@ mod output;
 mod round_trips;
 mod spellings;
 
-use kubectl_zk::cli::Cli;
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Cli;
+use kubectl_zk::testing::Exit;
 use serde_json::Value;
 
 use crate::conventions::fixture::Effect;

@@ -44,15 +44,15 @@ pub(crate) mod tree;
 use std::fmt;
 use std::sync::Arc;
 
-use kubectl_zk::cli::Cli;
-use kubectl_zk::cluster::Cluster;
-use kubectl_zk::cluster::Connected;
-use kubectl_zk::cluster::Connection;
-use kubectl_zk::cluster::Dial;
-use kubectl_zk::cluster::Warnings;
-use kubectl_zk::error::Exit;
-use kubectl_zk::ui::Capture;
-use kubectl_zk::ui::Ui;
+use kubectl_zk::testing::Capture;
+use kubectl_zk::testing::Cli;
+use kubectl_zk::testing::Cluster;
+use kubectl_zk::testing::Connected;
+use kubectl_zk::testing::Connection;
+use kubectl_zk::testing::Dial;
+use kubectl_zk::testing::Exit;
+use kubectl_zk::testing::Ui;
+use kubectl_zk::testing::Warnings;
 use serde_json::Value;
 
 use crate::fake::api_server::Api;

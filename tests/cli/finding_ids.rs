@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use kubectl_zk::health::checks::GROUPS;
-use kubectl_zk::health::checks::all;
-use kubectl_zk::health::rule::Rule;
+use kubectl_zk::testing::GROUPS;
+use kubectl_zk::testing::Rule;
+use kubectl_zk::testing::all;
 
 /// The directory of the rules and their tests.
 const CHECKS: &str = "src/health/checks";

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 
 use clap::Arg;
 use clap::Command;
-use kubectl_zk::cli::command;
+use kubectl_zk::testing::command;
 
 use crate::fake::World;
 use crate::fake::command_lines::runnable_commands;

@@ -7,8 +7,8 @@ pub(crate) mod limits;
 mod unmeasured;
 
 use base64::prelude::*;
-use kubectl_zk::zookeeper::snapshot::znode::StatPersisted;
-use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;
+use kubectl_zk::testing::StatPersisted;
+use kubectl_zk::testing::StoredZnode;
 use serde_json::Value;
 use serde_json::json;
 

@@ -16,7 +16,7 @@ fn own(verb: &str) -> String {
 #[test]
 fn the_short_help_of_every_verb_fits_two_screens() {
     let mut too_long = Vec::new();
-    for verb in kubectl_zk::cli::command().get_subcommands() {
+    for verb in kubectl_zk::testing::command().get_subcommands() {
         let name = verb.get_name();
         let output = zk(&[name, "-h"]).env("COLUMNS", "80").output().unwrap();
         let text = String::from_utf8(output.stdout).unwrap();

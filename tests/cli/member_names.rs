@@ -1,6 +1,6 @@
 //! `pod/NAME` and `statefulset/NAME` stand for their ensemble in the verbs that do not change its servers.
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 use serde_json::json;
 
 use crate::fake::World;

@@ -11,7 +11,7 @@ mod table;
 use std::panic::AssertUnwindSafe;
 
 use futures::FutureExt as _;
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 use serde_json::Value;
 
 use crate::backup::disk_archives::files;

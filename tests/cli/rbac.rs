@@ -8,8 +8,8 @@ mod subjects;
 mod table;
 
 use clap::CommandFactory as _;
-use kubectl_zk::cli::Cli;
-use kubectl_zk::verbs::ALL;
+use kubectl_zk::testing::ALL;
+use kubectl_zk::testing::Cli;
 
 use crate::fake::World;
 use crate::subprocess::run;

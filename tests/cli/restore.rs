@@ -18,7 +18,7 @@ mod volume_owners;
 
 use std::path::PathBuf;
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 use serde_json::Value;
 
 use crate::backup::without_origin;

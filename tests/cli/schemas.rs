@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use kubectl_zk::flags::ensemble_file_schema;
-use kubectl_zk::ui::format::serialize;
-use kubectl_zk::view::schema::schemas;
+use kubectl_zk::testing::ensemble_file_schema;
+use kubectl_zk::testing::json as json_text;
+use kubectl_zk::testing::schemas;
 use serde_json::Value;
 use serde_json::json;
 
@@ -41,7 +41,7 @@ fn a_page_for_each_view() {
             readme.contains(&format!("]({file})")),
             "README.md lacks {file}"
         );
-        files.insert(file, serialize::json(&schema).unwrap());
+        files.insert(file, json_text(&schema).unwrap());
     }
     files.insert("README.md".to_owned(), readme);
     assert_generated_dir(FOLDER, &files);

@@ -1,6 +1,6 @@
 //! `top` into a pipe, against servers with a known load. `tests/live/top.rs` covers the full screen.
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 use serde_json::Value;
 use serde_json::json;
 use tokio::time::Instant;

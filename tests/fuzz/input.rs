@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use kubectl_zk::backup::read_tree;
-use kubectl_zk::ui::Ui;
+use kubectl_zk::testing::Ui;
+use kubectl_zk::testing::read_tree;
 use simd_adler32::adler32;
 
 /// The end of a snapshot's tree, and of each checksum.

@@ -33,6 +33,7 @@ const LAYERS: &[&[&str]] = &[
     &["workflow"],
     &["verbs"],
     &["cli"],
+    &["testing"],
 ];
 
 /// The layers within `cluster`, lowest first.

@@ -7,9 +7,9 @@ use std::fs::File;
 use std::path::Path;
 
 use flate2::read::GzDecoder;
-use kubectl_zk::zookeeper::snapshot::file_format::Reader;
-use kubectl_zk::zookeeper::snapshot::tree_records::Part;
-use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;
+use kubectl_zk::testing::Part;
+use kubectl_zk::testing::Reader;
+use kubectl_zk::testing::StoredZnode;
 use serde_json::Value;
 
 use crate::create_failures::run_hint;

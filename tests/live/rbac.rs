@@ -4,10 +4,10 @@
 //!
 //! All verbs share one ensemble, as permissions do not depend on it.
 
-use kubectl_zk::rights::requirement::IfDenied;
-use kubectl_zk::rights::requirement::Need;
-use kubectl_zk::rights::verb_spec::VerbSpec;
-use kubectl_zk::verbs::ALL;
+use kubectl_zk::testing::ALL;
+use kubectl_zk::testing::IfDenied;
+use kubectl_zk::testing::Need;
+use kubectl_zk::testing::VerbSpec;
 use serde_json::Value;
 use serde_json::json;
 

@@ -29,7 +29,7 @@ pub(crate) async fn record(ensembles: usize, answers: &Path) {
     }
     let api = world
         .api
-        .client("default", kubectl_zk::cluster::Warnings::default());
+        .client("default", kubectl_zk::testing::Warnings::default());
     let api = replay::recorder(api, answers.to_owned());
     measure::run(replay::cluster(api, world.servers.clone()), "table").await;
 }

@@ -6,10 +6,10 @@ use std::path::Path;
 use std::time::Instant;
 
 use clap::Parser as _;
-use kubectl_zk::cli::Cli;
-use kubectl_zk::cluster::Cluster;
-use kubectl_zk::error::Exit;
-use kubectl_zk::ui::Ui;
+use kubectl_zk::testing::Cli;
+use kubectl_zk::testing::Cluster;
+use kubectl_zk::testing::Exit;
+use kubectl_zk::testing::Ui;
 
 use crate::ensembles;
 use crate::replay;

@@ -13,11 +13,11 @@ use http::Request;
 use http::Response;
 use kube::Client;
 use kube::client::Body;
-use kubectl_zk::cluster::Cluster;
-use kubectl_zk::cluster::Connected;
-use kubectl_zk::cluster::Dial;
-use kubectl_zk::cluster::Warnings;
-use kubectl_zk::cluster::api_client::request_retry::Sender;
+use kubectl_zk::testing::Cluster;
+use kubectl_zk::testing::Connected;
+use kubectl_zk::testing::Dial;
+use kubectl_zk::testing::Sender;
+use kubectl_zk::testing::Warnings;
 use tower::BoxError;
 
 use crate::fake::ensemble::FakeServers;

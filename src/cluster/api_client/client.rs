@@ -65,7 +65,7 @@ pub struct Connected {
 
 /// Reads flags, kubeconfig and environment, runs the credential plugin if there is
 /// one, and builds the client. Sends nothing yet.
-pub async fn connect(connection: &Connection, env: &Env) -> Result<Connected, Fault> {
+pub(crate) async fn connect(connection: &Connection, env: &Env) -> Result<Connected, Fault> {
     let mut settings = config_precedence::settings(connection, env)?;
     kubeconfig_validation::files(&settings)?;
     let login = login(&mut settings.user, &settings.cluster, env).await?;
@@ -93,7 +93,7 @@ pub(crate) fn user_agent() -> String {
 }
 
 /// Returns the build target with Go's names, such as `linux/amd64`.
-pub fn platform() -> String {
+pub(crate) fn platform() -> String {
     let arch = match std::env::consts::ARCH {
         "x86_64" => "amd64",
         "aarch64" => "arm64",

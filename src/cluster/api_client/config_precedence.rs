@@ -28,7 +28,7 @@ use crate::ensemble::intent::labels::is_namespace;
 /// 1. The base is the kubeconfig context, or the service account in a pod without a kubeconfig.
 /// 2. Flags override the base.
 /// 3. The namespace comes from `-n`, the context or the pod, and is otherwise `default`.
-pub fn settings(connection: &Connection, env: &Env) -> Result<Settings, BadConfig> {
+pub(crate) fn settings(connection: &Connection, env: &Env) -> Result<Settings, BadConfig> {
     let mut chosen = select_context(connection, env)?;
     overrides::cluster(&mut chosen.cluster, connection);
     overrides::user(&mut chosen.user, connection);
@@ -67,7 +67,7 @@ pub fn settings(connection: &Connection, env: &Env) -> Result<Settings, BadConfi
 
 /// Returns the namespace for commands that need no cluster: that of `-n`, that of the context, or
 /// `default`. With `-n`, no file is read.
-pub fn namespace(connection: &Connection, env: &Env) -> Result<String, BadConfig> {
+pub(crate) fn namespace(connection: &Connection, env: &Env) -> Result<String, BadConfig> {
     let said = connection.namespace.clone();
     match said.filter(|namespace| !namespace.is_empty()) {
         Some(namespace) => Ok(namespace),

@@ -15,14 +15,14 @@ const SERVICE_ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 
 /// The environment variables and related process state.
 #[derive(Clone, Debug)]
-pub struct Env {
+pub(crate) struct Env {
     vars: BTreeMap<OsString, OsString>,
     /// Windows has its own rules for variable names, the home directory and executables.
     pub(super) is_windows: bool,
     /// Whether standard input is a terminal. Only then does a credential plugin inherit it.
-    pub stdin_is_terminal: bool,
+    pub(crate) stdin_is_terminal: bool,
     /// The directory of the pod's service account, if this is a pod.
-    pub service_account: PathBuf,
+    pub(crate) service_account: PathBuf,
 }
 
 impl Env {
@@ -45,7 +45,8 @@ impl Env {
     }
 
     /// Creates an environment with only these variables and no terminal.
-    pub fn of<const N: usize>(vars: [(&str, &str); N]) -> Self {
+    #[cfg(test)]
+    pub(crate) fn of<const N: usize>(vars: [(&str, &str); N]) -> Self {
         let vars = vars.map(|(name, value)| (OsString::from(name), OsString::from(value)));
         Self {
             vars: BTreeMap::from(vars),
@@ -56,7 +57,7 @@ impl Env {
     }
 
     /// A variable's value; an empty one counts as absent, as it does for kubectl.
-    pub fn os(&self, name: &str) -> Option<&OsStr> {
+    pub(crate) fn os(&self, name: &str) -> Option<&OsStr> {
         let is_named =
             |it: &OsString| it == name || self.is_windows && it.eq_ignore_ascii_case(name);
         let (_, value) = self.vars.iter().find(|(it, _)| is_named(it))?;
@@ -64,7 +65,7 @@ impl Env {
     }
 
     /// Returns the value of the first of these variables that is non-empty, valid UTF-8.
-    pub fn any(&self, names: &[&str]) -> Option<&str> {
+    pub(crate) fn any(&self, names: &[&str]) -> Option<&str> {
         names.iter().find_map(|name| self.os(name)?.to_str())
     }
 

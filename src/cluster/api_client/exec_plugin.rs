@@ -33,17 +33,17 @@ const INTERACTIVE_TIMEOUT: Duration = Duration::from_secs(600);
 
 /// The credential that a plugin returned.
 #[derive(Clone, Debug)]
-pub struct Credential {
+pub(crate) struct Credential {
     /// A bearer token.
-    pub token: Option<SecretString>,
+    pub(crate) token: Option<SecretString>,
     /// A certificate and its key, both PEM.
-    pub certificate: Option<(String, SecretString)>,
+    pub(crate) certificate: Option<(String, SecretString)>,
     /// The expiry time, if the plugin reported one.
-    pub expires: Option<Timestamp>,
+    pub(crate) expires: Option<Timestamp>,
 }
 
 /// Runs a plugin once.
-pub async fn run(
+pub(crate) async fn run(
     exec: &ExecConfig,
     cluster: &Cluster,
     env: &Env,

@@ -10,42 +10,42 @@ use crate::ensemble::suggestion::ConnectionFlags;
 #[derive(Clone, Default)]
 pub struct Connection {
     /// `--kubeconfig`: one file, which must exist.
-    pub kubeconfig: Option<PathBuf>,
+    pub(crate) kubeconfig: Option<PathBuf>,
     /// `--context`
-    pub context: Option<String>,
+    pub(crate) context: Option<String>,
     /// `--cluster`
-    pub cluster: Option<String>,
+    pub(crate) cluster: Option<String>,
     /// `--user`
-    pub user: Option<String>,
+    pub(crate) user: Option<String>,
     /// `-n`, `--namespace`
     pub namespace: Option<String>,
     /// `-s`, `--server`
-    pub server: Option<String>,
+    pub(crate) server: Option<String>,
     /// `--token`: a secret; never shown.
-    pub token: Option<String>,
+    pub(crate) token: Option<String>,
     /// `--as`
-    pub as_user: Option<String>,
+    pub(crate) as_user: Option<String>,
     /// `--as-group`, repeatable
-    pub as_groups: Vec<String>,
+    pub(crate) as_groups: Vec<String>,
     /// `--as-uid`
-    pub as_uid: Option<String>,
+    pub(crate) as_uid: Option<String>,
     /// `--as-user-extra KEY=VALUE`, repeatable, as key and value
-    pub as_user_extra: Vec<(String, String)>,
+    pub(crate) as_user_extra: Vec<(String, String)>,
     /// `--certificate-authority`
-    pub certificate_authority: Option<PathBuf>,
+    pub(crate) certificate_authority: Option<PathBuf>,
     /// `--client-certificate`
-    pub client_certificate: Option<PathBuf>,
+    pub(crate) client_certificate: Option<PathBuf>,
     /// `--client-key`
-    pub client_key: Option<PathBuf>,
+    pub(crate) client_key: Option<PathBuf>,
     /// `--tls-server-name`
-    pub tls_server_name: Option<String>,
+    pub(crate) tls_server_name: Option<String>,
     /// `--insecure-skip-tls-verify`
     pub insecure_skip_tls_verify: bool,
     /// `--request-timeout`: zero disables the timeout, and `None` selects the default (see
     /// `sender`).
-    pub request_timeout: Option<Duration>,
+    pub(crate) request_timeout: Option<Duration>,
     /// `--disable-compression`
-    pub disable_compression: bool,
+    pub(crate) disable_compression: bool,
 }
 
 impl Connection {

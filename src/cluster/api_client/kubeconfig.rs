@@ -26,7 +26,7 @@ use crate::manifest::yaml_input;
 /// 1. `--kubeconfig`: only this file, which must exist.
 /// 2. `KUBECONFIG`: a list. Missing files are skipped, and the first file to set a value wins.
 /// 3. `~/.kube/config`.
-pub fn load(connection: &Connection, env: &Env) -> Result<Option<Kubeconfig>, BadConfig> {
+pub(crate) fn load(connection: &Connection, env: &Env) -> Result<Option<Kubeconfig>, BadConfig> {
     if let Some(path) = &connection.kubeconfig {
         return read(path)?
             .map(Some)
@@ -47,26 +47,29 @@ pub fn load(connection: &Connection, env: &Env) -> Result<Option<Kubeconfig>, Ba
 
 /// The selected context, cluster and user of a kubeconfig, before flag overrides.
 #[derive(Clone, Debug, Default)]
-pub struct Chosen {
+pub(crate) struct Chosen {
     /// The context name, or empty.
-    pub context: String,
+    pub(crate) context: String,
     /// The context's namespace.
-    pub namespace: Option<String>,
+    pub(crate) namespace: Option<String>,
     /// The cluster name, or empty.
-    pub cluster_name: String,
+    pub(crate) cluster_name: String,
     /// The API server's address and TLS settings.
-    pub cluster: Cluster,
+    pub(crate) cluster: Cluster,
     /// The user name, or empty.
-    pub user_name: String,
+    pub(crate) user_name: String,
     /// The user's credentials.
-    pub user: AuthInfo,
+    pub(crate) user: AuthInfo,
 }
 
 /// Selects the entries named by `--context`, `--cluster` and `--user`, each of which must exist.
 ///
 /// The defaults are `current-context` and its cluster and user. As in client-go, a context's user
 /// that is missing from the file is anonymous.
-pub fn choose(kubeconfig: &Kubeconfig, connection: &Connection) -> Result<Chosen, BadConfig> {
+pub(crate) fn choose(
+    kubeconfig: &Kubeconfig,
+    connection: &Connection,
+) -> Result<Chosen, BadConfig> {
     let current = kubeconfig
         .current_context
         .clone()

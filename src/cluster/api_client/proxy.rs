@@ -18,7 +18,7 @@ use crate::cluster::fault::config_error::BadConfig;
 /// 1. `proxy-url` in the kubeconfig, regardless of `NO_PROXY`.
 /// 2. No proxy for localhost and for hosts in `NO_PROXY`.
 /// 3. `HTTPS_PROXY` for https and `HTTP_PROXY` for http, in upper or lower case.
-pub fn choose(server: &Uri, chosen: &Chosen, env: &Env) -> Result<Option<Uri>, BadConfig> {
+pub(crate) fn choose(server: &Uri, chosen: &Chosen, env: &Env) -> Result<Option<Uri>, BadConfig> {
     let proxy_url = chosen.cluster.proxy_url.as_deref();
     if let Some(url) = proxy_url.filter(|url| !url.is_empty()) {
         let known = |uri: &Uri| uri.scheme_str() == url.split("://").next();

@@ -8,23 +8,23 @@ use kube::config::Cluster;
 
 /// Everything needed to connect to the API server.
 #[derive(Clone, Debug)]
-pub struct Settings {
+pub(crate) struct Settings {
     /// The context name, or empty if none was used.
-    pub context: String,
+    pub(crate) context: String,
     /// The namespace to work in.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// The name of the kubeconfig cluster, or empty.
-    pub cluster_name: String,
+    pub(crate) cluster_name: String,
     /// The name of the kubeconfig user, or empty.
-    pub user_name: String,
+    pub(crate) user_name: String,
     /// The API server's URL.
-    pub server: Uri,
+    pub(crate) server: Uri,
     /// The kubeconfig cluster entry, with flags applied.
-    pub cluster: Cluster,
+    pub(crate) cluster: Cluster,
     /// The credentials. A credential plugin has not been run yet.
-    pub user: AuthInfo,
+    pub(crate) user: AuthInfo,
     /// The proxy to use, if any.
-    pub proxy: Option<Uri>,
+    pub(crate) proxy: Option<Uri>,
     /// `--request-timeout`.
-    pub request_timeout: Option<Duration>,
+    pub(crate) request_timeout: Option<Duration>,
 }

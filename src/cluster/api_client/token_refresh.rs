@@ -34,7 +34,7 @@ pub struct Login {
 ///
 /// A static token or a password takes precedence over the plugin. A returned certificate is stored
 /// in `user`, and a returned token in the `Login`.
-pub async fn login(
+pub(crate) async fn login(
     user: &mut AuthInfo,
     cluster: &Cluster,
     env: &Env,
@@ -65,7 +65,7 @@ pub async fn login(
 impl Login {
     /// Returns the current `Authorization` header. Reruns the plugin if the token has expired,
     /// while other requests wait.
-    pub async fn header(&self) -> Result<HeaderValue, BadCredentials> {
+    pub(crate) async fn header(&self) -> Result<HeaderValue, BadCredentials> {
         let mut current = self.current.lock().await;
         if current
             .expires

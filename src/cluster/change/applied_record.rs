@@ -16,7 +16,6 @@ use crate::ensemble::declaration::APPLIED;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::intent::labels;
 use crate::ensemble::store;
-use crate::observation::assemble;
 
 impl Cluster {
     /// Replaces the record `before`. Sends no request if `record` is the same.

@@ -1,7 +1,7 @@
 //! Creates an ensemble's objects by server-side apply in dependency order, and its create-once
 //! objects by POST.
 
-pub mod options;
+pub(crate) mod options;
 mod rollback;
 
 use http::Request;
@@ -11,7 +11,6 @@ use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use kube::ResourceExt as _;
-use kube::api::ListParams;
 use kube::api::Patch;
 use kube::api::PatchParams;
 use kube::api::PostParams;
@@ -29,7 +28,6 @@ use crate::cluster::change::concurrent_writes::write_all;
 use crate::cluster::change::service_ip_config_map::ServiceAddresses;
 use crate::cluster::change::service_ip_config_map::create_at_former_address;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::lists;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels;
 use crate::manifest::Objects;

@@ -45,20 +45,20 @@ use crate::observation::object_facts::qualified_name;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Compared {
     /// The object in `-o name` format.
-    pub object: String,
+    pub(crate) object: String,
     /// The kind of difference.
-    pub state: State,
+    pub(crate) state: State,
     /// Each field that differs: the current value, and the desired one.
-    pub fields: Vec<Difference>,
+    pub(crate) fields: Vec<Difference>,
     /// Whether the object must be recreated and would lose externally set fields.
-    pub loses_fields: bool,
+    pub(crate) loses_fields: bool,
     /// The server whose pod template differs, and the desired template.
-    pub template: Option<(ServerId, Box<PodTemplateSpec>)>,
+    pub(crate) template: Option<(ServerId, Box<PodTemplateSpec>)>,
 }
 
 /// The kind of difference between an object and its desired state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
+pub(crate) enum State {
     /// The object is missing.
     Missing,
     /// The object exists and differs.
@@ -107,10 +107,10 @@ impl Cluster {
             stateful_sets,
         } = manifest::build(desired);
         let budget = async {
-            if !desired.disruption_budget_disabled {
-                self.compare_one(&budget, by, naming).await
-            } else {
+            if desired.disruption_budget_disabled {
                 self.unwanted_budget(&desired.name).await
+            } else {
+                self.compare_one(&budget, by, naming).await
             }
         };
         let policy = async {

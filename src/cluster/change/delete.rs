@@ -35,7 +35,7 @@ use crate::observation::object_facts::qualified_name;
 /// The kinds of an ensemble's objects, in deletion order. Servers are first. The intent is last, so
 /// that a partly deleted ensemble can still be identified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub(crate) enum Kind {
     /// A server's StatefulSet. Its pod is deleted with it.
     StatefulSet,
     /// A Service.
@@ -56,15 +56,15 @@ pub enum Kind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OwnedObject {
     /// The object's kind.
-    pub kind: Kind,
+    pub(crate) kind: Kind,
     /// The object's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The object's UID.
-    pub uid: String,
+    pub(crate) uid: String,
     /// The object's `resourceVersion`.
-    pub version: String,
+    pub(crate) version: String,
     /// Whether the object is terminating.
-    pub going: bool,
+    pub(crate) going: bool,
     /// `service/zk-client`
     described: String,
 }
@@ -84,7 +84,10 @@ impl OwnedObject {
 
 impl Cluster {
     /// Returns the ensemble's objects, in deletion order.
-    pub async fn owned_objects(&self, name: &EnsembleName) -> Result<Vec<OwnedObject>, Fault> {
+    pub(crate) async fn owned_objects(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<Vec<OwnedObject>, Fault> {
         let mut objects = self
             .owned_of_kind::<StatefulSet>(name, Kind::StatefulSet)
             .await?;

@@ -25,15 +25,15 @@ const MARKING_TRIES: usize = 5;
 #[derive(Clone, Debug)]
 pub(crate) struct DiskMark<'a> {
     /// The ensemble's UUID.
-    pub uuid: &'a str,
-    pub voters: BTreeSet<ServerId>,
+    pub(crate) uuid: &'a str,
+    pub(crate) voters: BTreeSet<ServerId>,
     /// The intent, as JSON: empty if it is not known.
-    pub intent: &'a str,
+    pub(crate) intent: &'a str,
     /// Whether the voters come from the committed configuration. If not, and any disk is marked,
     /// nothing is written: an unmarked disk was created later and is empty.
-    pub committed: bool,
+    pub(crate) committed: bool,
     /// The claim of server 1 when the voters were observed.
-    pub first_claim: Option<&'a Claim>,
+    pub(crate) first_claim: Option<&'a Claim>,
 }
 
 impl DiskMark<'_> {

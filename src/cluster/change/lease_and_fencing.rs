@@ -29,15 +29,14 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::intent::labels;
 use crate::ensemble::store;
-use crate::observation::assemble;
 
 /// Identifies an announced change, so that requests can be made conditional on it.
 #[derive(Clone, Copy, Debug)]
 pub struct Fence<'a> {
     /// The ensemble.
-    pub name: &'a EnsembleName,
+    pub(crate) name: &'a EnsembleName,
     /// The announcement's id.
-    pub id: &'a str,
+    pub(crate) id: &'a str,
 }
 
 /// The kinds of objects that a change fences.
@@ -120,7 +119,7 @@ impl Cluster {
     ///
     /// # Errors
     /// [`Fault::Conflict`] if it is not.
-    pub async fn check_fence(&self, fence: Fence<'_>) -> Result<(), Fault> {
+    pub(crate) async fn check_fence(&self, fence: Fence<'_>) -> Result<(), Fault> {
         let announced = match self.announced(fence.name).await {
             Err(fault) if fault.is_not_found() => None,
             announced => announced?,
@@ -188,7 +187,7 @@ impl Cluster {
 
     /// Returns the user name that the API server reports, which any authenticated user may request
     /// (`system:basic-user`). Falls back to the local user.
-    pub async fn current_user(&self) -> String {
+    pub(crate) async fn current_user(&self) -> String {
         let api: Api<SelfSubjectReview> = Api::all(self.client.clone());
         let params = PostParams::default();
         let review = api
@@ -201,7 +200,7 @@ impl Cluster {
 }
 
 /// Serializes an announcement as an annotation value.
-pub fn annotation(change: &Announcement) -> String {
+pub(crate) fn annotation(change: &Announcement) -> String {
     serde_json::to_string(change).unwrap_or_default()
 }
 

@@ -126,7 +126,7 @@ impl Cluster {
     ///
     /// # Errors
     /// `Fault::is_stale` if the claim was modified or replaced.
-    pub async fn delete_claim(&self, claim: &observed::Claim) -> Result<(), Fault> {
+    pub(crate) async fn delete_claim(&self, claim: &observed::Claim) -> Result<(), Fault> {
         let params = delete_preconditions(&claim.uid, &claim.version);
         self.delete_if_exists::<PersistentVolumeClaim>(&claim.name, &params)
             .await

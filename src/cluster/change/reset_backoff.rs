@@ -17,7 +17,7 @@ use crate::ensemble::intent::labels;
 impl Cluster {
     /// Deletes the pod of a server that is not running. If there is no pod, annotates the
     /// StatefulSet to trigger its controller. A failure only delays the retry.
-    pub async fn retry(&self, member: &Member) -> Result<(), Fault> {
+    pub(crate) async fn retry(&self, member: &Member) -> Result<(), Fault> {
         if let Some(pod) = &member.pod {
             let preconditions = Preconditions {
                 uid: Some(pod.uid.clone()),

@@ -129,7 +129,7 @@ impl Cluster {
     }
 
     /// Returns the state of the helper pod with this UID, or `None` if it no longer exists.
-    pub async fn helper_pod_state(
+    pub(crate) async fn helper_pod_state(
         &self,
         ensemble: &Ensemble,
         uid: &str,

@@ -32,9 +32,9 @@ pub(crate) type ServiceAddresses = BTreeMap<String, String>;
 /// The live and the desired addresses ConfigMap.
 pub(crate) struct AddressFile {
     /// The live ConfigMap.
-    pub live: Option<ConfigMap>,
+    pub(crate) live: Option<ConfigMap>,
     /// The ConfigMap derived from the Services, or `None` if none has an address.
-    pub desired: Option<ConfigMap>,
+    pub(crate) desired: Option<ConfigMap>,
 }
 
 impl AddressFile {

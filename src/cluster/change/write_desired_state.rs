@@ -22,14 +22,13 @@ use crate::ensemble::observed::update_record::UpdateProgress;
 use crate::ensemble::store;
 use crate::manifest::config_maps;
 use crate::manifest::identity_secret;
-use crate::observation::assemble;
 use crate::observation::object_facts;
 use crate::plan::apply::hold;
 use crate::plan::apply::unattended::is_rollback_target;
 
 /// The result of a compare-and-set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Written {
+pub(crate) enum Written {
     /// The write succeeded.
     Done,
     /// The object has changed since it was observed.

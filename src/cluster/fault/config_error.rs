@@ -90,7 +90,7 @@ fn unknown(kind: &str, name: &str) -> String {
 
 impl BadConfig {
     /// Returns hints for fixing the error.
-    pub fn hints(&self) -> Vec<String> {
+    pub(crate) fn hints(&self) -> Vec<String> {
         match self {
             Self::Unknown { kind, known, .. } if !known.is_empty() => {
                 vec![format!(

@@ -11,14 +11,14 @@ use crate::ensemble::suggestion::command;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Denied {
     /// The server's message.
-    pub message: String,
+    pub(crate) message: String,
     /// The missing permission. Unnamed if admission control, such as a quota or pod security,
     /// rejected the request.
-    pub right: Permission,
+    pub(crate) right: Permission,
     /// The user, such as `system:serviceaccount:NAMESPACE:NAME`, if the message names one.
-    pub user: Option<String>,
+    pub(crate) user: Option<String>,
     /// The namespace of the request, or `None` at cluster scope.
-    pub namespace: Option<String>,
+    pub(crate) namespace: Option<String>,
 }
 
 impl Denied {

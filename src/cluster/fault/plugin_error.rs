@@ -52,7 +52,7 @@ pub enum BadCredentials {
 
 impl BadCredentials {
     /// Returns hints for fixing the error.
-    pub fn hints(&self) -> Vec<String> {
+    pub(crate) fn hints(&self) -> Vec<String> {
         match self {
             Self::NotFound {
                 install_hint: Some(hint),

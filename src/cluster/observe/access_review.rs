@@ -30,7 +30,7 @@ impl Cluster {
 
     /// Checks whether the user has a permission in the namespace, such as `create` on
     /// `("", "pods/log")`. `name` names one object, since a Role may be restricted to some.
-    pub async fn may(
+    pub(crate) async fn may(
         &self,
         right: &str,
         (group, resource): (&str, &str),

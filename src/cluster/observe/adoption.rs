@@ -47,7 +47,6 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::security::CLIENT_PORT;
 use crate::ensemble::store;
 use crate::manifest::services;
-use crate::observation::assemble;
 use crate::observation::object_facts;
 use crate::zookeeper::four_letter::mntr::Mntr;
 use crate::zookeeper::four_letter::query::query_word;

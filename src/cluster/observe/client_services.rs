@@ -26,19 +26,19 @@ use crate::observation::object_facts;
 /// A Service through which clients reach servers.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ClientService {
-    pub name: String,
+    pub(crate) name: String,
     /// Whether its instance label names this ensemble or, without that label, its selector follows
     /// the convention.
-    pub is_known: bool,
+    pub(crate) is_known: bool,
     /// Whether the plugin manages the Service.
-    pub is_ours: bool,
+    pub(crate) is_ours: bool,
     /// The client port, if the Service has one.
-    pub port: Option<u16>,
-    pub exposure: Exposure,
+    pub(crate) port: Option<u16>,
+    pub(crate) exposure: Exposure,
     /// Whether `port` is the TLS port of a managed ensemble.
-    pub is_tls: bool,
+    pub(crate) is_tls: bool,
     /// The same Service at its plaintext port, if it has one beside the TLS port.
-    pub plaintext: Option<Box<Self>>,
+    pub(crate) plaintext: Option<Box<Self>>,
     target: Option<IntOrString>,
     selector: BTreeMap<String, String>,
 }
@@ -57,16 +57,16 @@ pub(crate) enum Exposure {
 /// A pod behind a Service.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Endpoint {
-    pub pod: String,
+    pub(crate) pod: String,
     /// Whether the pod is ready, and so receives client traffic.
-    pub ready: bool,
+    pub(crate) ready: bool,
     /// The IP of the pod's node.
-    pub host_ip: Option<String>,
+    pub(crate) host_ip: Option<String>,
     /// The server's client port in the pod.
-    pub port: u16,
+    pub(crate) port: u16,
     /// The Secrets that the pod mounts. If there are any, the port may use TLS.
-    pub secrets: Vec<String>,
-    pub security: ServerSecurity,
+    pub(crate) secrets: Vec<String>,
+    pub(crate) security: ServerSecurity,
 }
 
 impl Cluster {

@@ -22,7 +22,6 @@ use crate::ensemble::observed::inheritance::Inheritance;
 use crate::ensemble::store;
 use crate::manifest::adoption::dns_records::SKIP_MIRROR;
 use crate::manifest::adoption::dns_records::SLICE_MANAGER;
-use crate::observation::assemble;
 use crate::observation::inheritance::assessment;
 use crate::observation::inheritance::record;
 use crate::observation::inheritance::record::Remains;
@@ -59,7 +58,7 @@ impl Cluster {
             |seen| async move {
                 if let Some(mut found) = Box::pin(self.inheritance_of(seen, heirs)).await {
                     found.notes.retain(|_| is_check);
-                    seen.inheritance = Some(found);
+                    seen.inheritance = Some(Box::new(found));
                 }
             },
         );

@@ -30,13 +30,13 @@ pub(crate) const CHUNK: u32 = 500;
 #[derive(Clone, Debug)]
 pub(crate) struct Scope {
     /// The namespace, or `None` for all namespaces.
-    pub namespace: Option<String>,
+    pub(crate) namespace: Option<String>,
     /// Restricts the scope to one instance label.
-    pub instance: Option<String>,
+    pub(crate) instance: Option<String>,
     /// An additional label selector.
-    pub selector: Option<String>,
+    pub(crate) selector: Option<String>,
     /// The page size; 0 disables pagination.
-    pub chunk: u32,
+    pub(crate) chunk: u32,
 }
 
 impl Default for Scope {

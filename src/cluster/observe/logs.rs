@@ -25,34 +25,34 @@ const SEARCH_TIMEOUT: Duration = Duration::from_secs(30);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Container<'a> {
     /// The pod's name.
-    pub pod: &'a str,
+    pub(crate) pod: &'a str,
     /// The container's name.
-    pub name: &'a str,
+    pub(crate) name: &'a str,
 }
 
 /// Limits on how much of a log is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tail {
     /// The maximum number of lines, counted from the end.
-    pub lines: i64,
+    pub(crate) lines: i64,
     /// The maximum number of bytes of those lines.
-    pub bytes: i64,
+    pub(crate) bytes: i64,
     /// The maximum age in seconds, if any.
-    pub since: Option<i64>,
+    pub(crate) since: Option<i64>,
     /// Whether to read the previous container instance.
-    pub previous: bool,
+    pub(crate) previous: bool,
 }
 
 /// Options for streaming a log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LogOptions {
     /// Whether to keep streaming new lines.
-    pub follow: bool,
+    pub(crate) follow: bool,
     /// Whether to read the previous container instance.
-    pub previous: bool,
+    pub(crate) previous: bool,
     /// The maximum number of existing lines, counted from the end.
-    pub tail: Option<i64>,
-    pub since: Option<Since>,
+    pub(crate) tail: Option<i64>,
+    pub(crate) since: Option<Since>,
 }
 
 /// The start of a log stream.
@@ -65,7 +65,7 @@ pub(crate) enum Since {
 }
 
 /// A log that is read line by line.
-pub struct Log {
+pub(crate) struct Log {
     text: Pin<Box<dyn AsyncBufRead + Send>>,
     /// The part of the next line received so far.
     part: Vec<u8>,
@@ -73,7 +73,11 @@ pub struct Log {
 
 /// Returns the last lines of a container's log. Fails if `previous` is set and there is no previous
 /// instance.
-pub async fn tail(pods: &Api<Pod>, container: Container<'_>, tail: Tail) -> Result<String, Fault> {
+pub(crate) async fn tail(
+    pods: &Api<Pod>,
+    container: Container<'_>,
+    tail: Tail,
+) -> Result<String, Fault> {
     let params = LogParams {
         container: Some(container.name.to_owned()),
         tail_lines: Some(tail.lines),
@@ -155,7 +159,7 @@ impl Log {
     ///
     /// # Errors
     /// The connection broke.
-    pub async fn next(&mut self) -> Result<Option<(Timestamp, String)>, Fault> {
+    pub(crate) async fn next(&mut self) -> Result<Option<(Timestamp, String)>, Fault> {
         loop {
             let read = self.text.read_until(b'\n', &mut self.part).await;
             read.map_err(|error| Fault::Unconnected(describe_disconnect(&error)))?;

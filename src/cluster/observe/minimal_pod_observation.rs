@@ -17,7 +17,6 @@ use crate::ensemble::announcement::Announcement;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::store;
-use crate::observation::assemble;
 use crate::observation::assemble::assemble_ensemble;
 use crate::observation::assemble::ensemble_names;
 use crate::observation::object_facts;
@@ -49,12 +48,9 @@ impl Cluster {
         let (pods, services) = futures::join!(self.pods(&all), self.services());
         match self.assemble_from_pods(name, pods?, services?) {
             Some(seen) => Ok(Some(seen)),
-            None => match self.observe(name, ProbeOptions::nobody()).await? {
+            None => match Box::pin(self.observe(name, ProbeOptions::nobody())).await? {
                 Some(seen) => Ok(Some(seen)),
-                None => {
-                    self.observe_third_party(name, ProbeOptions::default())
-                        .await
-                }
+                None => Box::pin(self.observe_third_party(name, ProbeOptions::default())).await,
             },
         }
     }

@@ -27,7 +27,8 @@ impl Cluster {
         let helper = self.restore_helper(seen).await;
         seen.restore_helper = helper
             .clone()
-            .and_then(|it| Some((it.id, it.pod?, it.claim)));
+            .and_then(|it| Some((it.id, it.pod?, it.claim)))
+            .map(Box::new);
         seen.restore_quota = self.quota_against_helper(seen, helper.is_some()).await;
         let pending = seen
             .members

@@ -25,16 +25,16 @@ use crate::manifest::services::selects;
 use crate::observation::object_facts;
 
 /// The objects of one kind.
-pub struct Documents {
+pub(crate) struct Documents {
     /// The resource name with its group, such as `statefulsets.apps`.
-    pub resource: &'static str,
+    pub(crate) resource: &'static str,
     /// A `List`, as printed by `kubectl get -o json`.
-    pub list: Result<Value, Fault>,
+    pub(crate) list: Result<Value, Fault>,
 }
 
 impl Cluster {
     /// Returns one list for each kind of an ensemble's objects, followed by their events.
-    pub async fn documents(&self, seen: &Observed) -> Vec<Documents> {
+    pub(crate) async fn documents(&self, seen: &Observed) -> Vec<Documents> {
         let its =
             |metadata: &ObjectMeta, object: &Value| belongs_to_ensemble(seen, metadata, object);
         let mut all = vec![

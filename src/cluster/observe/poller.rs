@@ -39,11 +39,11 @@ pub struct Poller<'a> {
 /// A decision and the observation that it is based on.
 pub struct Decided<T> {
     /// The observation.
-    pub seen: Observed,
+    pub(crate) seen: Observed,
     /// The time at which the observation began.
-    pub looked: Instant,
+    pub(crate) looked: Instant,
     /// The decision.
-    pub next: T,
+    pub(crate) next: T,
 }
 
 /// The lists and responses from earlier rounds.

@@ -1,7 +1,7 @@
 //! Finds the existing objects with names that an ensemble would use, and determines who owns them.
 
 mod cpu_constraints;
-pub mod network_policies;
+pub(crate) mod network_policies;
 mod openshift;
 
 use std::collections::BTreeMap;
@@ -38,7 +38,6 @@ use crate::manifest::config_maps;
 use crate::manifest::identity_secret;
 use crate::manifest::services;
 use crate::manifest::user_records::IdentityRecords;
-use crate::observation::assemble;
 use crate::observation::object_facts;
 use crate::observation::object_facts::Versions;
 use crate::observation::object_facts::qualified_name;
@@ -46,24 +45,24 @@ use crate::observation::object_facts::qualified_name;
 /// The desired and the existing objects, and their versions.
 pub(crate) struct Preflight {
     /// The desired ensemble.
-    pub ensemble: Ensemble,
+    pub(crate) ensemble: Ensemble,
     /// The desired objects.
-    pub objects: Objects,
-    pub existing: Existing,
+    pub(crate) objects: Objects,
+    pub(crate) existing: Existing,
     /// The versions of the ensemble's existing objects.
-    pub versions: Versions,
+    pub(crate) versions: Versions,
     /// Terminating objects, which cannot be recreated until they are gone.
-    pub terminating: Vec<String>,
+    pub(crate) terminating: Vec<String>,
     /// The existing StatefulSets from which an unfinished update withholds its pod template.
-    pub withheld: Vec<String>,
+    pub(crate) withheld: Vec<String>,
     /// Whether a StatefulSet, a Service or the budget exists, which `delete` would have removed.
-    pub is_deployed: bool,
+    pub(crate) is_deployed: bool,
     /// Whether a claim is much younger than its server, and so has replaced another.
-    pub has_replaced_disk: bool,
+    pub(crate) has_replaced_disk: bool,
     /// The identity, if it has the copy of the seal.
-    pub sealed_identity: Option<Box<Secret>>,
+    pub(crate) sealed_identity: Option<Box<Secret>>,
     /// What a restore has left for a new identity.
-    pub restored: IdentityRecords,
+    pub(crate) restored: IdentityRecords,
 }
 
 impl Cluster {

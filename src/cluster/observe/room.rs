@@ -28,7 +28,6 @@ use crate::ensemble::ServerId;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
-use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::room::NodeRoom;
 use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::room::ZONE;
@@ -55,12 +54,6 @@ fn welcomes(node: &Node, ensemble: &Ensemble) -> bool {
 }
 
 impl Cluster {
-    /// Returns the zone of each server whose node has one. Unknown without permission to get nodes.
-    pub async fn zones(&self, seen: &Observed) -> Fact<BTreeMap<ServerId, String>> {
-        let nodes = self.node_labels(&seen.nodes()).await;
-        nodes.map_or(Fact::Unknown, |it| Fact::Known(zones(seen, &it)))
-    }
-
     /// Reads the metadata of the servers' nodes concurrently.
     pub(crate) async fn node_labels(&self, names: &BTreeSet<String>) -> Result<NodeLabels, String> {
         let api = Api::<Node>::all(self.client.clone());

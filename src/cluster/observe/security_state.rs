@@ -206,7 +206,7 @@ impl Cluster {
         seen: &Observed,
         is_thorough: bool,
         prefetched: Option<&PrefetchedTls>,
-    ) -> Option<SecurityState> {
+    ) -> Option<Box<SecurityState>> {
         let ensemble = seen.ensemble().filter(|it| it.security.needs_secrets())?;
         let has_tls = ensemble.security.tls.is_on();
         let secrets = || self.readable_tls_secrets(&seen.namespace, ensemble, prefetched);
@@ -219,13 +219,13 @@ impl Cluster {
             Box::pin(self.examine_ports(seen, is_thorough || certificates.is_none(), early)),
             OptionFuture::from(certificates.is_some().then(clients))
         );
-        Some(SecurityState {
+        Some(Box::new(SecurityState {
             handshakes,
             resetting,
             is_thorough,
             clients: clients.unwrap_or_default().0,
             clock_offset: self.warnings.clock_offset(),
             certificates: certificates.map_or(Fact::Unknown, Fact::Known),
-        })
+        }))
     }
 }

@@ -6,9 +6,9 @@ use std::time::Duration;
 #[derive(Clone, Copy, Debug)]
 pub struct ProbeOptions {
     /// The amount of detail to query.
-    pub depth: Depth,
+    pub(crate) depth: Depth,
     /// The timeout for each server.
-    pub deadline: Duration,
+    pub(crate) deadline: Duration,
 }
 
 impl ProbeOptions {
@@ -32,7 +32,7 @@ impl Default for ProbeOptions {
 
 /// The amount of detail that a probe queries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Depth {
+pub(crate) enum Depth {
     /// No probe; only Kubernetes objects are read.
     Nothing,
     /// Like `Brief`, but opens no session to read the member list of a leader that refuses `conf`.

@@ -15,7 +15,7 @@ const MAX_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// The timeout for server responses, either fixed or adaptive.
 #[derive(Clone, Debug, Default)]
-pub struct ProbeTimeout {
+pub(crate) struct ProbeTimeout {
     told: Option<Duration>,
     /// How long the last request for pods took, in milliseconds.
     latency_ms: Arc<AtomicU64>,
@@ -23,7 +23,7 @@ pub struct ProbeTimeout {
 
 impl ProbeTimeout {
     /// Uses the value of `--probe-timeout` if given, and an adaptive timeout otherwise.
-    pub fn told(told: Option<Duration>) -> Self {
+    pub(crate) fn told(told: Option<Duration>) -> Self {
         Self {
             told,
             ..Self::default()
@@ -37,7 +37,7 @@ impl ProbeTimeout {
     }
 
     /// Returns the effective timeout for an operation whose default is `usual`.
-    pub fn of(&self, usual: Duration) -> Duration {
+    pub(crate) fn of(&self, usual: Duration) -> Duration {
         let pace = Duration::from_millis(self.latency_ms.load(Ordering::Relaxed));
         let slow = pace.saturating_mul(LATENCY_FACTOR).min(MAX_TIMEOUT);
         self.told.unwrap_or_else(|| usual.max(slow))

@@ -50,10 +50,16 @@ fn each_change_has_a_description_and_a_resume_command() {
     for (text, what, command) in told {
         let aim = aim(text);
         assert_eq!(aim.describe_progress(), what);
-        assert_eq!(aim.command(&name), Some(format!("kubectl zk {command}")));
+        assert_eq!(
+            aim.suggestion(&name).map(|it| it.unscoped()),
+            Some(format!("kubectl zk {command}"))
+        );
     }
     let newer = aim(r#"{"verb":"adopt","more":1}"#);
-    assert_eq!((newer.verb, newer.command(&name)), (Operation::Other, None));
+    assert_eq!(
+        (newer.verb, newer.suggestion(&name).map(|it| it.unscoped())),
+        (Operation::Other, None)
+    );
 }
 
 #[test]

@@ -2,7 +2,6 @@
 
 use crate::ensemble::Chroot;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::intent::labels;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use serde::Deserialize;

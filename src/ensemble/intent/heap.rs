@@ -23,11 +23,11 @@ const MIN_HEAP_MIB: i128 = 2;
 /// A heap flag with which a server would fail to start or run out of memory.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{} {flag}: {why}", Name::of("jvm-flags"))]
-pub struct InvalidHeapFlag {
+pub(crate) struct InvalidHeapFlag {
     /// The flag as given.
-    pub flag: String,
+    pub(crate) flag: String,
     /// The reason for rejecting the flag.
-    pub why: String,
+    pub(crate) why: String,
 }
 
 /// Validates the heap flags. `heap` is the size that applies without a flag, and `limit` the
@@ -35,7 +35,7 @@ pub struct InvalidHeapFlag {
 ///
 /// # Errors
 /// Returns the first invalid flag.
-pub fn check(flags: &str, heap: i128, limit: i128) -> Result<(), InvalidHeapFlag> {
+pub(crate) fn check(flags: &str, heap: i128, limit: i128) -> Result<(), InvalidHeapFlag> {
     let mut most = heap;
     for (names, is_most) in [(MAX_HEAP_FLAGS, true), (INITIAL_HEAP_FLAGS, false)] {
         let Some((flag, size)) = last_size_flag(flags, names) else {
@@ -67,7 +67,7 @@ pub fn check(flags: &str, heap: i128, limit: i128) -> Result<(), InvalidHeapFlag
 }
 
 /// Returns the maximum heap size in MiB, if the flags set one.
-pub fn max_from_flags(flags: &str) -> Option<i128> {
+pub(crate) fn max_from_flags(flags: &str) -> Option<i128> {
     last_size_flag(flags, MAX_HEAP_FLAGS)?.1
 }
 

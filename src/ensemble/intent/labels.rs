@@ -34,13 +34,13 @@ pub(crate) const MANAGER: &str = "kubectl-zk";
 pub(crate) const HELM_RELEASE: &str = "meta.helm.sh/release-name";
 
 /// The convention's label of a server's id.
-pub const SERVER: &str = "server";
+pub(crate) const SERVER: &str = "server";
 
 /// The convention's label of every pod: `name: zookeeper-pod`.
-pub const NAME: &str = "name";
+pub(crate) const NAME: &str = "name";
 
 /// The value of [`NAME`].
-pub const POD: &str = "zookeeper-pod";
+pub(crate) const POD: &str = "zookeeper-pod";
 
 /// Disk annotation: the ensemble's UUID, set once the ensemble has had a quorum.
 pub(crate) const FOUNDED: &str = "kubectl-zk/founded";
@@ -69,7 +69,7 @@ pub(crate) const UPDATING: &str = "kubectl-zk/updating";
 
 /// Intent annotation: the `Announcement` as JSON. On other objects it holds the id of the last
 /// change that fenced them, so that a request planned earlier fails on the resource version.
-pub const CHANGE: &str = "kubectl-zk/change";
+pub(crate) const CHANGE: &str = "kubectl-zk/change";
 
 /// Identity annotation: the names of the ensemble's other Secrets, separated by commas. It lets
 /// verbs find them without permission to list Secrets.
@@ -81,10 +81,10 @@ pub(crate) const RETRIED: &str = "kubectl-zk/retried";
 
 /// Annotation of objects that are not managed by server-side apply: the user's labels and
 /// annotations as JSON, recorded so that they can be removed later.
-pub const ADDED: &str = "kubectl-zk/added";
+pub(crate) const ADDED: &str = "kubectl-zk/added";
 
 /// Returns the labels of every object of the ensemble.
-pub fn common(name: &EnsembleName) -> Labels {
+pub(crate) fn common(name: &EnsembleName) -> Labels {
     labels(&[
         (APPLICATION, ZOOKEEPER),
         (INSTANCE, name.as_str()),
@@ -103,7 +103,7 @@ pub(crate) fn versioned(ensemble: &Ensemble) -> Labels {
 }
 
 /// Selects every pod of the ensemble.
-pub fn selector(name: &EnsembleName) -> Labels {
+pub(crate) fn selector(name: &EnsembleName) -> Labels {
     labels(&[(NAME, POD), (INSTANCE, name.as_str())])
 }
 
@@ -124,7 +124,7 @@ pub(crate) fn service_selector(ensemble: &Ensemble, mut pods: Labels) -> Labels 
 }
 
 /// Converts labels to a `LabelSelector`.
-pub fn matching(labels: Labels) -> LabelSelector {
+pub(crate) fn matching(labels: Labels) -> LabelSelector {
     LabelSelector {
         match_labels: Some(labels),
         ..LabelSelector::default()
@@ -180,7 +180,7 @@ pub(crate) fn user_metadata_record(metadata: &ObjectMeta) -> Option<&String> {
 }
 
 /// Builds object metadata from a name and labels.
-pub fn metadata(name: String, labels: Labels) -> ObjectMeta {
+pub(crate) fn metadata(name: String, labels: Labels) -> ObjectMeta {
     ObjectMeta {
         name: Some(name),
         labels: Some(labels),
@@ -228,7 +228,7 @@ pub(crate) fn is_label_value(text: &str) -> bool {
 }
 
 /// Formats a selector for `kubectl -l`: `name=zookeeper-pod,server=1`.
-pub fn query(selector: &Labels) -> String {
+pub(crate) fn query(selector: &Labels) -> String {
     let terms = selector.iter();
     let terms: Vec<String> = terms.map(|(key, value)| format!("{key}={value}")).collect();
     terms.join(",")

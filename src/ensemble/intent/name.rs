@@ -43,7 +43,7 @@ impl EnsembleName {
     }
 
     /// The name as text.
-    pub fn as_str(&self) -> &str {
+    pub(crate) fn as_str(&self) -> &str {
         &self.0
     }
 
@@ -68,7 +68,7 @@ impl EnsembleName {
     }
 
     /// A server's only pod.
-    pub fn pod(&self, id: ServerId) -> String {
+    pub(crate) fn pod(&self, id: ServerId) -> String {
         format!("{self}-server-{id}-0")
     }
 
@@ -94,22 +94,22 @@ impl EnsembleName {
     }
 
     /// A server's PersistentVolumeClaim, as its StatefulSet names it.
-    pub fn claim(&self, id: ServerId) -> String {
+    pub(crate) fn claim(&self, id: ServerId) -> String {
         format!("data-{self}-server-{id}-0")
     }
 
     /// The ConfigMap with the intent. The budget and the network policy have the same name.
-    pub fn intent(&self) -> String {
+    pub(crate) fn intent(&self) -> String {
         self.0.clone()
     }
 
     /// The seal: the ConfigMap that records that bootstrap has completed.
-    pub fn seal(&self) -> String {
+    pub(crate) fn seal(&self) -> String {
         format!("{self}-founded")
     }
 
     /// The Secret with the UUID and the superuser's password.
-    pub fn identity(&self) -> String {
+    pub(crate) fn identity(&self) -> String {
         format!("{self}-identity")
     }
 
@@ -155,7 +155,7 @@ impl EnsembleName {
     }
 
     /// The ConfigMap with the addresses of the servers' Services.
-    pub fn addresses(&self) -> String {
+    pub(crate) fn addresses(&self) -> String {
         format!("{self}-addresses")
     }
 

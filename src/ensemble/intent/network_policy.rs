@@ -10,7 +10,7 @@ use serde::Serialize;
 /// that selects a pod denies the rest, so the right choice depends on the namespace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum PolicyMode {
+pub(crate) enum PolicyMode {
     /// No other policy selects the pods, so this one keeps their other ports open.
     Open,
     /// Other policies select the pods, and they decide about the other ports.
@@ -20,7 +20,7 @@ pub enum PolicyMode {
 /// Clients that may connect to the client ports.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub enum ClientSource {
+pub(crate) enum ClientSource {
     /// The pods of a namespace that have all these labels.
     Pods {
         /// A namespace, `*` for all of them, or `None` for the ensemble's own.
@@ -51,7 +51,7 @@ pub(crate) enum PolicyDetection {
 
 /// The combined effect of a namespace's policies on the ingress of an ensemble's pods.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Ingress {
+pub(crate) struct Ingress {
     /// Whether the ensemble's own policy exists.
     pub(crate) has_own_policy: bool,
     /// Whether an unrelated policy has the ensemble's name.

@@ -11,34 +11,34 @@ pub(crate) const DEFAULT_USER: i64 = 1000;
 /// The scheduling constraints and user of the pods.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct Placement {
+pub(crate) struct Placement {
     /// The anti-affinity between servers.
     #[serde(default)]
-    pub anti_affinity: AntiAffinity,
+    pub(crate) anti_affinity: AntiAffinity,
     /// The topology keys of the anti-affinity.
     #[serde(default = "default_topology_keys")]
-    pub topology_keys: Vec<String>,
+    pub(crate) topology_keys: Vec<String>,
     /// The topology key over which servers are spread evenly.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub topology_spread: Option<String>,
+    pub(crate) topology_spread: Option<String>,
     /// Labels that a node must have.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub node_selector: BTreeMap<String, String>,
+    pub(crate) node_selector: BTreeMap<String, String>,
     /// Taints that are tolerated.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub tolerations: Vec<Toleration>,
+    pub(crate) tolerations: Vec<Toleration>,
     /// The pods' PriorityClass.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub priority_class: Option<String>,
+    pub(crate) priority_class: Option<String>,
     /// The user and group that own the data; none leaves them to the cluster (OpenShift).
     #[serde(default = "default_user")]
-    pub run_as_user: Option<i64>,
+    pub(crate) run_as_user: Option<i64>,
 }
 
 /// The strictness of the anti-affinity between servers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum AntiAffinity {
+pub(crate) enum AntiAffinity {
     /// Servers are scheduled apart if possible.
     #[default]
     Preferred,
@@ -51,16 +51,16 @@ pub enum AntiAffinity {
 /// A taint that is tolerated: `key=value:effect`, `key:effect`, `key` or `*` for all.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Toleration {
+pub(crate) struct Toleration {
     /// The taint key. `None` matches every taint.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub key: Option<String>,
+    pub(crate) key: Option<String>,
     /// The taint value. `None` matches every value.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub value: Option<String>,
+    pub(crate) value: Option<String>,
     /// The taint effect. `None` matches every effect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub effect: Option<String>,
+    pub(crate) effect: Option<String>,
 }
 
 impl Default for Placement {

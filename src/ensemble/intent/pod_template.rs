@@ -1,6 +1,6 @@
 //! Validates and merges the user's additions to the server pods (`--pod-template`).
 
-pub mod references;
+pub(crate) mod references;
 
 use crate::ensemble::notation::Name;
 use crate::ensemble::notation::Notation;
@@ -11,7 +11,7 @@ use serde_json::Value;
 
 /// The name by which a template refers to the server container. The real name includes the server
 /// id.
-pub const SERVER: &str = "zookeeper";
+pub(crate) const SERVER: &str = "zookeeper";
 
 /// The pod fields that may be set, including their subfields.
 const ALLOWED_POD_FIELDS: [&str; 15] = [
@@ -91,11 +91,11 @@ const RESERVED_VOLUMES: [(&str, &str); 6] = [
 /// A partial `PodTemplateSpec` that sets no field on which the plugin relies.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct PodTemplate(Value);
+pub(crate) struct PodTemplate(Value);
 
 /// An error from validating a pod template.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum InvalidTemplate {
+pub(crate) enum InvalidTemplate {
     /// The document has neither `metadata` nor `spec`.
     #[error("a pod template has the fields metadata and spec, as in a Deployment")]
     Form,
@@ -133,7 +133,7 @@ impl PodTemplate {
     ///
     /// # Errors
     /// Returns the first problem, such as a field that cannot be set.
-    pub fn new(template: Value) -> Result<Self, InvalidTemplate> {
+    pub(crate) fn new(template: Value) -> Result<Self, InvalidTemplate> {
         match problems(&template).into_iter().next() {
             Some(problem) => Err(problem),
             None => Ok(Self(template)),
@@ -155,7 +155,7 @@ impl PodTemplate {
     }
 
     /// Merges these additions into `template`. `container` is the name of the server container.
-    pub fn over(&self, mut template: Value, container: &str) -> Value {
+    pub(crate) fn over(&self, mut template: Value, container: &str) -> Value {
         let mut more = self.0.clone();
         let containers = more.pointer_mut("/spec/containers");
         let containers = containers.and_then(Value::as_array_mut);

@@ -9,7 +9,7 @@ use serde::Serialize;
 /// A positive quantity that keeps its original notation.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
-pub struct Quantity {
+pub(crate) struct Quantity {
     text: String,
     thousandths: i128,
 }
@@ -17,11 +17,11 @@ pub struct Quantity {
 /// An error from parsing a quantity.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0:?} is not a quantity: a number above 0 with a suffix such as m, M, G, Mi or Gi")]
-pub struct InvalidQuantity(String);
+pub(crate) struct InvalidQuantity(String);
 
 impl Quantity {
     /// Whole units (bytes, cores), rounded down.
-    pub fn units(&self) -> i128 {
+    pub(crate) fn units(&self) -> i128 {
         self.thousandths / 1000
     }
 
@@ -31,7 +31,7 @@ impl Quantity {
     }
 
     /// Mebibytes, rounded down.
-    pub fn mebibytes(&self) -> i128 {
+    pub(crate) fn mebibytes(&self) -> i128 {
         self.units() >> 20
     }
 

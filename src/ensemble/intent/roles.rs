@@ -15,10 +15,10 @@ use crate::ensemble::membership::Role;
 pub(crate) const MAX_OBSERVERS: u8 = 16;
 
 /// Every server's role by its id.
-pub type Roles = BTreeMap<ServerId, Role>;
+pub(crate) type Roles = BTreeMap<ServerId, Role>;
 
 /// Returns the roles for the given numbers of voters and observers.
-pub fn roles(voters: Size, observers: u8) -> Roles {
+pub(crate) fn roles(voters: Size, observers: u8) -> Roles {
     let last = voters.get().saturating_add(observers.min(MAX_OBSERVERS));
     let role = |number| {
         if number <= voters.get() {
@@ -88,7 +88,7 @@ impl Observed {
 
 impl Membership {
     /// The roles in a member list.
-    pub fn roles(&self) -> Roles {
+    pub(crate) fn roles(&self) -> Roles {
         let roles = self.servers.iter().map(|(id, line)| (*id, line.role));
         roles.collect()
     }
@@ -96,7 +96,7 @@ impl Membership {
 
 impl Ensemble {
     /// Returns the role of every desired server.
-    pub fn roles(&self) -> Roles {
+    pub(crate) fn roles(&self) -> Roles {
         roles(self.replicas, self.observers)
     }
 
@@ -113,7 +113,7 @@ impl Ensemble {
     /// Returns a copy with the given numbers of voters and observers. The bootstrap member list
     /// stays the same.
     #[must_use]
-    pub fn scaled(&self, voters: Size, observers: u8) -> Self {
+    pub(crate) fn scaled(&self, voters: Size, observers: u8) -> Self {
         let founders = self.founders.unwrap_or(self.replicas);
         Self {
             replicas: voters,

@@ -34,7 +34,7 @@ const CIPHER_SUITES: &str = "TLS_AES_256_GCM_SHA384,TLS_AES_128_GCM_SHA256,\
 /// The TLS and authentication settings of an ensemble.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default, deny_unknown_fields)]
-pub struct SecuritySettings {
+pub(crate) struct SecuritySettings {
     /// The stage that the pod templates have.
     pub(crate) tls: TlsStage,
     /// The mode that an unfinished migration leads to.
@@ -57,7 +57,7 @@ pub struct SecuritySettings {
 /// A TLS mode, or one of the two stages between `off` and the other modes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum TlsStage {
+pub(crate) enum TlsStage {
     /// Every port is plaintext.
     #[default]
     Off,

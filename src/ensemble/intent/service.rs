@@ -9,21 +9,21 @@ use serde::Serialize;
 /// The settings of the client Service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct Exposure {
+pub(crate) struct Exposure {
     /// The Service type.
     #[serde(default, rename = "type")]
-    pub kind: ServiceType,
+    pub(crate) kind: ServiceType,
     /// The Service's annotations.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub annotations: BTreeMap<String, String>,
+    pub(crate) annotations: BTreeMap<String, String>,
     /// The CIDRs that the load balancer admits.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub source_ranges: Vec<String>,
+    pub(crate) source_ranges: Vec<String>,
 }
 
 /// The type of the client Service.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum ServiceType {
+pub(crate) enum ServiceType {
     /// Reachable only inside the cluster.
     #[default]
     #[serde(rename = "ClusterIP")]

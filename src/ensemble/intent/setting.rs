@@ -22,7 +22,7 @@ use strsim::osa_distance;
 
 /// An error from validating a setting. The message suggests an alternative.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum InvalidSetting {
+pub(crate) enum InvalidSetting {
     /// Not of the form KEY=VALUE.
     #[error("{0:?} is not a setting: KEY=VALUE, on one line")]
     Form(String),
@@ -74,7 +74,7 @@ pub enum InvalidSetting {
 ///
 /// # Errors
 /// Fails on a malformed line, a fixed or misspelt key, an invalid value, or a key with two values.
-pub fn parse<'a>(
+pub(crate) fn parse<'a>(
     lines: impl IntoIterator<Item = &'a str>,
 ) -> Result<BTreeMap<String, String>, InvalidSetting> {
     let mut settings = BTreeMap::new();
@@ -117,7 +117,7 @@ pub(crate) fn effective(user: &BTreeMap<String, String>) -> BTreeMap<String, Str
 
 /// Whether ZooKeeper is known to support the key. ZooKeeper silently turns any other key into a
 /// system property.
-pub fn is_known(key: &str) -> bool {
+pub(crate) fn is_known(key: &str) -> bool {
     known_keys().any(|known| known == key)
         || PROVIDER_PREFIXES
             .iter()

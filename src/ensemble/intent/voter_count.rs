@@ -12,32 +12,32 @@ use crate::ensemble::ServerId;
 /// guide).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "u8", into = "u8")]
-pub struct Size(u8);
+pub(crate) struct Size(u8);
 
 /// An error from parsing a number of voters.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("an ensemble has 1 to 9 voting servers, not {0:?}")]
-pub struct InvalidSize(String);
+pub(crate) struct InvalidSize(String);
 
 /// Returns the size of a majority of `voters`.
-pub fn quorum(voters: usize) -> usize {
+pub(crate) fn quorum(voters: usize) -> usize {
     voters / 2 + 1
 }
 
 impl Size {
     /// One server.
-    pub const ONE: Self = Self(1);
+    pub(crate) const ONE: Self = Self(1);
 
     /// The maximum size.
-    pub const MOST: Self = Self(9);
+    pub(crate) const MOST: Self = Self(9);
 
     /// The size as a plain number.
-    pub fn get(self) -> u8 {
+    pub(crate) fn get(self) -> u8 {
         self.0
     }
 
     /// Returns the size of a majority.
-    pub fn quorum(self) -> usize {
+    pub(crate) fn quorum(self) -> usize {
         quorum(self.0.into())
     }
 
@@ -47,7 +47,7 @@ impl Size {
     }
 
     /// The ids of a new ensemble of this size: 1 to N.
-    pub fn ids(self) -> impl Iterator<Item = ServerId> {
+    pub(crate) fn ids(self) -> impl Iterator<Item = ServerId> {
         (1..=self.0).filter_map(|number| ServerId::try_from(number).ok())
     }
 

@@ -64,7 +64,7 @@ impl Ensemble {
     }
 
     /// Returns the warnings for which `check` has no rule of their own.
-    pub fn setting_warnings(&self) -> Vec<String> {
+    pub(crate) fn setting_warnings(&self) -> Vec<String> {
         let mut advice = Vec::new();
         if self.is_ephemeral() {
             advice.push(format!(

@@ -9,7 +9,7 @@ use crate::ensemble::ServerId;
 
 /// The groups and weights of a hierarchical quorum. Empty for a simple majority quorum.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Votes {
+pub(crate) struct Votes {
     /// `group.1=1:2:3`
     groups: BTreeMap<u64, BTreeSet<ServerId>>,
     /// `weight.1=10`. The default weight is 1.
@@ -38,7 +38,7 @@ impl Votes {
     /// Returns how many of `servers` may fail in the worst case without loss of quorum, or `None`
     /// if they are not a quorum. A quorum needs more than half of the weight in more than half of
     /// the groups. Groups of weight zero do not count.
-    pub fn survive(&self, servers: &BTreeSet<ServerId>) -> Option<usize> {
+    pub(crate) fn survive(&self, servers: &BTreeSet<ServerId>) -> Option<usize> {
         let weight = |id: &ServerId| self.weights.get(id).copied().unwrap_or(1);
         let total = |group: &BTreeSet<ServerId>| group.iter().map(weight).sum::<u64>();
         let groups = self.groups.values().filter(|group| 0 < total(group));

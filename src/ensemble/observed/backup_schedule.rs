@@ -9,29 +9,29 @@ use crate::ensemble::suggestion::command;
 
 /// The last scheduled backup, as recorded by its job.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LastBackup {
+pub(crate) struct LastBackup {
     /// The start time, in Unix seconds.
-    pub taken: i64,
+    pub(crate) taken: i64,
     /// The file size in bytes.
-    pub size: u64,
+    pub(crate) size: u64,
     /// The file's location in the job's pod or in a bucket.
-    pub place: String,
+    pub(crate) place: String,
 }
 
 /// The status of a backup schedule. Times are in Unix seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Backups {
+pub(crate) struct Backups {
     /// Whether the schedule is suspended.
-    pub suspended: bool,
+    pub(crate) suspended: bool,
     /// Whether a backup is running.
-    pub active: bool,
+    pub(crate) active: bool,
     /// The time at which the last backup was due.
-    pub due: Option<i64>,
+    pub(crate) due: Option<i64>,
     /// The time at which the last backup completed.
-    pub made: Option<i64>,
+    pub(crate) made: Option<i64>,
     /// The latest time at which the next backup is due. Kubernetes records nothing if it cannot
     /// create a job.
-    pub next: Option<i64>,
+    pub(crate) next: Option<i64>,
 }
 
 /// Whether the jobs of a schedule may read the Secrets that they need.

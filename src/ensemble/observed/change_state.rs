@@ -15,7 +15,7 @@ use crate::ensemble::suggestion::scale_command;
 
 /// The state of an announced change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ChangeState {
+pub(crate) enum ChangeState {
     /// A command holds the change lease.
     Driven,
     /// No command holds the lease, but the change may complete by itself.
@@ -49,10 +49,6 @@ pub(crate) fn classify_change(change: &Announcement, seen: &Observed) -> ChangeS
 }
 
 /// Returns the command that reverts a change, if there is one.
-pub fn revert_command(goal: &ChangeGoal, seen: &Observed) -> Option<String> {
-    revert_suggestion(goal, seen).map(|it| it.unscoped())
-}
-
 pub(crate) fn revert_suggestion(goal: &ChangeGoal, seen: &Observed) -> Option<Suggestion> {
     let name = &seen.name;
     match goal.verb {
@@ -223,15 +219,21 @@ mod tests {
             ..ChangeGoal::of(Operation::Scale)
         };
         assert_eq!(
-            revert_command(&to(5), &seen).as_deref(),
+            revert_suggestion(&to(5), &seen)
+                .map(|it| it.unscoped())
+                .as_deref(),
             Some("kubectl zk scale zk --replicas 3")
         );
-        assert_eq!(revert_command(&to(3), &seen), None);
         assert_eq!(
-            revert_command(&ChangeGoal::of(Operation::Restart), &seen),
+            revert_suggestion(&to(3), &seen).map(|it| it.unscoped()),
             None
         );
-        let unwritten = revert_command(&ChangeGoal::of(Operation::Update), &seen);
+        assert_eq!(
+            revert_suggestion(&ChangeGoal::of(Operation::Restart), &seen).map(|it| it.unscoped()),
+            None
+        );
+        let unwritten =
+            revert_suggestion(&ChangeGoal::of(Operation::Update), &seen).map(|it| it.unscoped());
         assert_eq!(unwritten, None, "it would undo the update before");
     }
 }

@@ -5,27 +5,27 @@ const GONE: &str = "Gone";
 
 /// A server's disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Claim {
+pub(crate) struct Claim {
     /// The PersistentVolumeClaim's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The UID, which distinguishes claims of the same name.
-    pub uid: String,
+    pub(crate) uid: String,
     /// The `resourceVersion`. A change that relies on the disk fences it by writing to the claim
     /// first.
-    pub version: String,
+    pub(crate) version: String,
     /// Whether the claim is terminating. It is then deleted as soon as its pod is.
-    pub deleting: bool,
+    pub(crate) deleting: bool,
     /// Whether the claim has the bootstrap annotation. A claim created later lacks it until the
     /// ensemble is healthy again.
-    pub marked: bool,
+    pub(crate) marked: bool,
     /// The ensemble UUID in the bootstrap annotation.
-    pub uuid: Option<String>,
+    pub(crate) uuid: Option<String>,
     /// `Pending`, `Bound`, `Lost`; `Gone` if it was deleted under a running pod.
-    pub phase: String,
+    pub(crate) phase: String,
     /// The reason why the claim is not bound, from its newest event.
-    pub reason: Option<String>,
+    pub(crate) reason: Option<String>,
     /// The capacity, or else the requested size, as a Kubernetes quantity.
-    pub size: String,
+    pub(crate) size: String,
 }
 
 impl Claim {
@@ -46,7 +46,7 @@ impl Claim {
 
     /// Whether the data will outlive the pod: the claim is not terminating and has not lost its
     /// volume.
-    pub fn lasts(&self) -> bool {
+    pub(crate) fn lasts(&self) -> bool {
         !self.deleting && self.phase != "Lost"
     }
 }

@@ -7,7 +7,6 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::claim::Claim;
 use crate::ensemble::observed::live_objects::persistent_volumes::ServerVolume;
-use crate::ensemble::suggestion::command;
 
 /// The seconds within which a StatefulSet creates its first claim.
 pub(crate) const FIRST_CLAIM_SECS: i64 = 60;
@@ -139,16 +138,5 @@ impl Observed {
                 .then_some(member.id)
         };
         self.members.values().filter_map(refuses).collect()
-    }
-
-    /// Returns the command that copies a server's data directory to a local file.
-    pub fn copy_data_command(&self, id: ServerId) -> Option<String> {
-        let pod = self.members.get(&id)?.pod.as_ref()?;
-        let exec = command!("kubectl exec {} -c {}", pod.name, pod.container)
-            .in_namespace(&self.namespace);
-        Some(format!(
-            "{exec} -- tar czf - -C /data . >{}.tar.gz",
-            pod.name
-        ))
     }
 }

@@ -15,19 +15,19 @@ use crate::ensemble::suggestion::command;
 
 /// A field that was set by another field manager.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ExternalEdit {
+pub(crate) struct ExternalEdit {
     /// The object, in the format of `-o name`.
-    pub object: String,
+    pub(crate) object: String,
     /// The server, if the object is its StatefulSet.
-    pub server: Option<ServerId>,
+    pub(crate) server: Option<ServerId>,
     /// The field's path: `spec.template.spec.nodeSelector`.
-    pub field: String,
+    pub(crate) field: String,
     /// The category of the field.
-    pub part: EditScope,
+    pub(crate) part: EditScope,
     /// The field manager (`metadata.managedFields[].manager`), such as `kubectl-patch`.
-    pub by: String,
+    pub(crate) by: String,
     /// The time of that manager's last change to the object, in Unix seconds.
-    pub since: Option<i64>,
+    pub(crate) since: Option<i64>,
 }
 
 impl ExternalEdit {
@@ -38,7 +38,7 @@ impl ExternalEdit {
 
 /// The category of an externally edited field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EditScope {
+pub(crate) enum EditScope {
     /// A field that affects the server's next pod.
     Pod,
     /// A field that is compared by value: the server's image, or a field with a health rule of its
@@ -50,20 +50,20 @@ pub enum EditScope {
 
 /// An unrelated pod that the ensemble's Services and disruption budget select.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StrayPod {
+pub(crate) struct StrayPod {
     /// The pod's name.
-    pub pod: String,
+    pub(crate) pod: String,
     /// The pod's controller, such as `deployment/web`.
-    pub owner: Option<String>,
+    pub(crate) owner: Option<String>,
 }
 
 /// An object whose instance label was changed or removed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Relabelled {
+pub(crate) struct Relabelled {
     /// The object, such as `service/zk-client`.
-    pub object: String,
+    pub(crate) object: String,
     /// The label's current value, or empty if it was removed.
-    pub label: String,
+    pub(crate) label: String,
 }
 
 impl Relabelled {

@@ -2,12 +2,12 @@
 
 /// The Secret `NAME-identity`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Identity {
+pub(crate) struct Identity {
     /// The time of creation or of the last external edit to the data, in Unix seconds.
-    pub since: i64,
+    pub(crate) since: i64,
     /// The last external editor of the data and the current UUID, or `None` if only the plugin has
     /// written it.
-    pub edited: Option<(String, String)>,
+    pub(crate) edited: Option<(String, String)>,
     /// The keys that have been removed.
-    pub lacks: Vec<&'static str>,
+    pub(crate) lacks: Vec<&'static str>,
 }

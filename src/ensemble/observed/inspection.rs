@@ -7,16 +7,16 @@ use crate::ensemble::Zxid;
 
 /// The root znode, its children and its grandchildren.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Znodes {
+pub(crate) struct Znodes {
     /// The inspected znodes.
-    pub seen: Vec<Znode>,
+    pub(crate) seen: Vec<Znode>,
     /// The reasons for skipping others, in traversal order.
-    pub unseen: Vec<Unseen>,
+    pub(crate) unseen: Vec<Unseen>,
 }
 
 /// The reason why znodes were not inspected.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Unseen {
+pub(crate) enum Unseen {
     /// The ACL of this path denies access.
     Forbidden(String),
     /// This path has too many children. Holds their number.
@@ -27,18 +27,18 @@ pub enum Unseen {
 
 /// An inspected znode.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Znode {
+pub(crate) struct Znode {
     /// The znode's path.
-    pub path: String,
+    pub(crate) path: String,
     /// The number of children.
-    pub children: u64,
+    pub(crate) children: u64,
     /// The encoded size of the child list in bytes, if the children were listed.
-    pub list_size: Option<u64>,
+    pub(crate) list_size: Option<u64>,
     /// The data size in bytes.
-    pub size: u64,
+    pub(crate) size: u64,
     /// Whether anyone may change or delete the znode or its descendants. Set only for children of
     /// the root.
-    pub is_open: bool,
+    pub(crate) is_open: bool,
 }
 
 /// The volumes of a server, or why they could not be measured.
@@ -46,44 +46,44 @@ pub(crate) type Volumes = Result<Vec<Volume>, String>;
 
 /// A mounted claim. Sizes are in bytes and count allocated blocks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Volume {
+pub(crate) struct Volume {
     /// The mount path.
-    pub path: String,
+    pub(crate) path: String,
     /// The space used by the volume's own files (`du`).
-    pub files: u64,
+    pub(crate) files: u64,
     /// The space used on the file system, which other volumes may share (`df`).
-    pub used: u64,
+    pub(crate) used: u64,
     /// The space available to the server.
-    pub available: u64,
+    pub(crate) available: u64,
 }
 
 /// Diagnostics from a server's AdminServer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct AdminReport {
+pub(crate) struct AdminReport {
     /// The client with the most connections.
-    pub crowd: BusiestClient,
+    pub(crate) crowd: BusiestClient,
     /// Seconds by which the server's clock is ahead of the local one, if the server reports its
     /// time.
-    pub ahead: Option<i64>,
+    pub(crate) ahead: Option<i64>,
     /// The zxid of the last snapshot written or loaded. Queried only if it could be far behind.
-    pub snapshot: Option<Zxid>,
+    pub(crate) snapshot: Option<Zxid>,
     /// The addresses of clients that have not pinged for most of their sessions' timeouts.
-    pub silent: Vec<String>,
+    pub(crate) silent: Vec<String>,
     /// The data digests after every 128th recent transaction. Queried only if a server has counted
     /// a mismatch.
-    pub digests: BTreeMap<Zxid, i64>,
+    pub(crate) digests: BTreeMap<Zxid, i64>,
     /// The session with the largest share of the watches.
-    pub watches: LargestSession,
+    pub(crate) watches: LargestSession,
     /// The session with the largest share of the ephemeral znodes. Queried only on the leader.
-    pub ephemerals: LargestSession,
+    pub(crate) ephemerals: LargestSession,
     /// The encoded size of the watched paths of the session in `watches`, in bytes.
-    pub watch_bytes: u64,
+    pub(crate) watch_bytes: u64,
     /// The encoded size of the ephemeral paths of the session in `ephemerals`, in bytes.
-    pub ephemeral_bytes: u64,
+    pub(crate) ephemeral_bytes: u64,
     /// The watches that ZooKeeper counts but does not list by session, such as child watches.
-    pub unlisted_watches: u64,
+    pub(crate) unlisted_watches: u64,
     /// The effective `jute.maxbuffer`. Queried only if there is no intent to read it from.
-    pub max_buffer: Option<u32>,
+    pub(crate) max_buffer: Option<u32>,
 }
 
 impl AdminReport {
@@ -94,7 +94,7 @@ impl AdminReport {
 
 /// The session that has the largest share of a server's watches, or of the ephemeral znodes, by the size of the paths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum LargestSession {
+pub(crate) enum LargestSession {
     /// No session has any listable entries.
     #[default]
     Few,
@@ -108,16 +108,16 @@ pub enum LargestSession {
 impl LargestSession {
     /// The threshold for reporting paths whose size could not be measured. At 100 bytes each, this
     /// many fill the default `jute.maxbuffer`.
-    pub const MANY: u64 = 10_000;
+    pub(crate) const MANY: u64 = 10_000;
 }
 
 /// The address with the most connections to a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct BusiestClient {
+pub(crate) struct BusiestClient {
     /// The address, with its pod if that was looked up; empty if nobody is connected.
-    pub address: String,
+    pub(crate) address: String,
     /// The number of connections from the address.
-    pub connections: u64,
+    pub(crate) connections: u64,
     /// The limit per address (`maxClientCnxns`). 0 means unlimited.
-    pub limit: u64,
+    pub(crate) limit: u64,
 }

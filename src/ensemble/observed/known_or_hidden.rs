@@ -2,7 +2,7 @@
 
 /// An observed value that may be unknown, for example because a permission is missing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fact<T> {
+pub(crate) enum Fact<T> {
     /// The value was observed.
     Known(T),
     /// The value was not observed.
@@ -11,7 +11,7 @@ pub enum Fact<T> {
 
 impl<T: PartialEq> Fact<T> {
     /// Whether the value is known and equals `value`.
-    pub fn is(&self, value: &T) -> bool {
+    pub(crate) fn is(&self, value: &T) -> bool {
         matches!(self, Self::Known(known) if known == value)
     }
 }

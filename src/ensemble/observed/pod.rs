@@ -10,89 +10,89 @@ use crate::ensemble::observed::tls_client_credentials;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pod {
     /// The pod's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The UID, which distinguishes pods of the same name.
-    pub uid: String,
+    pub(crate) uid: String,
     /// The observed `resourceVersion`.
-    pub version: String,
+    pub(crate) version: String,
     /// Whether the pod has no persistent volume, so that its data is deleted with it.
-    pub has_no_disk: bool,
+    pub(crate) has_no_disk: bool,
     /// The mount paths of the server container's writable claims.
-    pub mounts: Vec<String>,
+    pub(crate) mounts: Vec<String>,
     /// Whether the server container has no readiness probe.
-    pub has_no_probe: bool,
+    pub(crate) has_no_probe: bool,
     /// The server's CPU limit, which a `LimitRange` or a webhook may have set.
-    pub cpu_limit: Option<Quantity>,
+    pub(crate) cpu_limit: Option<Quantity>,
     /// The server's memory limit.
-    pub memory_limit: Option<Quantity>,
+    pub(crate) memory_limit: Option<Quantity>,
     /// The name of the server container.
-    pub container: String,
+    pub(crate) container: String,
     /// The client port of a third-party server, which is not always 2181.
-    pub client_port: Option<u16>,
+    pub(crate) client_port: Option<u16>,
     /// The AdminServer port, if the user or the pod specifies one.
-    pub admin_port: Option<u16>,
+    pub(crate) admin_port: Option<u16>,
     /// The TLS credentials for the client port, or `None` for plain text.
-    pub tls: Option<tls_client_credentials::Tls>,
+    pub(crate) tls: Option<tls_client_credentials::Tls>,
     /// The TLS stage and required login of a managed server.
-    pub security: ServerSecurity,
+    pub(crate) security: ServerSecurity,
     /// The node to which the pod is assigned.
-    pub node: Option<String>,
+    pub(crate) node: Option<String>,
     /// `Pending`, `Running`, `Succeeded`, `Failed`, `Unknown`.
-    pub phase: String,
+    pub(crate) phase: String,
     /// Whether the pod is ready.
-    pub ready: bool,
+    pub(crate) ready: bool,
     /// The time since which the pod has been unready, in Unix seconds.
-    pub unready_since: Option<i64>,
+    pub(crate) unready_since: Option<i64>,
     /// Whether another container precedes the server's. kubectl defaults to the first container.
-    pub after_others: bool,
+    pub(crate) after_others: bool,
     /// A sidecar or init container that keeps the pod from becoming ready.
-    pub other: Option<FailingContainer>,
+    pub(crate) other: Option<FailingContainer>,
     /// Whether the pod is terminating.
-    pub deleting: bool,
+    pub(crate) deleting: bool,
     /// The pod's finalizers.
-    pub finalizers: Vec<String>,
+    pub(crate) finalizers: Vec<String>,
     /// The deletion deadline of a terminating pod, in Unix seconds.
-    pub due: Option<i64>,
+    pub(crate) due: Option<i64>,
     /// The reason why the pod cannot be scheduled.
-    pub unschedulable: Option<String>,
+    pub(crate) unschedulable: Option<String>,
     /// Whether capacity is being provided for the pod, by evicting other pods or by an autoscaler
     /// adding a node.
-    pub makes_room: bool,
+    pub(crate) makes_room: bool,
     /// The reason why the node is not ready, if it could be observed.
-    pub node_trouble: Option<String>,
+    pub(crate) node_trouble: Option<String>,
     /// The reason and message of the container's waiting state.
-    pub waiting: Option<(String, String)>,
+    pub(crate) waiting: Option<(String, String)>,
     /// The message of the event that explains why the container has not started: a warning, or an
     /// image pull in progress.
-    pub event: Option<String>,
+    pub(crate) event: Option<String>,
     /// The missing Secrets and ConfigMaps that the pod template refers to. Set only if the
     /// container has not started.
-    pub missing: Vec<Reference>,
+    pub(crate) missing: Vec<Reference>,
     /// The exception that the server logs repeatedly while it cannot join the quorum. Only `status`
     /// and `check` read the log.
-    pub exception: Option<String>,
+    pub(crate) exception: Option<String>,
     /// Whether the server container is running.
-    pub running: bool,
+    pub(crate) running: bool,
     /// The start time of the running container, in Unix seconds.
-    pub running_since: Option<i64>,
+    pub(crate) running_since: Option<i64>,
     /// Whether the running container has passed its startup probe.
-    pub was_started: bool,
+    pub(crate) was_started: bool,
     /// Whether the kubelet reports that the running container fails its readiness probe.
-    pub fails_probe: bool,
+    pub(crate) fails_probe: bool,
     /// The container's restart count.
-    pub restarts: i32,
+    pub(crate) restarts: i32,
     /// The container's last termination.
-    pub last_end: Option<ContainerExit>,
+    pub(crate) last_end: Option<ContainerExit>,
     /// The revision of the template from which the pod was created.
-    pub revision: Option<String>,
+    pub(crate) revision: Option<String>,
     /// The image of the server container.
-    pub image: String,
+    pub(crate) image: String,
     /// The creation time, in Unix seconds.
-    pub created: Option<i64>,
+    pub(crate) created: Option<i64>,
     /// The pod's controller, such as `deployment/zookeeper-1`.
-    pub owner: Option<String>,
+    pub(crate) owner: Option<String>,
     /// The controller's UID.
-    pub owner_uid: Option<String>,
+    pub(crate) owner_uid: Option<String>,
 }
 
 impl Pod {
@@ -103,26 +103,26 @@ impl Pod {
 
 /// A failing container other than the server's, such as an injected sidecar.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FailingContainer {
+pub(crate) struct FailingContainer {
     /// The container's name.
-    pub name: String,
+    pub(crate) name: String,
     /// A description of the container and its failure:
     /// `init container setup: it exited with code 4`.
-    pub what: String,
+    pub(crate) what: String,
     /// Whether the container has run and terminated, so that it has a log.
-    pub has_ended: bool,
+    pub(crate) has_ended: bool,
     /// Whether this is an init container that blocks the server because it cannot run or has failed
     /// more than once.
-    pub holds_up: bool,
+    pub(crate) holds_up: bool,
 }
 
 /// The termination state of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ContainerExit {
+pub(crate) struct ContainerExit {
     /// The reason from Kubernetes: `Error`, `OOMKilled`, `Completed`.
-    pub reason: String,
+    pub(crate) reason: String,
     /// The exit code.
-    pub code: i32,
+    pub(crate) code: i32,
     /// The termination message. The plugin's start script writes one sentence.
-    pub message: String,
+    pub(crate) message: String,
 }

@@ -9,7 +9,7 @@ use crate::ensemble::Zxid;
 
 /// The result of probing a server.
 #[derive(Clone, Debug)]
-pub enum Probe {
+pub(crate) enum Probe {
     /// The pod does not exist or is not running.
     NotAsked,
     /// The user lacks this permission to probe the server.
@@ -37,7 +37,7 @@ impl Probe {
     }
 
     /// Returns the reason why a probed server did not respond.
-    pub fn failure_reason(&self) -> Option<&str> {
+    pub(crate) fn failure_reason(&self) -> Option<&str> {
         match self {
             Self::Refused => Some("connection refused"),
             Self::Unreachable(why) | Self::UsedUp(why) => Some(why),
@@ -48,64 +48,64 @@ impl Probe {
 
 /// A serving server's responses to `srvr` and `conf`, and to `mntr` for a leader or a full probe.
 #[derive(Clone, Debug)]
-pub struct ProbeResponse {
+pub(crate) struct ProbeResponse {
     /// The id that the server reports. A standalone server always reports 0.
-    pub id: Option<ServerId>,
+    pub(crate) id: Option<ServerId>,
     /// The server's mode.
-    pub mode: Mode,
+    pub(crate) mode: Mode,
     /// The ZooKeeper version.
-    pub version: Option<Version>,
+    pub(crate) version: Option<Version>,
     /// The last zxid.
-    pub zxid: Zxid,
+    pub(crate) zxid: Zxid,
     /// The average latency since the server started serving, in milliseconds.
-    pub latency: f64,
+    pub(crate) latency: f64,
     /// Open client connections.
-    pub connections: u64,
+    pub(crate) connections: u64,
     /// The number of outstanding requests.
-    pub outstanding: u64,
+    pub(crate) outstanding: u64,
     /// The number of znodes.
-    pub znodes: u64,
+    pub(crate) znodes: u64,
     /// The member list in use, or `None` if `conf` is unavailable.
-    pub config: Option<Membership>,
+    pub(crate) config: Option<Membership>,
     /// Whether the server closed a session for lack of SASL. Tested only if `conf` is refused.
-    pub needs_sasl: bool,
+    pub(crate) needs_sasl: bool,
     /// The metrics from `mntr`.
-    pub monitor: Option<Monitor>,
+    pub(crate) monitor: Option<Monitor>,
 }
 
 /// Server metrics, mostly from `mntr`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Monitor {
+pub(crate) struct Monitor {
     /// The number of voters in the member list.
-    pub quorum_size: Option<u64>,
+    pub(crate) quorum_size: Option<u64>,
     /// A leader's followers in sync, including non-voting ones.
-    pub synced_followers: Option<u64>,
+    pub(crate) synced_followers: Option<u64>,
     /// A leader's non-voting followers in sync.
-    pub synced_non_voting_followers: Option<u64>,
+    pub(crate) synced_non_voting_followers: Option<u64>,
     /// A leader's observers in sync.
-    pub synced_observers: Option<u64>,
+    pub(crate) synced_observers: Option<u64>,
     /// A leader's learners that are being brought into sync.
-    pub pending_syncs: Option<u64>,
+    pub(crate) pending_syncs: Option<u64>,
     /// The number of watches.
-    pub watches: Option<u64>,
+    pub(crate) watches: Option<u64>,
     /// The approximate size of all znodes, in bytes.
-    pub data_size: Option<u64>,
+    pub(crate) data_size: Option<u64>,
     /// Milliseconds since the server started serving.
-    pub uptime: Option<u64>,
+    pub(crate) uptime: Option<u64>,
     /// The size of the data directory in bytes (`dirs`).
-    pub disk: Option<u64>,
+    pub(crate) disk: Option<u64>,
     /// The connection limit per client address (`conf`).
-    pub most_connections: Option<u64>,
+    pub(crate) most_connections: Option<u64>,
     /// The number of open file descriptors, including connections.
-    pub open_files: Option<u64>,
+    pub(crate) open_files: Option<u64>,
     /// The file descriptor limit.
-    pub most_files: Option<u64>,
+    pub(crate) most_files: Option<u64>,
     /// The 99th percentile latency of recent writes, in milliseconds.
-    pub slow_write: Option<u64>,
+    pub(crate) slow_write: Option<u64>,
     /// The median duration of recent transaction log syncs, in milliseconds.
-    pub slow_sync: Option<u64>,
+    pub(crate) slow_sync: Option<u64>,
     /// The number of ephemeral znodes.
-    pub ephemerals: Option<u64>,
+    pub(crate) ephemerals: Option<u64>,
     /// Transactions whose digest differed from the leader's: must stay 0.
-    pub digest_mismatches: Option<u64>,
+    pub(crate) digest_mismatches: Option<u64>,
 }

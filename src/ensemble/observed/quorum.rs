@@ -18,7 +18,7 @@ use crate::ensemble::zxid;
 
 /// The reason why the quorum could not be verified.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Unverified {
+pub(crate) enum Unverified {
     /// There is no leader.
     #[error("no server leads")]
     NoLeader,
@@ -50,7 +50,7 @@ pub enum Unverified {
 
 impl Observed {
     /// Returns the serving members with their responses.
-    pub fn serving(&self) -> impl Iterator<Item = (&Member, &ProbeResponse)> {
+    pub(crate) fn serving(&self) -> impl Iterator<Item = (&Member, &ProbeResponse)> {
         self.members
             .values()
             .filter_map(|member| Some((member, member.answer()?)))
@@ -67,7 +67,7 @@ impl Observed {
 
     /// Returns the servers that claim to be the leader. During a handover there may briefly be more
     /// than one.
-    pub fn leaders(&self) -> Vec<&Member> {
+    pub(crate) fn leaders(&self) -> Vec<&Member> {
         let leads = |mode| matches!(mode, Mode::Leader | Mode::Standalone);
         self.serving()
             .filter(|(_, answer)| leads(answer.mode))
@@ -76,7 +76,7 @@ impl Observed {
     }
 
     /// Returns the leader if there is exactly one.
-    pub fn leader(&self) -> Option<(&Member, &ProbeResponse)> {
+    pub(crate) fn leader(&self) -> Option<(&Member, &ProbeResponse)> {
         match self.leaders()[..] {
             [leader] => Some((leader, leader.answer()?)),
             _ => None,
@@ -84,7 +84,7 @@ impl Observed {
     }
 
     /// The committed configuration: the leader's, else the newest that a serving server uses.
-    pub fn committed(&self) -> Option<&Membership> {
+    pub(crate) fn committed(&self) -> Option<&Membership> {
         let leaders = self.leader().and_then(|(_, answer)| answer.config.as_ref());
         leaders.or_else(|| {
             self.serving()
@@ -98,7 +98,7 @@ impl Observed {
     ///
     /// # Errors
     /// Returns the first condition that does not hold.
-    pub fn verify(&self) -> Result<ServerId, Unverified> {
+    pub(crate) fn verify(&self) -> Result<ServerId, Unverified> {
         let (leader, answer) = match &self.leaders()[..] {
             [] => return Err(Unverified::NoLeader),
             [leader] => (leader.id, leader.answer().ok_or(Unverified::NoLeader)?),
@@ -215,7 +215,7 @@ impl Observed {
     }
 
     /// Returns the sole leader if it is in standalone mode.
-    pub fn standalone(&self) -> Option<ServerId> {
+    pub(crate) fn standalone(&self) -> Option<ServerId> {
         let (leader, answer) = self.leader()?;
         (answer.mode == Mode::Standalone).then_some(leader.id)
     }
@@ -241,7 +241,7 @@ impl Observed {
     /// Returns the number of transactions by which a server trails the leader. Counters of
     /// different epochs cannot be compared, so the result is then `None`, except that a follower
     /// has no lag while the leader's epoch has no transactions.
-    pub fn lag(&self, id: ServerId) -> Option<u64> {
+    pub(crate) fn lag(&self, id: ServerId) -> Option<u64> {
         let (_, leader) = self.leader()?;
         let answer = self.response_of(id)?;
         let fresh = leader.zxid.counter() == 0 && answer.mode == Mode::Follower;
@@ -258,7 +258,7 @@ impl ProbeResponse {
     }
 
     /// Whether the server is in a voting mode.
-    pub fn votes(&self) -> bool {
+    pub(crate) fn votes(&self) -> bool {
         matches!(self.mode, Mode::Leader | Mode::Follower | Mode::Standalone)
     }
 
@@ -274,7 +274,7 @@ impl ProbeResponse {
 }
 
 /// The ids of a list's voters.
-pub fn voters(config: &Membership) -> BTreeSet<ServerId> {
+pub(crate) fn voters(config: &Membership) -> BTreeSet<ServerId> {
     config.voters().map(|(id, _)| id).collect()
 }
 

@@ -19,7 +19,7 @@ use crate::ensemble::observed::known_or_hidden::Fact;
 
 /// The security settings with which one server runs. During an update, they differ from the intent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ServerSecurity {
+pub(crate) struct ServerSecurity {
     /// The ensemble whose Secrets the server uses.
     pub(crate) ensemble: Option<EnsembleName>,
     pub(crate) tls: TlsStage,

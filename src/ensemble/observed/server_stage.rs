@@ -7,7 +7,7 @@ use crate::ensemble::observed::Probe;
 
 /// The lifecycle stage of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Stage {
+pub(crate) enum Stage {
     /// The server has no pod.
     NoPod,
     /// The pod is not scheduled.
@@ -54,7 +54,7 @@ impl Member {
     }
 
     /// Returns the server's lifecycle stage.
-    pub fn stage(&self) -> Stage {
+    pub(crate) fn stage(&self) -> Stage {
         let Some(pod) = &self.pod else {
             return Stage::NoPod;
         };

@@ -9,22 +9,22 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::security::QUORUM_PORTS;
 
 /// The peer and election ports.
-pub const PORTS: [i32; 2] = QUORUM_PORTS;
+pub(crate) const PORTS: [i32; 2] = QUORUM_PORTS;
 
 /// A Service and its backends.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Route {
+pub(crate) struct Route {
     /// The servers whose pods the Service selects.
-    pub servers: BTreeSet<ServerId>,
+    pub(crate) servers: BTreeSet<ServerId>,
     /// The selector in kubectl syntax: `name=zookeeper-pod,server=1`.
-    pub selector: String,
+    pub(crate) selector: String,
     /// The ports that target the same container port, by number or by its conventional name.
-    pub ports: BTreeSet<i32>,
+    pub(crate) ports: BTreeSet<i32>,
     /// Whether the Service routes only to ready pods. A server becomes ready only after its peers
     /// have reached it.
-    pub needs_ready: bool,
+    pub(crate) needs_ready: bool,
     /// The creation time, in Unix seconds.
-    pub created: Option<i64>,
+    pub(crate) created: Option<i64>,
 }
 
 /// Seconds for which DNS may still report a recreated Service as nonexistent.

@@ -11,47 +11,47 @@ use crate::ensemble::security::ADMIN_PORT;
 /// The managing tool and layout of an ensemble that neither is managed by the plugin nor follows
 /// the convention.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ManagedBy {
+pub(crate) struct ManagedBy {
     /// The tool, such as `Helm release bn (chart zookeeper-13.8.8)`, or `None` for a manually
     /// created ensemble.
-    pub name: Option<String>,
+    pub(crate) name: Option<String>,
     /// A hint for making changes with that tool:
     /// `change the values of the release, with helm upgrade`.
-    pub how: Option<&'static str>,
+    pub(crate) how: Option<&'static str>,
     /// The way clients reach the servers, or `None` if the Services were not observed or there is
     /// no pod.
-    pub reach: Option<Reach>,
+    pub(crate) reach: Option<Reach>,
     /// Whether the convention's peer Services also exist under the same ensemble name.
-    pub has_namesake: bool,
+    pub(crate) has_namesake: bool,
     /// The managed ensemble that is adopting this one.
-    pub adopted_by: Option<String>,
+    pub(crate) adopted_by: Option<String>,
     /// The servers whose ids were guessed because nothing reports them.
-    pub guessed: BTreeSet<ServerId>,
+    pub(crate) guessed: BTreeSet<ServerId>,
     /// Whether the member list was inferred from the pods because no server reports it.
-    pub is_counted: bool,
+    pub(crate) is_counted: bool,
     /// The servers that appear as `0.0.0.0` in their own member lists.
-    pub wildcards: BTreeSet<ServerId>,
+    pub(crate) wildcards: BTreeSet<ServerId>,
     /// The servers that have no pod.
-    pub without_pods: BTreeSet<ServerId>,
+    pub(crate) without_pods: BTreeSet<ServerId>,
     /// The StatefulSets that restart their pods automatically when the template changes.
-    pub rolling: BTreeSet<String>,
+    pub(crate) rolling: BTreeSet<String>,
     /// The server id that the next pod would get, for each StatefulSet that runs several servers.
-    pub next_ids: BTreeMap<String, ServerId>,
+    pub(crate) next_ids: BTreeMap<String, ServerId>,
     /// The servers that are configured to admit unauthenticated clients (Bitnami's
     /// `ALLOW_ANONYMOUS_LOGIN`).
-    pub anonymous: BTreeSet<ServerId>,
+    pub(crate) anonymous: BTreeSet<ServerId>,
     /// The labels of each server's pod.
-    pub labels: BTreeMap<ServerId, Labels>,
+    pub(crate) labels: BTreeMap<ServerId, Labels>,
     /// The disruption budgets that select any server, or `None` if unknown. Observed only by
     /// `check`.
-    pub budgets: Option<Vec<Budget>>,
+    pub(crate) budgets: Option<Vec<Budget>>,
     /// The system properties that the AdminServers report. Observed only by `check`.
-    pub properties: BTreeMap<ServerId, Properties>,
+    pub(crate) properties: BTreeMap<ServerId, Properties>,
 }
 
 /// The way clients reach a third-party ensemble.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Reach {
+pub(crate) enum Reach {
     /// Through a Service that has an address.
     Service,
     /// Only through the pods' DNS names, if at all.
@@ -64,22 +64,22 @@ pub enum Reach {
 
 /// A disruption budget of a third-party ensemble.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Budget {
+pub(crate) struct Budget {
     /// The budget's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The servers whose pods the budget selects.
-    pub servers: BTreeSet<ServerId>,
+    pub(crate) servers: BTreeSet<ServerId>,
     /// The number of evictions allowed while all pods are ready.
-    pub lets_go: usize,
+    pub(crate) lets_go: usize,
 }
 
 /// The system properties of a server that affect access control.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Properties {
+pub(crate) struct Properties {
     /// Whether the server ignores ACLs (ZooKeeper: `PrepRequestProcessor.skipACL`).
-    pub skips_acl: bool,
+    pub(crate) skips_acl: bool,
     /// Whether the AdminServer listens on an address that other pods can reach.
-    pub opens_admin: bool,
+    pub(crate) opens_admin: bool,
 }
 
 impl Observed {

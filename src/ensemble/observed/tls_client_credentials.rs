@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 /// A client's certificates and private key in PEM format. Empty if the server requires none.
 #[derive(Clone, Default, PartialEq, Eq)]
-pub struct Tls(pub(crate) Arc<[u8]>);
+pub(crate) struct Tls(pub(crate) Arc<[u8]>);
 
 impl fmt::Debug for Tls {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

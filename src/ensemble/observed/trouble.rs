@@ -31,13 +31,13 @@ const GRACE_PERIOD_SECS: i64 = 12;
 
 /// The reason why a server is not serving.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Trouble {
+pub(crate) struct Trouble {
     /// One sentence without its full stop.
-    pub what: String,
+    pub(crate) what: String,
     /// Whether the problem will persist without intervention.
-    pub lasting: bool,
+    pub(crate) lasting: bool,
     /// A command that investigates or fixes the problem.
-    pub fix: Option<String>,
+    pub(crate) fix: Option<String>,
 }
 
 impl Trouble {
@@ -66,7 +66,7 @@ impl Trouble {
 impl Member {
     /// Diagnoses this member of `seen`. Returns `None` if it is serving or is expected to serve
     /// shortly.
-    pub fn trouble(&self, seen: &Observed) -> Option<Trouble> {
+    pub(crate) fn trouble(&self, seen: &Observed) -> Option<Trouble> {
         if self.answer().is_some() {
             return None;
         }

@@ -47,11 +47,11 @@ pub(crate) type Path = Vec<String>;
 /// A field owned by another manager and not by the plugin.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ExternalField {
-    pub path: Path,
+    pub(crate) path: Path,
     /// The field manager, such as `kubectl-patch` or `argocd-controller`.
-    pub manager: String,
+    pub(crate) manager: String,
     /// The time of the manager's last change to the object, in Unix seconds.
-    pub since: Option<i64>,
+    pub(crate) since: Option<i64>,
 }
 
 /// Returns the topmost spec fields owned only by other managers. Empty if the plugin did not apply

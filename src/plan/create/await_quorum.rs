@@ -18,19 +18,19 @@ const RETRY_GRACE_SECONDS: i64 = 10;
 
 /// The state of the wait for bootstrap.
 #[derive(Clone, Debug, Default)]
-pub struct Waiting {
+pub(crate) struct Waiting {
     /// The Unix time at which all the servers' dependencies existed. An older pod may have failed
     /// for lack of one.
-    pub began: i64,
+    pub(crate) began: i64,
     /// The elapsed time, in seconds.
-    pub waited: i64,
+    pub(crate) waited: i64,
     /// The retried servers, each with the elapsed time at its retry.
-    pub retried: BTreeMap<ServerId, i64>,
+    pub(crate) retried: BTreeMap<ServerId, i64>,
 }
 
 /// The next bootstrap action, decided from a fresh observation after each step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Next {
+pub(crate) enum Next {
     /// Wait, because the quorum is not verified yet.
     Wait(Unverified),
     /// Create the seal and mark the disks.
@@ -51,7 +51,7 @@ pub enum Next {
 ///
 /// A failure that predates the command may have been fixed, so the server is retried once and gets
 /// a grace period.
-pub fn next(seen: &Observed, wait: &Waiting) -> Next {
+pub(crate) fn next(seen: &Observed, wait: &Waiting) -> Next {
     let why = match seen.verify() {
         Ok(leader) if seen.sealed != Fact::Known(false) => return Next::Done(leader),
         _ if has_quorum(seen) && !seen.sealed.is(&true) => return Next::Seal,

@@ -17,31 +17,31 @@ const PREFER_NO_SCHEDULE: &str = "PreferNoSchedule";
 #[derive(Clone, Debug, Default)]
 pub struct Node {
     /// Whether the node is unschedulable (`kubectl cordon`).
-    pub cordoned: bool,
+    pub(crate) cordoned: bool,
     /// The node's labels.
-    pub labels: BTreeMap<String, String>,
+    pub(crate) labels: BTreeMap<String, String>,
     /// The node's taints.
-    pub taints: Vec<Taint>,
+    pub(crate) taints: Vec<Taint>,
     /// The allocatable memory, if known.
-    pub memory: Option<Quantity>,
+    pub(crate) memory: Option<Quantity>,
     /// The allocatable CPU, if known.
-    pub cpu: Option<Quantity>,
+    pub(crate) cpu: Option<Quantity>,
 }
 
 /// A taint of a node.
 #[derive(Clone, Debug, Default)]
-pub struct Taint {
+pub(crate) struct Taint {
     /// The taint's key.
-    pub key: String,
+    pub(crate) key: String,
     /// The taint's value, which may be empty.
-    pub value: String,
+    pub(crate) value: String,
     /// `NoSchedule`, `PreferNoSchedule` or `NoExecute`.
-    pub effect: String,
+    pub(crate) effect: String,
 }
 
 impl Node {
     /// Returns whether a server could be scheduled on this node if the node were empty.
-    pub fn takes(&self, ensemble: &Ensemble) -> bool {
+    pub(crate) fn takes(&self, ensemble: &Ensemble) -> bool {
         let placement = &ensemble.placement;
         let mut wanted = placement.node_selector.iter();
         let mut taints = self
@@ -63,7 +63,7 @@ impl Node {
 }
 
 /// Counts the eligible nodes, or their topology domains if anti-affinity requires a topology key.
-pub fn places(ensemble: &Ensemble, nodes: &[Node]) -> usize {
+pub(crate) fn places(ensemble: &Ensemble, nodes: &[Node]) -> usize {
     let fit = nodes.iter().filter(|it| it.takes(ensemble));
     match ensemble
         .placement

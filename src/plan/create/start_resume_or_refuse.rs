@@ -17,21 +17,21 @@ use crate::ensemble::settings::pods::DEFAULT_SHUTDOWN_DELAY;
 
 /// The plan for creating an ensemble over the existing objects.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Begin {
+pub(crate) struct Begin {
     /// The action for the identity Secret.
-    pub identity: Identity,
+    pub(crate) identity: Identity,
     /// Whether to seal before any server starts. The disks have had a quorum, so no server may
     /// bootstrap another.
-    pub seal_first: bool,
+    pub(crate) seal_first: bool,
     /// Servers whose disks are reused from a deleted ensemble.
-    pub taken_back: BTreeSet<ServerId>,
+    pub(crate) taken_back: BTreeSet<ServerId>,
     /// Former voters whose disks are gone. They join the others.
-    pub lost: BTreeSet<ServerId>,
+    pub(crate) lost: BTreeSet<ServerId>,
 }
 
 /// The action for the identity Secret.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Identity {
+pub(crate) enum Identity {
     /// Keep the existing Secret.
     Keep,
     /// Generate a new identity.
@@ -42,7 +42,7 @@ pub enum Identity {
 
 /// A reason why `create` cannot proceed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Refusal {
+pub(crate) enum Refusal {
     /// Unrelated objects already use the ensemble's object names.
     #[error("{} already {} not part of this ensemble", .0.join(", "), if .0.len() == 1 { "exists, but is" } else { "exist, but are" })]
     Strangers(Vec<String>),
@@ -130,7 +130,11 @@ fn remaining(ids: &BTreeSet<ServerId>) -> String {
 }
 
 /// Returns the effective desired state. If the command gives only a name, that is the stored one.
-pub fn effective_ensemble(desired: &Ensemble, name_only: bool, existing: &Intent) -> Ensemble {
+pub(crate) fn effective_ensemble(
+    desired: &Ensemble,
+    name_only: bool,
+    existing: &Intent,
+) -> Ensemble {
     match existing {
         Intent::Known(current) if name_only => (**current).clone(),
         // The user cannot choose the bootstrap members.
@@ -171,7 +175,7 @@ pub(crate) fn object_conflict(desired: &Ensemble, found: &Existing) -> Option<Re
 ///
 /// # Errors
 /// Returns a refusal if the existing objects or disks conflict with `desired`.
-pub fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
+pub(crate) fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
     if let Some(refusal) = object_conflict(desired, found) {
         return Err(refusal);
     }

@@ -118,7 +118,7 @@ pub(super) fn scale(seen: &Observed, voters: usize, observers: usize) -> Option<
         observers: u8::try_from(observers).ok()?,
         delete_data: false,
     };
-    let next = |seen: &Observed, run: &Run| scale::next(&goal, seen, run);
+    let next = |seen: &Observed, run: &Run| scale::next(goal, seen, run);
     simulate::plan(seen.clone(), Run::default(), next).ok()?;
     unless_blocked(seen, &ChangeGoal::of(Operation::Scale))?;
     Some(in_namespace(

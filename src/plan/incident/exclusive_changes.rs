@@ -81,7 +81,7 @@ pub(super) fn blocked(seen: &Observed) -> impl Iterator<Item = Member> {
             .is_some_and(|pod| pod.is_on_failed_node(seen.now))
     };
     let is_pending = |it: &Member| it.scheduler_message(seen).is_some() && it.claim.is_some();
-    let helper = seen.restore_helper.clone();
+    let helper = seen.restore_helper.as_deref().cloned();
     let helper = helper.map(|(id, pod, claim)| Member {
         pod: Some(pod),
         claim,

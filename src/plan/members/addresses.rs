@@ -12,7 +12,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::observed::quorum::Unverified;
-pub use crate::ensemble::service_address_drift::drifted;
+pub(crate) use crate::ensemble::service_address_drift::drifted;
 use crate::ensemble::service_address_drift::drifted_sole_voter;
 use crate::ensemble::service_address_drift::is_same_host;
 use crate::plan::durable_majority_checks;
@@ -24,7 +24,7 @@ use crate::plan::step::Reason;
 use crate::plan::step::Step;
 
 /// Decides the next step.
-pub fn next(seen: &Observed, run: &Run) -> Next {
+pub(crate) fn next(seen: &Observed, run: &Run) -> Next {
     if let Some(refusal) = observation_refusal(seen) {
         return Next::Refuse(refusal);
     }
@@ -70,7 +70,7 @@ pub fn next(seen: &Observed, run: &Run) -> Next {
 
 /// Decides the next step when resuming a run, which may have been interrupted between its last
 /// reconfiguration and the barrier write.
-pub fn next_again(seen: &Observed, run: &Run) -> Next {
+pub(crate) fn next_again(seen: &Observed, run: &Run) -> Next {
     match (next(seen, run), seen.leader()) {
         (Next::Done, Some((leader, _))) if run.barrier != run.version => {
             Next::Do(Step::Barrier { via: leader.id })

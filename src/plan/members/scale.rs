@@ -29,32 +29,32 @@ pub(crate) const PERSIST_DELAY: i64 = 10;
 
 /// The desired state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Goal {
+pub(crate) struct Goal {
     /// The number of voters.
-    pub voters: Size,
+    pub(crate) voters: Size,
     /// The number of observers.
-    pub observers: u8,
+    pub(crate) observers: u8,
     /// Whether to delete the disks of removed servers.
-    pub delete_data: bool,
+    pub(crate) delete_data: bool,
 }
 
 impl Goal {
     /// Every server's role.
-    pub fn roles(&self) -> Roles {
+    pub(crate) fn roles(self) -> Roles {
         roles(self.voters, self.observers)
     }
 }
 
 /// The inputs of the scale rules.
 pub(crate) struct ScalePlanner<'a> {
-    pub(crate) goal: &'a Goal,
+    pub(crate) goal: Goal,
     pub(crate) seen: &'a Observed,
     pub(crate) run: &'a Run,
     pub(crate) wanted: Roles,
 }
 
 /// Decides the next step towards the goal.
-pub fn next(goal: &Goal, seen: &Observed, run: &Run) -> Next {
+pub(crate) fn next(goal: Goal, seen: &Observed, run: &Run) -> Next {
     let look = ScalePlanner {
         goal,
         seen,

@@ -31,14 +31,14 @@ use crate::plan::step::Step;
 
 /// The desired state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Goal {
+pub(crate) struct Goal {
     /// The server to replace.
-    pub id: ServerId,
+    pub(crate) id: ServerId,
     /// Whether deleting the disk was confirmed beforehand. If not, the disk is left alone.
-    pub may_empty: bool,
+    pub(crate) may_empty: bool,
     /// Whether the disk was created after the change was announced. If so, it is left alone while
     /// its server can start.
-    pub made_since: bool,
+    pub(crate) made_since: bool,
 }
 
 /// Whether an announced replacement of this server has already deleted the disk that it found.
@@ -53,7 +53,7 @@ pub(crate) fn is_disk_replaced(seen: &Observed, id: ServerId) -> bool {
 }
 
 /// Decides the next step.
-pub fn next(goal: Goal, seen: &Observed, run: &Run) -> Next {
+pub(crate) fn next(goal: Goal, seen: &Observed, run: &Run) -> Next {
     let id = goal.id;
     if let Some(current) = without_stale_side(seen, id) {
         return next(

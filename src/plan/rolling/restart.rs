@@ -16,7 +16,7 @@ use crate::plan::step::Step;
 
 /// The servers to restart.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Targets {
+pub(crate) enum Targets {
     /// Every server that has a StatefulSet.
     All,
     /// The given servers.
@@ -34,7 +34,7 @@ impl Targets {
 }
 
 /// Decides the next step.
-pub fn next(targets: &Targets, seen: &Observed, run: &Run) -> Next {
+pub(crate) fn next(targets: &Targets, seen: &Observed, run: &Run) -> Next {
     let roll = Rollout {
         seen,
         targets: targets.ids(seen),

@@ -25,25 +25,25 @@ use crate::plan::step::Step;
 
 /// The changes of an update, computed before its first step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Changes {
+pub(crate) struct Changes {
     /// The previous desired state.
-    pub have: Option<Box<Ensemble>>,
+    pub(crate) have: Option<Box<Ensemble>>,
     /// The new desired state.
-    pub desired: Option<Box<Ensemble>>,
+    pub(crate) desired: Option<Box<Ensemble>>,
     /// The changes to the intent, one line per field.
-    pub intent: Vec<String>,
+    pub(crate) intent: Vec<String>,
     /// Objects that are not as desired, in the format of `-o name`.
-    pub objects: Vec<String>,
+    pub(crate) objects: Vec<String>,
     /// Servers for which neither the StatefulSet nor the pod has the desired template.
-    pub templates: BTreeSet<ServerId>,
+    pub(crate) templates: BTreeSet<ServerId>,
     /// Servers whose pods already have the desired template, because an intervening update never
     /// reached them.
-    pub same: BTreeSet<ServerId>,
+    pub(crate) same: BTreeSet<ServerId>,
     /// Servers with externally edited templates that this update does not change. They are not
     /// restarted.
-    pub left: BTreeSet<ServerId>,
+    pub(crate) left: BTreeSet<ServerId>,
     /// Servers whose disks are smaller than desired, and the size.
-    pub disks: Option<(BTreeSet<ServerId>, String)>,
+    pub(crate) disks: Option<(BTreeSet<ServerId>, String)>,
 }
 
 /// One rolling restart of an update: its changes, and the servers that try them first.
@@ -106,7 +106,7 @@ impl Pass {
 }
 
 /// Decides the next step of an update that changes all pod templates at once.
-pub fn next(changes: &Changes, seen: &Observed, run: &Run) -> Next {
+pub(crate) fn next(changes: &Changes, seen: &Observed, run: &Run) -> Next {
     decide(changes, &CanaryPlan::default(), seen, run)
 }
 
@@ -164,7 +164,7 @@ fn may_interrupt_scale(changes: &Changes, seen: &Observed) -> bool {
 
 /// Returns the servers to skip: those with externally edited templates that this update does not
 /// change. None are skipped when resuming an interrupted update.
-pub fn left(seen: &Observed, templates: &BTreeSet<ServerId>) -> BTreeSet<ServerId> {
+pub(crate) fn left(seen: &Observed, templates: &BTreeSet<ServerId>) -> BTreeSet<ServerId> {
     let stays =
         |id: &ServerId| !seen.updating && seen.has_template_drift(*id) && !templates.contains(id);
     seen.members.keys().copied().filter(stays).collect()

@@ -19,7 +19,7 @@ fn without_a_quorum_nobody_knows_what_comes_after() {
         observers: 0,
         delete_data: false,
     };
-    let next = |seen: &Observed, run: &Run| scale::next(&goal, seen, run);
+    let next = |seen: &Observed, run: &Run| scale::next(goal, seen, run);
     let plan = plan(seen, Run::default(), next).unwrap();
     assert!(plan.waits.is_some());
 }

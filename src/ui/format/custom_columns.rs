@@ -13,13 +13,13 @@ use crate::ui::format::table::Table;
 
 /// A parsed column specification.
 #[derive(Clone, Debug)]
-pub struct CustomColumns {
+pub(crate) struct CustomColumns {
     columns: Vec<(String, Query)>,
 }
 
 /// An invalid column specification. The messages match kubectl's.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum ColumnsError {
+pub(crate) enum ColumnsError {
     /// `custom-columns` without columns.
     #[error("custom-columns format specified but no custom columns given")]
     None,

@@ -15,19 +15,19 @@ use crate::ui::format::serialize;
 
 /// A parsed template.
 #[derive(Clone, Debug)]
-pub struct Template {
+pub(crate) struct Template {
     pieces: Vec<Piece>,
 }
 
 /// An invalid template. The message matches kubectl's.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("error parsing jsonpath {template}, {reason}")]
-pub struct JsonPathError {
+pub(crate) struct JsonPathError {
     /// The whole template.
-    pub template: String,
+    pub(crate) template: String,
     /// The syntax error.
     #[source]
-    pub reason: Reason,
+    pub(crate) reason: Reason,
 }
 
 #[derive(Clone, Debug)]

@@ -2,7 +2,7 @@
 
 /// A jsonpath syntax error, worded like client-go's where it has an equivalent.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Reason {
+pub(crate) enum Reason {
     /// `{` without `}`.
     #[error("unclosed action")]
     UnclosedAction,

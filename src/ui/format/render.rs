@@ -15,13 +15,13 @@ use crate::ui::terminal::escape;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct TextOptions {
     /// Whether to include the columns of `-o wide`.
-    pub wide: bool,
+    pub(crate) wide: bool,
     /// False with `--no-headers`.
-    pub headers: bool,
-    pub color: bool,
+    pub(crate) headers: bool,
+    pub(crate) color: bool,
     /// The terminal width, if the output is a terminal.
-    pub width: Option<usize>,
-    pub platform: Platform,
+    pub(crate) width: Option<usize>,
+    pub(crate) platform: Platform,
 }
 
 impl TextOptions {

@@ -13,14 +13,14 @@ use crate::ui::format::serialize::RenderError;
 
 /// The path of the field to sort by.
 #[derive(Clone, Debug)]
-pub struct SortBy {
+pub(crate) struct SortBy {
     path: String,
     query: Query,
 }
 
 /// Why a list cannot be sorted.
 #[derive(Debug, thiserror::Error)]
-pub enum SortError {
+pub(crate) enum SortError {
     /// No item has the field. The message matches kubectl's.
     #[error("couldn't find any field with path {0:?} in the list of objects")]
     NoField(String),
@@ -45,7 +45,7 @@ impl SortBy {
     ///
     /// # Errors
     /// The list is not empty, and no item has the field.
-    pub fn sort<T: Serialize>(&self, items: Vec<T>) -> Result<Vec<T>, SortError> {
+    pub(crate) fn sort<T: Serialize>(&self, items: Vec<T>) -> Result<Vec<T>, SortError> {
         let with_field = |item: T| {
             let document = serde_json::to_value(&item).map_err(RenderError::from)?;
             let field = self.query.find(&document).first().copied().cloned();

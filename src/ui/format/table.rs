@@ -25,7 +25,7 @@ pub(crate) struct Table {
 
 /// A table cell: non-empty text and a colour.
 #[derive(Clone, Debug)]
-pub struct Cell {
+pub(crate) struct Cell {
     text: String,
     tone: Tone,
 }
@@ -47,9 +47,9 @@ pub(crate) enum Tone {
 /// The colour and width settings for rendering a table.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct TableStyle {
-    pub color: bool,
+    pub(crate) color: bool,
     /// The terminal width, or `None` for no limit.
-    pub width: Option<usize>,
+    pub(crate) width: Option<usize>,
 }
 
 impl From<bool> for TableStyle {
@@ -185,7 +185,7 @@ pub(crate) fn lines<const N: usize>(
 
 impl Cell {
     /// Creates a cell. Empty text is shown as `<none>`.
-    pub fn new(text: impl AsRef<str>) -> Self {
+    pub(crate) fn new(text: impl AsRef<str>) -> Self {
         let text = match escape::cell(text.as_ref()) {
             empty if empty.is_empty() => "<none>".to_owned(),
             text => text,
@@ -195,7 +195,7 @@ impl Cell {
     }
 
     /// Creates a cell for an unknown value, shown as `-`.
-    pub fn unknown() -> Self {
+    pub(crate) fn unknown() -> Self {
         Self::new("-")
     }
 

@@ -5,7 +5,7 @@ use jiff::SignedDuration;
 /// Formats a duration like kubectl's AGE: `5s`, `5m30s`, `3h12m`, `5d3h`; `-` if unknown.
 ///
 /// Matches `duration.HumanDuration` of k8s.io/apimachinery exactly.
-pub fn age(elapsed: Option<SignedDuration>) -> String {
+pub(crate) fn age(elapsed: Option<SignedDuration>) -> String {
     match elapsed {
         None => "-".to_owned(),
         Some(elapsed) => match elapsed.as_secs() {
@@ -57,7 +57,7 @@ pub fn size(amount: u64) -> String {
 }
 
 /// Formats a size in Kubernetes' binary units, to one decimal: `512`, `1Ki`, `1.5Gi`.
-pub fn bytes(amount: u64) -> String {
+pub(crate) fn bytes(amount: u64) -> String {
     const UNITS: [&str; 7] = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
     let in_tenths = |unit: usize| {
         let size = 1_u128 << (10 * unit);

@@ -38,7 +38,7 @@ impl Platform {
 }
 
 /// Escapes a command, and wraps it if the shells of this machine can continue a line.
-pub fn command(indent: &str, text: &str, width: Option<usize>) -> String {
+pub(crate) fn command(indent: &str, text: &str, width: Option<usize>) -> String {
     command_for(Platform::CURRENT, indent, text, width)
 }
 
@@ -69,7 +69,7 @@ pub(crate) fn command_for(
 
 /// Wraps one line of a labelled message. If it is too long, each command in it gets its own lines:
 /// a command wrapped like prose would be pasted without its last flags.
-pub fn message(label: &str, line: &str, width: Option<usize>) -> String {
+pub(crate) fn message(label: &str, line: &str, width: Option<usize>) -> String {
     if overflow(line, label, width).is_none() {
         return format!("{label}{line}\n");
     }

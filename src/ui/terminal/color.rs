@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 /// `--color`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum ColorChoice {
+pub(crate) enum ColorChoice {
     /// Use colour if the terminal supports it and the environment allows it.
     #[default]
     Auto,
@@ -18,7 +18,7 @@ pub enum ColorChoice {
 /// An invalid value for `--color`.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("must be one of auto, always, never")]
-pub struct InvalidColorChoice;
+pub(crate) struct InvalidColorChoice;
 
 /// Terminal settings from environment variables.
 #[derive(Clone, Copy, Debug, Default)]

@@ -5,7 +5,7 @@
 //! become `\u` and four hexadecimal digits.
 
 /// Escapes every control character except newline and tab.
-pub fn text(raw: &str) -> String {
+pub(crate) fn text(raw: &str) -> String {
     let mut shown = String::with_capacity(raw.len());
     for c in raw.chars() {
         match c {
@@ -17,7 +17,7 @@ pub fn text(raw: &str) -> String {
 }
 
 /// Like [`text`], but replaces newlines and tabs with spaces.
-pub fn line(raw: &str) -> String {
+pub(crate) fn line(raw: &str) -> String {
     text(raw.trim_end()).replace(['\n', '\t'], " ")
 }
 
@@ -30,7 +30,7 @@ pub(crate) fn name(raw: &str) -> String {
 
 /// Escapes a table cell. As in kubectl's table printer, text after the first line break becomes
 /// `...`.
-pub fn cell(raw: &str) -> String {
+pub(crate) fn cell(raw: &str) -> String {
     let raw = raw.trim();
     match raw.split_once(['\n', '\r', '\u{c}']) {
         Some((first, _)) => line(first) + "...",
@@ -40,7 +40,7 @@ pub fn cell(raw: &str) -> String {
 
 /// Escapes as `\u` the characters that JSON allows raw (DEL, C1, bidirectional overrides). The
 /// result is still valid JSON.
-pub fn json(document: &str) -> String {
+pub(crate) fn json(document: &str) -> String {
     let mut shown = String::with_capacity(document.len());
     for c in document.chars() {
         match c {

@@ -22,15 +22,15 @@ const SPINNER: [char; 4] = ['|', '/', '-', '\\'];
 
 /// The progress of one item, such as a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Line {
+pub(crate) struct Line {
     /// The item's name, which identifies it across updates.
-    pub label: String,
+    pub(crate) label: String,
     /// The current state.
-    pub state: String,
+    pub(crate) state: String,
     /// Whether the item is complete.
-    pub done: bool,
+    pub(crate) done: bool,
     /// Whether the item is stuck and needs intervention.
-    pub bad: bool,
+    pub(crate) bad: bool,
 }
 
 /// A progress display. Its last state stays on screen when it is dropped, unless it is transient.

@@ -49,13 +49,13 @@ pub(super) const NONE: &str = "none";
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 #[command(group(ArgGroup::new("place").args(["file", "folder", "at"])))]
 #[command(group(ArgGroup::new("decryption").arg("decrypt_with").requires("from").conflicts_with("at")))]
-pub struct BackupArgs {
+pub(crate) struct BackupArgs {
     /// What is done with a backup that exists.
     #[command(subcommand)]
     pub(crate) offline: Option<BackupCommand>,
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble_or_member, required = true)]
-    pub name: Option<EnsembleName>,
+    pub(crate) name: Option<EnsembleName>,
     /// Same as -o; a name without a dot must be an existing directory
     #[arg(value_name = "FOLDER", value_hint = ValueHint::DirPath)]
     pub(super) folder: Option<PathBuf>,

@@ -37,7 +37,7 @@ pub(crate) async fn find(
     args: &ConnectionStringArgs,
 ) -> Result<Resolved, Error> {
     let name = &args.name;
-    let service = in_cluster::client_service(context, name).await?;
+    let service = Box::pin(in_cluster::client_service(context, name)).await?;
     let service = in_cluster::select_port(context, args, service).await?;
     let port = in_cluster::port_of(context, name, &service)?;
     let seen = match external_address(context, &service, port).await? {

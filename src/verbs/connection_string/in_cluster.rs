@@ -33,7 +33,7 @@ pub(crate) async fn resolve_client_service(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
 ) -> Result<Resolved, Error> {
-    let service = client_service(context, &args.name).await?;
+    let service = Box::pin(client_service(context, &args.name)).await?;
     let service = select_port(context, args, service).await?;
     let port = port_of(context, &args.name, &service)?;
     let domain = args.cluster_domain.as_deref();

@@ -30,7 +30,7 @@ use crate::ui::Progress;
 
 /// What is waited for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum Goal {
+pub(crate) enum Goal {
     /// The verdict is healthy
     Healthy,
     /// A leader and a majority serve

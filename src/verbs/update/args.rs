@@ -18,10 +18,10 @@ use crate::flags::value_parsers;
 /// --tls takes up to three rolling restarts, and --timeout applies to each.
 #[derive(Args, Debug)]
 #[command(about = "Update an ensemble", long_about)]
-pub struct UpdateArgs {
+pub(crate) struct UpdateArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]
-    pub name: EnsembleName,
+    pub(crate) name: EnsembleName,
     #[command(flatten)]
     pub(crate) change: UpdateFlags,
     #[command(flatten)]

@@ -73,8 +73,8 @@ impl Software {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Rendered {
     /// The content of the file.
-    pub text: String,
-    pub notes: Vec<String>,
+    pub(crate) text: String,
+    pub(crate) notes: Vec<String>,
 }
 
 /// Why a format cannot express the connection string.

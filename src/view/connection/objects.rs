@@ -12,7 +12,7 @@ use crate::view::connection::shell;
 
 /// A kind of object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub(crate) enum Kind {
     /// `ConfigMap`.
     ConfigMap,
     /// `Secret`.
@@ -21,7 +21,7 @@ pub enum Kind {
 
 /// Builds the object `NAME-connection`, or `NAME-connection-USER` with a login. It lacks the
 /// plugin's label, so `delete` ignores it.
-pub fn object(kind: Kind, view: &Connection, string: &ConnectString) -> Value {
+pub(crate) fn object(kind: Kind, view: &Connection, string: &ConnectString) -> Value {
     let labels = json!({"app.kubernetes.io/name": "zookeeper", labels::INSTANCE: view.name});
     // The name of the user's Secret has the user in a form that is valid in an object's name.
     let login = view.security.login.as_ref();

@@ -210,7 +210,7 @@ pub(super) async fn resize(
         context,
         name: &ensemble.name,
         attempt: Attempt::members(),
-        next: Box::new(|seen, run| scale::next(&goal, seen, run)),
+        next: Box::new(|seen, run| scale::next(goal, seen, run)),
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout: options.timeout,

@@ -23,7 +23,7 @@ const DELETE_TIMEOUT: Duration = Duration::from_secs(60);
 /// # Errors
 /// The ensemble still exists, the user does not confirm, a request fails, or the disks are not
 /// deleted in time.
-pub async fn discard(
+pub(crate) async fn discard(
     context: &Context<'_>,
     name: &EnsembleName,
     existing: &Existing,

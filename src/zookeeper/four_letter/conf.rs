@@ -26,10 +26,10 @@ pub(crate) const MEMBERSHIP: &str = "membership:";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Conf {
     /// The keys before the members: `clientPort`, `dataDir`, `serverId`, …
-    pub settings: BTreeMap<String, String>,
+    pub(crate) settings: BTreeMap<String, String>,
     /// The member list, if it is complete up to its version. Standalone servers and servers before
     /// 3.5 report none.
-    pub membership: Option<Result<Membership, InvalidMembership>>,
+    pub(crate) membership: Option<Result<Membership, InvalidMembership>>,
 }
 
 impl Conf {

@@ -15,17 +15,17 @@ use crate::zookeeper::four_letter::line_parser::value;
 #[schemars(deny_unknown_fields)]
 pub(crate) struct Cons {
     /// All connections, unordered.
-    pub connections: Vec<Connection>,
+    pub(crate) connections: Vec<Connection>,
 }
 
 /// A connection to the client port, as `cons` and `stat` print it.
 #[derive(Clone, Debug, PartialEq, Eq, JsonSchema)]
-pub struct Connection {
+pub(crate) struct Connection {
     /// Address and port of the client.
-    pub client: String,
+    pub(crate) client: String,
     /// The fields as the server prints them: `queued`, `recved`, `sent`, `sid`, `lop`, `to`, …
     #[schemars(flatten, with = "BTreeMap<String, Plain>")]
-    pub fields: BTreeMap<String, String>,
+    pub(crate) fields: BTreeMap<String, String>,
 }
 
 impl Cons {
@@ -39,7 +39,7 @@ impl Cons {
 impl Connection {
     /// Returns the session ID as printed (`0x…`). A connection that only sends a four-letter word
     /// has none.
-    pub fn session(&self) -> Option<&str> {
+    pub(crate) fn session(&self) -> Option<&str> {
         self.fields.get("sid").map(String::as_str)
     }
 

@@ -136,7 +136,7 @@ pub(crate) fn has_status_metrics(bytes: &[u8]) -> bool {
 
 /// Whether a partial response also has the metrics that `check` needs. Supports both metrics
 /// providers, which order their lines differently.
-pub fn has_check_metrics(bytes: &[u8]) -> bool {
+pub(crate) fn has_check_metrics(bytes: &[u8]) -> bool {
     let text = whole_lines(bytes);
     let mntr = Mntr::parse(&text);
     let counts = [

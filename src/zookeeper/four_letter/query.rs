@@ -31,7 +31,7 @@ const SETTLE: Duration = Duration::from_millis(30);
 /// The reason why a server gave no usable response. Each describes the server, not a failure of the
 /// plugin.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum QueryError {
+pub(crate) enum QueryError {
     /// Nothing listens on the port.
     #[error("the connection was refused")]
     Refused(String),
@@ -55,7 +55,11 @@ pub enum QueryError {
 }
 
 /// Sends `word`, and reads until the response is recognizably complete or the stream ends.
-pub async fn query_word<S>(stream: S, word: Word, deadline: Duration) -> Result<Vec<u8>, QueryError>
+pub(crate) async fn query_word<S>(
+    stream: S,
+    word: Word,
+    deadline: Duration,
+) -> Result<Vec<u8>, QueryError>
 where
     S: AsyncRead + AsyncWrite + Unpin,
 {
@@ -77,7 +81,7 @@ where
 
 /// Sends `word` without waiting for the response to settle. Unless it is delayed in transit, the
 /// rest arrives before the response to a later query, and `finish_query` collects it.
-pub async fn begin_query<S>(
+pub(crate) async fn begin_query<S>(
     stream: &mut S,
     word: Word,
     deadline: Duration,

@@ -17,7 +17,7 @@ use crate::zookeeper::four_letter::line_parser::pairs;
 pub(crate) struct Envi {
     /// Java's system properties, and the host's name.
     #[schemars(with = "BTreeMap<String, Plain>")]
-    pub values: BTreeMap<String, String>,
+    pub(crate) values: BTreeMap<String, String>,
 }
 
 impl Envi {
@@ -38,9 +38,9 @@ impl Envi {
 #[schemars(deny_unknown_fields)]
 pub(crate) struct Dirs {
     /// Bytes in snapshots; wrong before 3.8.4 and 3.9.2 (ZOOKEEPER-4730).
-    pub datadir_size: Option<u64>,
+    pub(crate) datadir_size: Option<u64>,
     /// Bytes in transaction logs.
-    pub logdir_size: Option<u64>,
+    pub(crate) logdir_size: Option<u64>,
 }
 
 impl Dirs {
@@ -57,11 +57,11 @@ impl Dirs {
 #[schemars(deny_unknown_fields)]
 pub(crate) struct Wchs {
     /// The number of connections with watches.
-    pub connections: Option<u64>,
+    pub(crate) connections: Option<u64>,
     /// The number of watched paths.
-    pub paths: Option<u64>,
+    pub(crate) paths: Option<u64>,
     /// The total number of watches.
-    pub watches: Option<u64>,
+    pub(crate) watches: Option<u64>,
 }
 
 impl Wchs {
@@ -117,7 +117,7 @@ impl Isro {
 #[schemars(deny_unknown_fields)]
 pub(crate) struct Ruok {
     /// Whether the response was `imok`.
-    pub imok: bool,
+    pub(crate) imok: bool,
 }
 
 impl Ruok {

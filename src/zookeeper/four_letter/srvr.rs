@@ -16,48 +16,47 @@ use crate::zookeeper::four_letter::line_parser::triple;
 #[schemars(deny_unknown_fields)]
 pub(crate) struct Srvr {
     /// Version and build, as printed.
-    pub version_text: Option<String>,
+    pub(crate) version_text: Option<String>,
     /// The major, minor and patch version.
-    pub version: Option<Version>,
+    pub(crate) version: Option<Version>,
     /// Request latency since the start or the last `srst`, in milliseconds.
-    pub latency: Option<Latency>,
+    pub(crate) latency: Option<Latency>,
     /// Packets received.
-    pub received: Option<i64>,
+    pub(crate) received: Option<i64>,
     /// Packets sent.
-    pub sent: Option<i64>,
+    pub(crate) sent: Option<i64>,
     /// The number of open connections, including that of this query.
-    pub connections: Option<i64>,
+    pub(crate) connections: Option<i64>,
     /// The number of queued requests.
-    pub outstanding: Option<i64>,
+    pub(crate) outstanding: Option<i64>,
     /// The last transaction.
-    pub zxid: Option<Zxid>,
+    pub(crate) zxid: Option<Zxid>,
     /// The server's mode. A server that was removed from the ensemble still reports `follower`.
-    pub mode: Option<Mode>,
+    pub(crate) mode: Option<Mode>,
     /// Whether the server has no quorum and serves only read-only clients.
-    pub read_only: bool,
+    pub(crate) read_only: bool,
     /// The number of znodes.
-    pub node_count: Option<i64>,
+    pub(crate) node_count: Option<i64>,
     /// Proposal sizes in bytes, or −1 before the first proposal. Only the leader reports them.
-    pub proposal_sizes: Option<ProposalSizes>,
+    pub(crate) proposal_sizes: Option<ProposalSizes>,
 }
 
 /// Request latency in milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, JsonSchema, Serialize)]
 #[schemars(deny_unknown_fields)]
-#[expect(missing_docs, reason = "the names say it")]
-pub struct Latency {
-    pub min: f64,
-    pub avg: f64,
-    pub max: f64,
+pub(crate) struct Latency {
+    pub(crate) min: f64,
+    pub(crate) avg: f64,
+    pub(crate) max: f64,
 }
 
 /// Sizes of proposals in bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, JsonSchema, Serialize)]
 #[schemars(deny_unknown_fields)]
 pub(crate) struct ProposalSizes {
-    pub last: i64,
-    pub min: i64,
-    pub max: i64,
+    pub(crate) last: i64,
+    pub(crate) min: i64,
+    pub(crate) max: i64,
 }
 
 impl Srvr {

@@ -13,9 +13,9 @@ use crate::zookeeper::four_letter::srvr::Srvr;
 pub(crate) struct Stat {
     /// The fields shared with `srvr`.
     #[serde(flatten)]
-    pub srvr: Srvr,
+    pub(crate) srvr: Srvr,
     /// The connected clients, unordered.
-    pub clients: Vec<Connection>,
+    pub(crate) clients: Vec<Connection>,
 }
 
 impl Stat {

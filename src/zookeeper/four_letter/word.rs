@@ -5,8 +5,7 @@ use std::str::FromStr;
 
 /// A four-letter word. `stmk` and `gtmk` are left out: they set and show a trace mask that is of no use here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[expect(missing_docs, reason = "Word::meaning says it")]
-pub enum Word {
+pub(crate) enum Word {
     Ruok,
     Srvr,
     Stat,
@@ -28,14 +27,14 @@ pub enum Word {
 /// The error for an unknown four-letter word.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("unknown four-letter word {text:?}{}; the words are {}", suggestion(*.nearest), list())]
-pub struct UnknownWord {
+pub(crate) struct UnknownWord {
     text: String,
     nearest: Option<Word>,
 }
 
 impl Word {
     /// All words, the most useful first.
-    pub const ALL: [Self; 16] = [
+    pub(crate) const ALL: [Self; 16] = [
         Self::Ruok,
         Self::Srvr,
         Self::Stat,
@@ -55,7 +54,7 @@ impl Word {
     ];
 
     /// Returns the four letters.
-    pub fn as_str(self) -> &'static str {
+    pub(crate) fn as_str(self) -> &'static str {
         self.facts().0
     }
 
@@ -65,7 +64,7 @@ impl Word {
     }
 
     /// Returns a one-line description.
-    pub fn meaning(self) -> &'static str {
+    pub(crate) fn meaning(self) -> &'static str {
         self.facts().2
     }
 

@@ -45,7 +45,7 @@ impl Batch {
 
 /// Decodes a multi reply. Returns the index and error code of the failed request, or `None` if all
 /// succeeded.
-pub fn refused(decoder: &mut Decoder<'_>) -> Result<Option<(usize, i32)>, Malformed> {
+pub(crate) fn refused(decoder: &mut Decoder<'_>) -> Result<Option<(usize, i32)>, Malformed> {
     let mut refused = None;
     for index in 0.. {
         let (kind, is_end) = (decoder.int()?, decoder.bool()?);

@@ -12,18 +12,18 @@ use crate::zookeeper::message::stat_and_acl::text;
 
 /// The reply to `Connect`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Connected {
+pub(crate) struct Connected {
     /// The negotiated session timeout. Zero or negative if the session has expired.
-    pub timeout_ms: i32,
+    pub(crate) timeout_ms: i32,
     /// The session; id 0 when it has expired.
-    pub credentials: Credentials,
+    pub(crate) credentials: Credentials,
     /// Whether the server has no quorum and only reads.
-    pub read_only: bool,
+    pub(crate) read_only: bool,
 }
 
 impl Connected {
     /// Decodes a connect reply, which has no header.
-    pub fn decode(body: &[u8]) -> Result<Self, Malformed> {
+    pub(crate) fn decode(body: &[u8]) -> Result<Self, Malformed> {
         let mut decoder = Decoder::new(body);
         decoder.int()?;
         let timeout_ms = decoder.int()?;
@@ -43,12 +43,12 @@ impl Connected {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Header {
     /// The ID of the request.
-    pub xid: i32,
+    pub(crate) xid: i32,
     /// The last transaction that the server has seen.
-    pub zxid: i64,
+    pub(crate) zxid: i64,
     /// Zero, or the number of an error [`Code`](crate::zookeeper::error::Code). No record follows
     /// an error.
-    pub error: i32,
+    pub(crate) error: i32,
 }
 
 impl Header {
@@ -63,22 +63,26 @@ impl Header {
 }
 
 /// Decodes the empty reply to ping, auth, delete and closeSession.
-pub fn nothing(_: &mut Decoder<'_>) -> Result<(), Malformed> {
+#[expect(
+    clippy::unnecessary_wraps,
+    reason = "it has the signature of every decoder"
+)]
+pub(crate) fn nothing(_: &mut Decoder<'_>) -> Result<(), Malformed> {
     Ok(())
 }
 
 /// Decodes the reply to create and sync.
-pub fn path(decoder: &mut Decoder<'_>) -> Result<String, Malformed> {
+pub(crate) fn path(decoder: &mut Decoder<'_>) -> Result<String, Malformed> {
     text(decoder)
 }
 
 /// Decodes the reply to exists, setData and setACL.
-pub fn stat(decoder: &mut Decoder<'_>) -> Result<Stat, Malformed> {
+pub(crate) fn stat(decoder: &mut Decoder<'_>) -> Result<Stat, Malformed> {
     Stat::decode(decoder)
 }
 
 /// Decodes the reply to getData and reconfig. Null data becomes empty.
-pub fn data(decoder: &mut Decoder<'_>) -> Result<(Vec<u8>, Stat), Malformed> {
+pub(crate) fn data(decoder: &mut Decoder<'_>) -> Result<(Vec<u8>, Stat), Malformed> {
     let (data, stat) = data_or_null(decoder)?;
     Ok((data.unwrap_or_default(), stat))
 }
@@ -92,7 +96,7 @@ pub(crate) fn data_or_null(
 }
 
 /// Decodes the reply to getChildren2. The names are unordered.
-pub fn children(decoder: &mut Decoder<'_>) -> Result<(Vec<String>, Stat), Malformed> {
+pub(crate) fn children(decoder: &mut Decoder<'_>) -> Result<(Vec<String>, Stat), Malformed> {
     Ok((decoder.vector(text)?, Stat::decode(decoder)?))
 }
 
@@ -102,6 +106,6 @@ pub(crate) fn number(decoder: &mut Decoder<'_>) -> Result<i32, Malformed> {
 }
 
 /// Decodes the reply to getACL.
-pub fn acl(decoder: &mut Decoder<'_>) -> Result<(Vec<Acl>, Stat), Malformed> {
+pub(crate) fn acl(decoder: &mut Decoder<'_>) -> Result<(Vec<Acl>, Stat), Malformed> {
     Ok((decoder.vector(Acl::decode)?, Stat::decode(decoder)?))
 }

@@ -13,27 +13,27 @@ use crate::zookeeper::jute::Malformed;
 #[serde(rename_all = "camelCase")]
 pub struct Stat {
     /// The zxid that created the znode.
-    pub czxid: i64,
+    pub(crate) czxid: i64,
     /// The zxid of the last data change.
-    pub mzxid: i64,
+    pub(crate) mzxid: i64,
     /// The creation time, in milliseconds since 1970.
-    pub ctime: i64,
+    pub(crate) ctime: i64,
     /// The time of the last data change, in milliseconds since 1970.
-    pub mtime: i64,
+    pub(crate) mtime: i64,
     /// The number of data changes.
     pub version: i32,
     /// The number of changes to the children.
-    pub cversion: i32,
+    pub(crate) cversion: i32,
     /// The number of ACL changes.
-    pub aversion: i32,
+    pub(crate) aversion: i32,
     /// The session that owns an ephemeral znode, or 0.
-    pub ephemeral_owner: i64,
+    pub(crate) ephemeral_owner: i64,
     /// The data size in bytes.
-    pub data_length: i32,
+    pub(crate) data_length: i32,
     /// The number of children.
-    pub num_children: i32,
+    pub(crate) num_children: i32,
     /// The zxid of the last change to the children.
-    pub pzxid: i64,
+    pub(crate) pzxid: i64,
 }
 
 impl Stat {
@@ -130,18 +130,18 @@ pub(crate) fn text(decoder: &mut Decoder<'_>) -> Result<String, Malformed> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Credentials {
     /// The session's id; servers print it in hexadecimal.
-    pub id: i64,
+    pub(crate) id: i64,
     /// The password that the server issued for the session.
-    pub password: SessionPassword,
+    pub(crate) password: SessionPassword,
 }
 
 /// A session password. Its `Debug` output is redacted.
 #[derive(Clone, PartialEq, Eq)]
-pub struct SessionPassword(Vec<u8>);
+pub(crate) struct SessionPassword(Vec<u8>);
 
 impl SessionPassword {
     /// Wraps the password from a connect reply.
-    pub fn new(bytes: &[u8]) -> Self {
+    pub(crate) fn new(bytes: &[u8]) -> Self {
         Self(bytes.to_vec())
     }
 

@@ -1,6 +1,7 @@
 //! Tests the encoding of requests, and the decoding of recorded replies.
 
 use super::*;
+use crate::ensemble::Membership;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::jute::Decoder;
 use crate::zookeeper::jute::Malformed;

@@ -21,11 +21,11 @@ use crate::zookeeper::snapshot::znode::StoredZnode;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SnapshotSummary {
     /// The statistics of the tree.
-    pub contents: Contents,
+    pub(crate) contents: Contents,
     /// The number of sessions.
-    pub sessions: u64,
+    pub(crate) sessions: u64,
     /// The zxid at which the tree is exact.
-    pub zxid: i64,
+    pub(crate) zxid: i64,
     /// The digest of the tree.
     pub digest: u64,
 }

@@ -10,34 +10,26 @@ const LARGEST: usize = 5;
 
 /// The statistics of a tree.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Contents {
+pub(crate) struct Contents {
     /// The number of znodes, including the root and ZooKeeper's own.
-    pub nodes: u64,
+    pub(crate) nodes: u64,
     /// The number of ephemeral znodes.
-    pub ephemerals: u64,
+    pub(crate) ephemerals: u64,
     /// The number of TTL znodes.
-    pub with_ttl: u64,
+    pub(crate) with_ttl: u64,
     /// The total data size.
-    pub bytes: u64,
+    pub(crate) bytes: u64,
     /// The sizes and paths of the largest znodes, in descending order.
-    pub largest: Vec<(u64, String)>,
+    pub(crate) largest: Vec<(u64, String)>,
     /// The znode count and data size of the subtree under each child of `of`.
-    pub top: BTreeMap<String, (u64, u64)>,
+    pub(crate) top: BTreeMap<String, (u64, u64)>,
     /// The parent of the subtrees in `top`. Empty for the root.
-    pub of: String,
+    pub(crate) of: String,
     /// The `server.` lines of the member list.
-    pub members: Vec<String>,
+    pub(crate) members: Vec<String>,
 }
 
 impl Contents {
-    /// Creates empty statistics that are broken down by the children of `path`.
-    pub fn below(path: &str) -> Self {
-        Self {
-            of: path.trim_end_matches('/').to_owned(),
-            ..Self::default()
-        }
-    }
-
     /// Counts a znode in all fields but `top`, which grows with the number of children.
     pub(crate) fn count_totals(&mut self, node: &StoredZnode, bytes: u64) {
         self.nodes += 1;
@@ -51,7 +43,7 @@ impl Contents {
     }
 
     /// Counts a znode.
-    pub fn count(&mut self, node: &StoredZnode) {
+    pub(crate) fn count(&mut self, node: &StoredZnode) {
         let bytes = node.size();
         self.count_totals(node, bytes);
         let below = node.path.strip_prefix(&self.of).unwrap_or_default();

@@ -4,44 +4,11 @@
 //! older data. A client whose session is unknown opens a new one.
 
 use std::io;
-use std::io::Read;
 use std::io::Write;
 
-use crate::zookeeper::snapshot::exact_from_fuzzy::SnapshotSummary;
-use crate::zookeeper::snapshot::file_format::BadSnapshot;
-use crate::zookeeper::snapshot::file_format::Digest;
-use crate::zookeeper::snapshot::file_format::Reader;
 use crate::zookeeper::snapshot::file_format::Writer;
-use crate::zookeeper::snapshot::statistics::Contents;
 use crate::zookeeper::snapshot::tree_records::Head;
 use crate::zookeeper::snapshot::tree_records::Part;
-
-/// Writes the snapshot without sessions and ephemeral znodes. Also returns the input's digest.
-pub fn write(
-    snapshot: impl Read,
-    output: impl Write,
-) -> Result<(SnapshotSummary, Option<Digest>), BadSnapshot> {
-    let mut reader = Reader::new(snapshot)?;
-    let mut stripper = SessionStripper::new(output);
-    let mut contents = Contents::default();
-    loop {
-        let part = reader.part()?;
-        match &part {
-            Part::End => break,
-            Part::Node(node) if node.stat.session().is_none() => contents.count(node),
-            _ => {}
-        }
-        stripper.add(part)?;
-    }
-    let read = reader.digest()?;
-    let exact = SnapshotSummary {
-        contents,
-        sessions: 0,
-        zxid: read.map_or(0, |digest| digest.zxid),
-        digest: stripper.finish()?,
-    };
-    Ok((exact, read))
-}
 
 /// Writes a snapshot without sessions from the records of another.
 pub(crate) struct SessionStripper<W> {

@@ -29,14 +29,14 @@ const MAX_INLINE_ADVANCE: u32 = 10_000;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct DesiredZnode {
     /// The destination path, which is empty for the root.
-    pub path: String,
+    pub(crate) path: String,
     /// Null data differs from empty data.
-    pub data: Option<ZnodeData>,
-    pub acl: Arc<[Acl]>,
+    pub(crate) data: Option<ZnodeData>,
+    pub(crate) acl: Arc<[Acl]>,
     /// The number of children ever created, which is the next sequence number.
-    pub children: i32,
+    pub(crate) children: i32,
     /// An ancestor of the subtree is created if it is missing, but never overwritten.
-    pub is_ancestor: bool,
+    pub(crate) is_ancestor: bool,
 }
 
 impl DesiredZnode {
@@ -51,11 +51,11 @@ pub(crate) struct SubtreeSelector<'a> {
     to: &'a str,
     lists: HashMap<i64, Arc<[Acl]>>,
     /// The selected znodes, parents first.
-    pub nodes: Vec<DesiredZnode>,
+    pub(crate) nodes: Vec<DesiredZnode>,
     /// The number of ephemeral znodes that were skipped.
-    pub ephemerals: u64,
+    pub(crate) ephemerals: u64,
     /// Whether the snapshot defines quotas, which are never selected.
-    pub has_quotas: bool,
+    pub(crate) has_quotas: bool,
 }
 
 impl<'a> SubtreeSelector<'a> {
@@ -123,7 +123,7 @@ pub(crate) enum ZnodeState {
 
 /// Returns the number of children ever created. The `cversion` that clients see counts both
 /// creations and deletions (`DataNode.copyStat`).
-pub fn children(stat: &Stat) -> i32 {
+pub(crate) fn children(stat: &Stat) -> i32 {
     // The reported `cversion` is negative for a new root, and overflows after about a billion children.
     (stat
         .cversion

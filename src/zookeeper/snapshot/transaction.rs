@@ -13,21 +13,21 @@ use crate::zookeeper::snapshot::znode::owner_with_ttl;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transaction {
     /// The session that requested the transaction.
-    pub session: i64,
+    pub(crate) session: i64,
     /// The transaction ID.
-    pub zxid: i64,
+    pub(crate) zxid: i64,
     /// The time, in milliseconds since 1970.
-    pub time: i64,
+    pub(crate) time: i64,
     /// The operations, in order.
-    pub changes: Vec<TxnOp>,
+    pub(crate) changes: Vec<TxnOp>,
     /// The digest of the leader's tree afterwards. Absent before ZooKeeper 3.6 or if digests are
     /// disabled.
-    pub digest: Option<u64>,
+    pub(crate) digest: Option<u64>,
 }
 
 /// One operation of a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TxnOp {
+pub(crate) enum TxnOp {
     /// Creates a znode.
     Create {
         /// The znode's path.
@@ -129,7 +129,7 @@ impl Transaction {
 }
 
 /// Whether `next` can directly follow `last`. The zxid counter restarts at 1 in each epoch.
-pub fn follows(last: i64, next: i64) -> bool {
+pub(crate) fn follows(last: i64, next: i64) -> bool {
     next == last.wrapping_add(1) || next >> 32 != last >> 32 && next & 0xffff_ffff == 1
 }
 

@@ -41,7 +41,7 @@ const BUFFER_SIZE: usize = 64 << 10;
 
 /// A transaction log cannot be read.
 #[derive(Debug, thiserror::Error)]
-pub enum BadLog {
+pub(crate) enum BadLog {
     /// An I/O error.
     #[error(transparent)]
     Io(#[from] io::Error),
@@ -101,7 +101,7 @@ pub(crate) enum Ending {
 ///
 /// # Errors
 /// The file is damaged, or is not a log.
-pub fn each(log: impl Read, mut each: impl FnMut(Transaction)) -> Result<(), BadLog> {
+pub(crate) fn each(log: impl Read, mut each: impl FnMut(Transaction)) -> Result<(), BadLog> {
     let mut last = 0;
     let ending = read(log, |transaction, _| {
         last = transaction.zxid;

@@ -37,15 +37,15 @@ pub struct StatPersisted {
     /// The zxid of the last data change.
     pub mzxid: i64,
     /// The creation time, in milliseconds since 1970.
-    pub ctime: i64,
+    pub(crate) ctime: i64,
     /// The time of the last data change.
-    pub mtime: i64,
+    pub(crate) mtime: i64,
     /// The number of data changes.
     pub version: i32,
     /// The number of children ever created, which is the next sequence number.
     pub cversion: i32,
     /// The number of ACL changes.
-    pub aversion: i32,
+    pub(crate) aversion: i32,
     /// The session of an ephemeral znode, 0 for a persistent one, or a container or TTL marker.
     pub owner: i64,
     /// The transaction that last added or removed a child.
@@ -84,7 +84,7 @@ impl StatPersisted {
     }
 
     /// Whether the znode has a TTL.
-    pub fn has_ttl(&self) -> bool {
+    pub(crate) fn has_ttl(&self) -> bool {
         self.owner & TTL == TTL
     }
 
@@ -101,7 +101,7 @@ pub(crate) fn owner_with_ttl(milliseconds: i64) -> i64 {
 }
 
 /// Returns the parent's path, or `None` for the root.
-pub fn parent(path: &str) -> Option<&str> {
+pub(crate) fn parent(path: &str) -> Option<&str> {
     path.rfind('/').map(|slash| &path[..slash])
 }
 

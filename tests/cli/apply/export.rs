@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use insta::assert_snapshot;
-use kubectl_zk::ensemble::diff::differences;
+use kubectl_zk::testing::differences;
 use serde_json::Value;
 use serde_json::json;
 

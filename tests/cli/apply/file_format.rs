@@ -1,6 +1,6 @@
 //! How `apply` and `diff` report an invalid file. The reader's own tests are in `flags::ensemble_file`.
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 
 use crate::apply::applied;
 use crate::apply::apply;

@@ -2,7 +2,7 @@
 
 use crate::sample::is_exhaustive;
 
-use kubectl_zk::verbs::named;
+use kubectl_zk::testing::named;
 
 use super::*;
 

@@ -1,6 +1,6 @@
 //! `apply` keeps the certificates, the backup schedule and the monitoring objects.
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 use serde_json::Value;
 use serde_json::json;
 

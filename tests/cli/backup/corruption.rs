@@ -4,7 +4,7 @@
 use std::fs;
 
 use fastrand::Rng;
-use kubectl_zk::error::Kind;
+use kubectl_zk::testing::Kind;
 use walkdir::WalkDir;
 
 use crate::backup::samples::DISK;

@@ -3,7 +3,7 @@
 use std::fs;
 
 use age::secrecy::ExposeSecret as _;
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 use serde_json::Value;
 
 use crate::backup::samples::BACKUP;

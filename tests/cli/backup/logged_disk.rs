@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::io::Cursor;
 
-use kubectl_zk::zookeeper::jute::Encoder;
-use kubectl_zk::zookeeper::snapshot::exact_from_fuzzy;
-use kubectl_zk::zookeeper::snapshot::exact_from_fuzzy::TransactionTail;
-use kubectl_zk::zookeeper::snapshot::transaction::Transaction;
+use kubectl_zk::testing::Encoder;
+use kubectl_zk::testing::Transaction;
+use kubectl_zk::testing::TransactionTail;
+use kubectl_zk::testing::write as write_exact;
 
 use crate::backup::samples::snapshot;
 
@@ -103,7 +103,7 @@ impl Disk {
             ..TransactionTail::default()
         };
         let mut before = Cursor::new(std::mem::take(&mut self.tree));
-        exact_from_fuzzy::write(&mut before, &tail, &mut self.tree)
+        write_exact(&mut before, &tail, &mut self.tree)
             .unwrap()
             .digest
     }

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 
 use crate::backup::encryption::keys;
 use crate::backup::samples::BACKUP;

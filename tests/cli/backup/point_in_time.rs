@@ -1,7 +1,7 @@
 //! `znode history` and `backup --before`: the choice of transactions, snapshots and servers.
 
 use jiff::Timestamp;
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 use serde_json::Value;
 use tempfile::TempDir;
 

@@ -362,7 +362,7 @@ async fn a_long_list_of_children_is_the_same_in_every_format() {
     };
     let json: Value = serde_json::from_str(&show("-o json").await).unwrap();
     assert_eq!(json["children"].as_array().unwrap().len(), 20_001);
-    assert!(show("-o yaml").await == kubectl_zk::ui::format::serialize::yaml(&json).unwrap());
+    assert!(show("-o yaml").await == kubectl_zk::testing::yaml(&json).unwrap());
     let table = show("").await;
     assert!(
         table

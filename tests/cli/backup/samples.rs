@@ -5,15 +5,15 @@ use std::path::Path;
 use std::path::PathBuf;
 use std::process::Command;
 
-use kubectl_zk::backup::read_tree;
-use kubectl_zk::error::Error;
-use kubectl_zk::ui::Ui;
-use kubectl_zk::zookeeper::message::stat_and_acl::Acl;
-use kubectl_zk::zookeeper::snapshot::file_format::Writer;
-use kubectl_zk::zookeeper::snapshot::tree_records::Head;
-use kubectl_zk::zookeeper::snapshot::tree_records::Part;
-use kubectl_zk::zookeeper::snapshot::znode::StatPersisted;
-use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;
+use kubectl_zk::testing::Acl;
+use kubectl_zk::testing::Error;
+use kubectl_zk::testing::Head;
+use kubectl_zk::testing::Part;
+use kubectl_zk::testing::StatPersisted;
+use kubectl_zk::testing::StoredZnode;
+use kubectl_zk::testing::Ui;
+use kubectl_zk::testing::Writer;
+use kubectl_zk::testing::read_tree;
 use tempfile::NamedTempFile;
 use tempfile::TempDir;
 

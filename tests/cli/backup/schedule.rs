@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 use serde_json::json;
 
 use crate::fake::World;

@@ -3,8 +3,8 @@
 
 use clap::FromArgMatches as _;
 use clap::error::ErrorKind;
-use kubectl_zk::cli::Cli;
-use kubectl_zk::cli::command;
+use kubectl_zk::testing::Cli;
+use kubectl_zk::testing::command;
 
 use crate::compatibility::RELEASES;
 use crate::compatibility::entries;

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::slice;
 
-use kubectl_zk::health::checks;
+use kubectl_zk::testing::all;
 use serde_json::Value;
 use serde_json::json;
 
@@ -17,7 +17,7 @@ use crate::compatibility::entries;
 fn every_finding_id_exists() {
     for release in RELEASES {
         let ids = entries(release, "findings.txt").flat_map(|(_, ids)| ids.split(' '));
-        let missing = ids.filter(|id| checks::all().all(|rule| rule.id != *id));
+        let missing = ids.filter(|id| all().all(|rule| rule.id != *id));
         assert_eq!(missing.collect::<Vec<_>>(), [""; 0], "{release}");
     }
 }

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Command;
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 use regex::Regex;
 use serde_json::json;
 use tempfile::TempDir;

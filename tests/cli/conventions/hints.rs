@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 use std::path::PathBuf;
 
-use kubectl_zk::verbs::ALL;
+use kubectl_zk::testing::ALL;
 use regex::Regex;
 
 use crate::conventions::assert_none;

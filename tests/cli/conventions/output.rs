@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use kubectl_zk::ui::format::units::size;
+use kubectl_zk::testing::size;
 use tempfile::NamedTempFile;
 
 use crate::apply::applied;

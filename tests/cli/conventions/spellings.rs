@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use clap::Arg;
-use kubectl_zk::error::Exit;
-use kubectl_zk::flags::value_parsers::duration;
+use kubectl_zk::testing::Exit;
+use kubectl_zk::testing::duration;
 
 use crate::fake::World;
 use crate::fake::command_lines::command_of;

@@ -5,7 +5,7 @@ use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::sample::sample;
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 
 async fn created(when: Trigger, how: ApiFault) -> (World, Outcome) {
     let world = World::default();

@@ -1,6 +1,6 @@
 //! `create` is interrupted after its k-th request, for every k, and then rerun.
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 use serde_json::Value;
 
 use crate::fake::World;

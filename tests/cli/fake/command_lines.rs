@@ -8,7 +8,7 @@ use clap::Arg;
 use clap::Command;
 use clap::error::ContextKind;
 use clap::error::ErrorKind;
-use kubectl_zk::cli::command;
+use kubectl_zk::testing::command;
 use regex::Regex;
 
 /// The words after `kubectl zk` that make it the subject of a sentence.

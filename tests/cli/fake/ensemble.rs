@@ -10,10 +10,10 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 use futures::future::try_join_all;
-use kubectl_zk::cluster::Dial;
-use kubectl_zk::cluster::Unreachable;
-use kubectl_zk::cluster::fault::forbidden::Denied;
-use kubectl_zk::cluster::server::stream::Stream;
+use kubectl_zk::testing::Denied;
+use kubectl_zk::testing::Dial;
+use kubectl_zk::testing::Stream;
+use kubectl_zk::testing::Unreachable;
 use serde_json::Value;
 use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWriteExt as _;

@@ -1,11 +1,11 @@
 //! The leader's side of the learner protocol: sends a small tree, then a `createSession`
 //! transaction.
 
-use kubectl_zk::zookeeper::jute::Encoder;
-use kubectl_zk::zookeeper::snapshot::file_format::Writer;
-use kubectl_zk::zookeeper::snapshot::tree_records::Head;
-use kubectl_zk::zookeeper::snapshot::znode::StatPersisted;
-use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;
+use kubectl_zk::testing::Encoder;
+use kubectl_zk::testing::Head;
+use kubectl_zk::testing::StatPersisted;
+use kubectl_zk::testing::StoredZnode;
+use kubectl_zk::testing::Writer;
 use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWriteExt as _;
 use tokio::io::DuplexStream;

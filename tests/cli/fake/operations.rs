@@ -1,8 +1,8 @@
 //! Executes session requests on the tree, with the version and ACL checks of ZooKeeper 3.9.
 
 use base64::prelude::*;
-use kubectl_zk::zookeeper::jute::Encoder;
-use kubectl_zk::zookeeper::message::stat_and_acl::Acl;
+use kubectl_zk::testing::Acl;
+use kubectl_zk::testing::Encoder;
 use sha1::Digest as _;
 use sha1::Sha1;
 

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use kubectl_zk::zookeeper::jute::Decoder;
-use kubectl_zk::zookeeper::jute::Malformed;
-use kubectl_zk::zookeeper::message::stat_and_acl::Acl;
+use kubectl_zk::testing::Acl;
+use kubectl_zk::testing::Decoder;
+use kubectl_zk::testing::Malformed;
 
 /// A session request. The fields that its kind lacks are empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 
 use jsonschema::ValidationError;
 use jsonschema::Validator;
-use kubectl_zk::view::API_VERSION;
+use kubectl_zk::testing::API_VERSION;
 use serde_json::Value;
 
 /// The validators by `kind`. The schema of `version` has no kind.

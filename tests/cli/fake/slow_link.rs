@@ -4,11 +4,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::BoxFuture;
-use kubectl_zk::cluster::Cluster;
-use kubectl_zk::cluster::Connected;
-use kubectl_zk::cluster::Dial;
-use kubectl_zk::cluster::Unreachable;
-use kubectl_zk::cluster::server::stream::Stream;
+use kubectl_zk::testing::Cluster;
+use kubectl_zk::testing::Connected;
+use kubectl_zk::testing::Dial;
+use kubectl_zk::testing::Stream;
+use kubectl_zk::testing::Unreachable;
 use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWriteExt as _;
 use tokio::time::Instant;

@@ -7,7 +7,7 @@ use std::io;
 use std::io::Write;
 use std::sync::LazyLock;
 
-use kubectl_zk::cli::traced;
+use kubectl_zk::testing::traced;
 use tracing::Level;
 use tracing_subscriber::filter::Targets;
 use tracing_subscriber::layer::SubscriberExt as _;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use kubectl_zk::zookeeper::jute::Encoder;
+use kubectl_zk::testing::Encoder;
 use tokio::sync::mpsc::UnboundedSender;
 use tokio::time::Instant;
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
-use kubectl_zk::zookeeper::message::stat_and_acl::Acl;
-use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;
+use kubectl_zk::testing::Acl;
+use kubectl_zk::testing::StoredZnode;
 
 /// The types of watch events.
 const CREATED: i32 = 1;

@@ -1,6 +1,6 @@
 //! The default `initLimit` follows the heap, and the guard keeps any other from being too short.
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 
 use super::*;
 use crate::apply::apply;

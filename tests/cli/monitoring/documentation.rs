@@ -1,6 +1,6 @@
 //! What the alerts refer to exists, and the table in `docs/monitoring.md` agrees with them.
 
-use kubectl_zk::cli::Cli;
+use kubectl_zk::testing::Cli;
 use serde_json::Value;
 
 use crate::monitoring::created;

@@ -2,9 +2,9 @@
 
 use std::fmt::Write as _;
 
-use kubectl_zk::rights::requirement::IfDenied;
-use kubectl_zk::rights::requirement::Need;
-use kubectl_zk::verbs::ALL;
+use kubectl_zk::testing::ALL;
+use kubectl_zk::testing::IfDenied;
+use kubectl_zk::testing::Need;
 
 use crate::generated_pages::assert_generated;
 

@@ -1,6 +1,6 @@
 //! The subjects and names that `rbac` accepts and rejects.
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 
 use crate::fake::World;
 

@@ -5,11 +5,11 @@
 
 use std::collections::BTreeSet;
 
-use kubectl_zk::error::Exit;
-use kubectl_zk::rights::requirement::IfDenied;
-use kubectl_zk::rights::requirement::Need;
-use kubectl_zk::rights::verb_spec::VerbSpec;
-use kubectl_zk::verbs::ALL;
+use kubectl_zk::testing::ALL;
+use kubectl_zk::testing::Exit;
+use kubectl_zk::testing::IfDenied;
+use kubectl_zk::testing::Need;
+use kubectl_zk::testing::VerbSpec;
 
 use crate::adopt::committed;
 use crate::fake::Outcome;

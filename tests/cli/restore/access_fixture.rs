@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use age::secrecy::ExposeSecret as _;
 use base64::prelude::*;
-use kubectl_zk::zookeeper::message::stat_and_acl::Acl;
-use kubectl_zk::zookeeper::snapshot::file_format::Reader;
-use kubectl_zk::zookeeper::snapshot::tree_records::Part;
+use kubectl_zk::testing::Acl;
+use kubectl_zk::testing::Part;
+use kubectl_zk::testing::Reader;
 use serde_json::Value;
 use sha1::Digest as _;
 use tempfile::TempDir;

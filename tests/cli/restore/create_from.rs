@@ -1,6 +1,6 @@
 //! `create --from`: `restore` and `create` in one command, which resumes and never replaces data.
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 
 use crate::fake::World;
 use crate::fake::faults::ApiFault;

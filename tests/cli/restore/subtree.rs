@@ -1,6 +1,6 @@
 //! `restore --path`: the znodes that it creates, and its refusals.
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 
 use crate::backup::without_origin;
 use crate::fake::World;

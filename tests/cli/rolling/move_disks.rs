@@ -1,6 +1,6 @@
 //! `update --replace-disks`: its steps, its checks, and other commands on a half-moved ensemble.
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 use serde_json::json;
 
 use crate::fake::World;

@@ -4,9 +4,9 @@
 use std::cell::Cell;
 use std::time::Duration;
 
-use kubectl_zk::cluster::Connection;
-use kubectl_zk::cluster::observe::poller::Poller;
-use kubectl_zk::cluster::server::probe_options::ProbeOptions;
+use kubectl_zk::testing::Connection;
+use kubectl_zk::testing::Poller;
+use kubectl_zk::testing::ProbeOptions;
 
 use crate::fake::World;
 use crate::fake::ensemble::Behaviour;

@@ -2,7 +2,7 @@
 
 use jiff::SignedDuration;
 use jiff::Timestamp;
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 use serde_json::json;
 
 use crate::fake::World;

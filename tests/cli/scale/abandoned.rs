@@ -1,7 +1,7 @@
 //! An unfinished scale can be abandoned or finished although servers or disks are lost.
 
-use kubectl_zk::zookeeper::snapshot::znode::StatPersisted;
-use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;
+use kubectl_zk::testing::StatPersisted;
+use kubectl_zk::testing::StoredZnode;
 use serde_json::json;
 
 use crate::backup::unpacked;

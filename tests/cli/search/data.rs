@@ -3,13 +3,13 @@
 //! The model numbers its writes, and describes a disk by the last write on it. A snapshot keeps that number in a znode. Each
 //! backup starts its own range of numbers, so a number also tells which backup the data descends from.
 
-use kubectl_zk::zookeeper::jute::Encoder;
-use kubectl_zk::zookeeper::snapshot::file_format::Reader;
-use kubectl_zk::zookeeper::snapshot::file_format::Writer;
-use kubectl_zk::zookeeper::snapshot::tree_records::Head;
-use kubectl_zk::zookeeper::snapshot::tree_records::Part;
-use kubectl_zk::zookeeper::snapshot::znode::StatPersisted;
-use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;
+use kubectl_zk::testing::Encoder;
+use kubectl_zk::testing::Head;
+use kubectl_zk::testing::Part;
+use kubectl_zk::testing::Reader;
+use kubectl_zk::testing::StatPersisted;
+use kubectl_zk::testing::StoredZnode;
+use kubectl_zk::testing::Writer;
 
 use crate::backup::disk_archives::packed;
 

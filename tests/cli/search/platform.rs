@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use kubectl_zk::cluster::Unreachable;
+use kubectl_zk::testing::Unreachable;
 use serde_json::Value;
 
 use crate::fake::api_request::ApiRequest;

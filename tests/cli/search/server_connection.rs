@@ -8,9 +8,9 @@ use std::task::Poll;
 use std::time::Duration;
 
 use futures::future::BoxFuture;
-use kubectl_zk::cluster::Dial;
-use kubectl_zk::cluster::Unreachable;
-use kubectl_zk::cluster::server::stream::Stream;
+use kubectl_zk::testing::Dial;
+use kubectl_zk::testing::Stream;
+use kubectl_zk::testing::Unreachable;
 use tokio::io::AsyncRead;
 use tokio::io::AsyncWrite;
 use tokio::io::ReadBuf;

@@ -12,7 +12,7 @@ use std::sync::MutexGuard;
 use std::time::Duration;
 
 use bytes::Bytes;
-use kubectl_zk::cluster::Unreachable;
+use kubectl_zk::testing::Unreachable;
 use serde_json::Value;
 
 use crate::fake::api_request::ApiRequest;

@@ -1,7 +1,7 @@
 //! `tls`, against servers that perform real handshakes.
 
 use jiff::Timestamp;
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 
 use crate::security::created;
 use crate::security::findings;

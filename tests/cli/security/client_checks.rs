@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 
 use crate::fake::World;
 use crate::fake::ensemble::Behaviour;

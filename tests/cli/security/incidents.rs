@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use age::secrecy::ExposeSecret as _;
-use kubectl_zk::error::Exit;
-use kubectl_zk::ui::Capture;
+use kubectl_zk::testing::Capture;
+use kubectl_zk::testing::Exit;
 use regex::Regex;
 use rustls::RootCertStore;
 use rustls::client::WebPkiServerVerifier;

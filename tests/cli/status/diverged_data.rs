@@ -1,7 +1,7 @@
 //! Servers with different trees: the finding, `backup`, and the choices of `repair --data`.
 
-use kubectl_zk::zookeeper::snapshot::znode::StatPersisted;
-use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;
+use kubectl_zk::testing::StatPersisted;
+use kubectl_zk::testing::StoredZnode;
 use tempfile::TempDir;
 
 use crate::fake::Outcome;

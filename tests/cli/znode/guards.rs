@@ -1,6 +1,6 @@
 //! What `znode` refuses, and that a refused or previewed command writes nothing.
 
-use kubectl_zk::error::Exit;
+use kubectl_zk::testing::Exit;
 
 use crate::znode::Fixture;
 use crate::znode::WRITES;

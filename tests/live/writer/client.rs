@@ -4,9 +4,9 @@
 
 use std::time::Duration;
 
-use kubectl_zk::zookeeper::error::SessionError;
-use kubectl_zk::zookeeper::session::ConnectOptions;
-use kubectl_zk::zookeeper::session::Session;
+use kubectl_zk::testing::ConnectOptions;
+use kubectl_zk::testing::Session;
+use kubectl_zk::testing::SessionError;
 use tokio::net::TcpStream;
 use tokio::time::sleep;
 use tokio::time::timeout;

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use kubectl_zk::zookeeper::message::CreateMode;
-use kubectl_zk::zookeeper::message::multi::Batch;
+use kubectl_zk::testing::Batch;
+use kubectl_zk::testing::CreateMode;
 use tokio::signal::unix::SignalKind;
 use tokio::signal::unix::signal;
 use tokio::time::sleep;

@@ -1,9 +1,9 @@
 //! Bulk-loads znodes as fast as possible. It keeps no journal, as it does not run under faults.
 
-use kubectl_zk::zookeeper::message::CreateMode;
-use kubectl_zk::zookeeper::message::Request;
-use kubectl_zk::zookeeper::message::multi::Batch;
-use kubectl_zk::zookeeper::message::stat_and_acl::Acl;
+use kubectl_zk::testing::Acl;
+use kubectl_zk::testing::Batch;
+use kubectl_zk::testing::CreateMode;
+use kubectl_zk::testing::Request;
 
 use crate::client::Client;
 

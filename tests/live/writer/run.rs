@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use kubectl_zk::zookeeper::error::Code;
-use kubectl_zk::zookeeper::error::SessionError;
-use kubectl_zk::zookeeper::message::CreateMode;
-use kubectl_zk::zookeeper::message::Request;
-use kubectl_zk::zookeeper::message::multi::Batch;
-use kubectl_zk::zookeeper::message::stat_and_acl::Acl;
+use kubectl_zk::testing::Acl;
+use kubectl_zk::testing::Batch;
+use kubectl_zk::testing::Code;
+use kubectl_zk::testing::CreateMode;
+use kubectl_zk::testing::Request;
+use kubectl_zk::testing::SessionError;
 use tokio::signal::unix::SignalKind;
 use tokio::signal::unix::signal;
 use tokio::time::sleep;

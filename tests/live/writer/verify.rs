@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kubectl_zk::zookeeper::error::SessionError;
+use kubectl_zk::testing::SessionError;
 
 use crate::client::Client;
 use crate::journal::Record;

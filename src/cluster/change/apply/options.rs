@@ -6,11 +6,11 @@ use crate::cluster::change::lease_and_fencing::Fence;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ApplyOptions<'a> {
     /// Takes over fields that other managers own.
-    pub force: bool,
+    pub(crate) force: bool,
     /// Validates on the server without persisting anything.
-    pub dry_run: bool,
+    pub(crate) dry_run: bool,
     /// The fence of the current change. Nothing is applied once another change is announced.
-    pub held: Option<Fence<'a>>,
+    pub(crate) held: Option<Fence<'a>>,
     /// Whether the fence was just checked.
     pub(crate) fence_checked: bool,
     pub(crate) precondition: Precondition,
@@ -49,7 +49,7 @@ impl ApplyOptions<'_> {
 
 /// The effect of an apply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ApplyResult {
+pub(crate) enum ApplyResult {
     /// The object did not exist.
     Created,
     /// The object was modified.
@@ -62,7 +62,7 @@ pub enum ApplyResult {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AppliedObject {
     /// `statefulset.apps/zk-server-1`
-    pub object: String,
+    pub(crate) object: String,
     /// The effect of the apply.
-    pub change: ApplyResult,
+    pub(crate) change: ApplyResult,
 }

@@ -19,7 +19,6 @@ use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::store;
 use crate::manifest;
-use crate::observation::assemble;
 use crate::observation::object_facts::qualified_name;
 
 impl Cluster {

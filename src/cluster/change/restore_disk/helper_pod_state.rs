@@ -7,7 +7,7 @@ use crate::manifest::restore_pods_and_claims::CONTAINER;
 
 /// The state of the helper pod that fills a disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum HelperPodState {
+pub(crate) enum HelperPodState {
     /// The pod is pending for this reason.
     Waits(String),
     /// The pod is running.

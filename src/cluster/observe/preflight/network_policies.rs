@@ -35,9 +35,9 @@ const OTHER_POLICY_APIS: [&str; 4] = [
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct BlockingPolicies {
     /// The policies that block ingress.
-    pub ingress: Vec<String>,
+    pub(crate) ingress: Vec<String>,
     /// The policies that block egress.
-    pub egress: Vec<String>,
+    pub(crate) egress: Vec<String>,
 }
 
 impl Cluster {

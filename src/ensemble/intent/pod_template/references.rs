@@ -11,7 +11,7 @@ use crate::ensemble::suggestion::command;
 
 /// An object without which the containers of a pod do not start.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Reference {
+pub(crate) enum Reference {
     /// A Secret of this name.
     Secret(String),
     /// A ConfigMap of this name.

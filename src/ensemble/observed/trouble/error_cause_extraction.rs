@@ -192,7 +192,7 @@ impl ContainerExit {
     }
 
     /// Returns the cause of the termination in one line.
-    pub fn why(&self) -> &str {
+    pub(crate) fn why(&self) -> &str {
         match (termination_cause(&self.message), self.reason.as_str()) {
             (_, "OOMKilled") => "it exceeded its memory limit",
             // The runtime has lost track of the container, so its last log line is unrelated.

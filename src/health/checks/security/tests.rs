@@ -40,14 +40,14 @@ fn observe(secrets: &TlsSecrets) -> Observed {
     seen.now = NOW;
     settings(&mut seen).tls = TlsStage::Both;
     settings(&mut seen).tls_secret = secrets.by_name.keys().find(|it| *it == "own").cloned();
-    seen.security = Some(SecurityState {
+    seen.security = Some(Box::new(SecurityState {
         certificates: Fact::Known(secrets.certificates(seen.ensemble().unwrap())),
         handshakes: BTreeMap::new(),
         resetting: [].into(),
         clients: ClientSecrets::default(),
         is_thorough: true,
         clock_offset: 0,
-    });
+    }));
     seen
 }
 

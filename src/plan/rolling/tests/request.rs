@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::diff::Naming;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::observed::Fact;
 use crate::plan::members::scale::tests::ids;
@@ -182,7 +183,7 @@ impl World {
             .collect();
         let sets = same.union(&templates);
         objects.extend(sets.map(|id| format!("statefulset.apps/zk-server-{id}")));
-        let intent = self.intent().differences(desired);
+        let intent = self.intent().changes(desired, Naming::Stored);
         let small = &self.small;
         Changes {
             left: BTreeSet::new(),

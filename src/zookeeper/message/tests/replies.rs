@@ -1,6 +1,7 @@
 //! Tests the decoding of replies recorded from real servers.
 
 use super::*;
+use crate::ensemble::Membership;
 
 #[track_caller]
 fn read<T>(body: &[u8], read: fn(&mut Decoder<'_>) -> Result<T, Malformed>) -> T {

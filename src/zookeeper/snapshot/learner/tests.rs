@@ -13,8 +13,9 @@ use crate::zookeeper::snapshot::exact_from_fuzzy;
 use crate::zookeeper::snapshot::exact_from_fuzzy::TransactionTail;
 use crate::zookeeper::snapshot::file_format::Reader;
 use crate::zookeeper::snapshot::file_format::Writer;
-use crate::zookeeper::snapshot::strip_sessions;
+use crate::zookeeper::snapshot::strip_sessions::SessionStripper;
 use crate::zookeeper::snapshot::tree_records::Head;
+use crate::zookeeper::snapshot::tree_records::Part;
 use crate::zookeeper::snapshot::znode::StoredZnode;
 
 const RELEASES: [&str; 3] = ["3.4.14", "3.8.6", "3.9.5"];
@@ -107,7 +108,15 @@ fn the_copy_is_the_tree_that_the_leader_has_afterwards() {
         );
         assert_eq!(exact.contents.members.len(), if is_modern { 2 } else { 0 });
         let mut stripped = Vec::new();
-        strip_sessions::write(&copy[..], &mut stripped).unwrap();
+        let mut reader = Reader::new(&copy[..]).unwrap();
+        let mut filter = SessionStripper::new(&mut stripped);
+        loop {
+            match reader.part().unwrap() {
+                Part::End => break,
+                part => filter.add(part).unwrap(),
+            }
+        }
+        filter.finish().unwrap();
         let mut lasting = nodes(&after);
         lasting.retain(|it| it.path != "/app/mine");
         assert_eq!((exact.contents.ephemerals, nodes(&stripped)), (1, lasting));

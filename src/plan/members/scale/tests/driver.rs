@@ -41,7 +41,7 @@ impl Model for World {
 
     fn checked_next(&self, driver: &mut TestDriver<Self>, elapsed: i64) -> Next {
         driver.state.look(&self.seen, elapsed);
-        let next = next(&driver.goal, &self.seen, &driver.run);
+        let next = next(driver.goal, &self.seen, &driver.run);
         if let Next::Do(step) = &next {
             driver.assert_holds(self, step, driver.state.check(&self.seen, step));
         }
@@ -112,7 +112,7 @@ pub(crate) fn assert_goal_reached(world: &World, goal: Goal) {
     assert!(seen.leaving.is_empty(), "the note: {world:#?}");
     let kept = i32::try_from(wanted.len()).unwrap() - 1;
     assert_eq!(seen.budget, Fact::Known(Some(kept)), "{world:#?}");
-    let again = next(&goal, seen, &Run::default());
+    let again = next(goal, seen, &Run::default());
     assert_eq!(again, Next::Done, "{world:#?}");
 }
 
@@ -123,7 +123,7 @@ pub(crate) fn first_decision(
     change: impl FnOnce(&mut Observed),
 ) -> Next {
     change(&mut world.seen);
-    next(&to, &world.seen, &Run::default())
+    next(to, &world.seen, &Run::default())
 }
 
 #[track_caller]

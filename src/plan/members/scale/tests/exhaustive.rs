@@ -35,7 +35,7 @@ struct Case {
 impl Case {
     /// Returns the down voters that will remain voters.
     fn missing(&self) -> BTreeSet<ServerId> {
-        let [current, wanted] = [self.from, self.to].map(|size| size.roles());
+        let [current, wanted] = [self.from, self.to].map(Goal::roles);
         let votes = |id: &ServerId| {
             let roles = [current.get(id), wanted.get(id)];
             roles == [Some(&Role::Participant); 2]
@@ -145,7 +145,7 @@ fn the_dry_run_predicts_every_plan() {
     for (from, to) in pairs(5, 2) {
         for leader in from.voters.ids() {
             let world = World::new(from, leader);
-            let next = |seen: &_, run: &_| crate::plan::members::scale::next(&to, seen, run);
+            let next = |seen: &_, run: &_| crate::plan::members::scale::next(to, seen, run);
             let foretold = simulate::plan(world.seen.clone(), Run::default(), next);
             let steps = run_to_goal(to, &mut world.clone()).steps;
             assert_eq!(foretold, Ok(simulate::Plan { steps, waits: None }));

@@ -76,16 +76,16 @@ fn without_one_leader_that_tells_its_list_nothing_is_begun() {
 fn the_arithmetic_of_those_that_stay() {
     let mut world = world(5, 0);
     world.crash([id(2), id(3)]);
-    let grown = refused(next(&goal(7, 0), &world.seen, &Run::default()));
+    let grown = refused(next(goal(7, 0), &world.seen, &Run::default()));
     assert_eq!(
         grown.to_string(),
         "servers 2 and 3 must stay but are not in sync: 3 of 5 voters are in sync, a majority is 3, no more may be lost"
     );
-    let shrunk = refused(next(&goal(2, 0), &world.seen, &Run::default()));
+    let shrunk = refused(next(goal(2, 0), &world.seen, &Run::default()));
     assert!(
         matches!(shrunk, Refusal::Unsynced { missing, synced: 3, voters: 5 } if missing == ids(&[2]))
     );
-    let leaves = next(&goal(1, 0), &world.seen, &Run::default());
+    let leaves = next(goal(1, 0), &world.seen, &Run::default());
     assert!(matches!(leaves, Next::Do(Step::Intend { .. })));
     let another_list = first_decision(goal(5, 0), self::world(3, 0), |seen| {
         let answer = response_mut(seen.members.get_mut(&id(2)).unwrap());
