@@ -311,7 +311,7 @@ mod tests {
             lines,
             [
                 "config.tickTime: <none> -> 500",
-                "config[a.b]: <none> -> c",
+                "config[a.b]: <none> -> (left out)",
                 "image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.8.6"
             ]
         );

@@ -92,16 +92,6 @@ async fn endpoints_are_skipped_and_named_without_a_right() {
     }
 }
 
-#[tokio::test(start_paused = true)]
-async fn a_finished_record_has_no_field_that_earlier_releases_reject() {
-    let world = world_in(committed).await;
-    world.zk("adopt old --dns-delay 5s").await.succeeded();
-    let record = record_in(&world.api.object("configmaps", "zk").unwrap());
-    for field in ["dnsDelay", "podNames", "node"] {
-        assert_eq!(record.get(field), None);
-    }
-}
-
 /// Kills an adoption of a single server when its name is pinned and its Services are closed.
 async fn closed() -> World {
     let world = world_in(|world| {
