@@ -8,7 +8,6 @@ use tokio::time::Instant;
 
 use crate::adopt::committed;
 use crate::fake::World;
-use crate::fake::adoption::record_in;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::members::Members;

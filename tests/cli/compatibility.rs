@@ -4,6 +4,7 @@
 mod command_line;
 mod exit_codes;
 mod json_output;
+pub(crate) mod recorded;
 mod stored_files;
 mod unfinished_update;
 

@@ -3,58 +3,13 @@
 
 use std::fs;
 
-use jiff::Timestamp;
 use serde_json::Value;
 use serde_json::json;
 
+use crate::compatibility::recorded::replayed;
 use crate::fake::World;
-use crate::fake::members::Members;
 
 const RELEASE: &str = "tests/releases/a5971786";
-
-/// Returns the recorded objects, with the namespace and the peer addresses of the fake servers.
-fn objects() -> Vec<Value> {
-    let parse = |text: &str| -> Vec<Value> { text.lines().map(|it| it.parse().unwrap()).collect() };
-    let mut text = fs::read_to_string(format!("{RELEASE}/ensemble/objects.jsonl")).unwrap();
-    for object in parse(&text) {
-        if let Some(id) = name(&object).strip_prefix("zk-peer-") {
-            let address = object["spec"]["clusterIP"].as_str().unwrap();
-            text = text.replace(address, &format!("10.96.0.{id}"));
-        }
-    }
-    parse(&text.replace("recorded-namespace", "default"))
-}
-
-fn name(object: &Value) -> &str {
-    object["metadata"]["name"].as_str().unwrap()
-}
-
-fn replayed() -> World {
-    let world = World::default();
-    world.servers.set_members(Members::new(3, 0, 1));
-    let outdated = fs::read_to_string(format!("{RELEASE}/ensemble/outdated.json")).unwrap();
-    let outdated: Value = outdated.parse().unwrap();
-    for mut object in objects() {
-        let kind = object["kind"].as_str().unwrap().to_lowercase();
-        let resource = format!("{kind}s").replace("cys", "cies");
-        if kind == "persistentvolumeclaim" {
-            let size = &object["spec"]["resources"]["requests"];
-            object["status"] = json!({"phase": "Bound", "capacity": size});
-        }
-        if let Some(template) = outdated.get(name(&object)) {
-            let mut before = object.clone();
-            before["spec"]["template"] = template.clone();
-            world.api.store(|it| it.put(&resource, "default", before));
-        }
-        world.api.store(|it| it.put(&resource, "default", object));
-    }
-    // The cluster's clock shows the day of the recording, when the certificates were valid.
-    let intent = world.api.object("configmaps", "zk").unwrap();
-    let created = intent["metadata"]["creationTimestamp"].as_str().unwrap();
-    let age = Timestamp::now().duration_since(created.parse().unwrap());
-    world.api.set_clock_ahead(2 - age.as_hours());
-    world
-}
 
 /// Parses a JSON document of the intent's ConfigMap.
 fn stored(world: &World, pointer: &str) -> Value {
@@ -82,7 +37,7 @@ fn memory_limits(world: &World) -> [String; 3] {
 
 #[tokio::test(start_paused = true)]
 async fn status_and_export_read_the_whole_state() {
-    let world = replayed();
+    let world = replayed("a5971786");
     assert_eq!(memory_limits(&world), ["384Mi", "384Mi", "448Mi"]);
     let status = world.zk("status zk").await;
     for text in ["3 of 3 voters", "kubectl zk update zk"] {
@@ -107,7 +62,7 @@ async fn the_update_is_finished_or_undone_and_the_change_stays_held() {
         "/metadata/annotations/kubectl-zk~1apply-history",
     ];
     for (line, memory) in [("update zk", "448Mi"), ("update zk --undo", "384Mi")] {
-        let world = replayed();
+        let world = replayed("a5971786");
         let [mut expected, recorded] = [intent, history].map(|it| stored(&world, it));
         expected["memory"] = memory.into();
         world.zk(line).await.succeeded();
