@@ -144,7 +144,7 @@ impl Grant {
 
 /// Returns the combined rules of `verbs` in a fixed order. Resources in one API group that need the
 /// same permissions share a rule. With `ensemble`, rules are restricted to its servers, disks and
-/// identity where possible.
+/// Secrets where possible.
 pub(crate) fn rules(verbs: &[&VerbSpec], ensemble: Option<&EnsembleName>) -> Vec<PolicyRule> {
     let mut needed: BTreeMap<(&str, &str), BTreeSet<usize>> = BTreeMap::new();
     for need in verbs.iter().flat_map(|verb| verb.needs) {
@@ -161,7 +161,8 @@ pub(crate) fn rules(verbs: &[&VerbSpec], ensemble: Option<&EnsembleName>) -> Vec
             .filter(|_| resource == "secrets" && manages_certificates)
         {
             names.extend(
-                TrustDomain::all_secrets(ensemble).chain([ensemble.user_secret(PLUGIN_USER)]),
+                TrustDomain::secrets(&[TrustDomain::Client], ensemble)
+                    .chain([ensemble.user_secret(PLUGIN_USER)]),
             );
         }
         let is_limited =
@@ -234,7 +235,10 @@ fn resource_names(ensemble: &EnsembleName, resource: &str) -> Option<Vec<String>
         }
         "persistentvolumeclaims" => Some(of_servers(EnsembleName::claim)),
         "statefulsets" => Some(of_servers(EnsembleName::stateful_set)),
-        "secrets" => Some(vec![ensemble.identity()]),
+        "secrets" => {
+            let quorum = TrustDomain::secrets(&[TrustDomain::Quorum], ensemble);
+            Some([ensemble.identity()].into_iter().chain(quorum).collect())
+        }
         _ => None,
     }
 }

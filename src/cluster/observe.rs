@@ -109,17 +109,19 @@ impl Cluster {
         probe_options: ProbeOptions,
     ) -> Result<(Option<Observed>, Option<PrefetchedTls>), Fault> {
         let ours = self.scope_of(name);
-        if !pods.iter().any(|it| it.fact.facts.security.tls.is_on()) {
+        let stages = pods.iter().map(|it| it.fact.facts.security.stage());
+        let domains = stages.max().unwrap_or_default().domains();
+        if domains.is_empty() {
             let seen = self.observe_any_with(name, pods, probe_options).await?;
             return Ok((seen, None));
         }
         let servers = pods.iter().map(|it| it.fact.facts.clone()).collect();
         let ((listed, probes), secrets, handshakes) = futures::try_join!(
             self.list_and_probe_with(&ours, pods, probe_options),
-            Box::pin(async { Ok(self.own_tls_secrets(name).await.ok()) }),
+            Box::pin(async { Ok(self.own_tls_secrets(name, domains).await.ok()) }),
             Box::pin(async { Ok(self.early_handshakes(servers).await) })
         )?;
-        let prefetched = PrefetchedTls::new(secrets, &listed, handshakes);
+        let prefetched = PrefetchedTls::new(domains, secrets, &listed, handshakes);
         let seen = self.assemble_named(name, listed, &probes, probe_options);
         Ok((seen.await?, Some(prefetched)))
     }

@@ -199,8 +199,7 @@ fn is_provided(reference: &Reference, current: Option<&Ensemble>, desired: &Ense
                     .any(|user| name.user_secret(user) == *secret)
             };
             *secret == name.identity()
-                || desired.security.tls.is_on()
-                    && TrustDomain::all_secrets(name).any(|it| it == *secret)
+                || TrustDomain::secrets(desired.security.domains(), name).any(|it| it == *secret)
                 || has_user(desired) && !current.is_some_and(has_user)
         }
     }

@@ -61,9 +61,14 @@ impl TrustDomain {
         format!("{name}-{}-tls", self.as_str())
     }
 
-    pub(crate) fn all_secrets(name: &EnsembleName) -> impl Iterator<Item = String> {
-        Self::ALL
-            .into_iter()
+    /// Returns both Secrets of each domain.
+    pub(crate) fn secrets(domains: &[Self], name: &EnsembleName) -> impl Iterator<Item = String> {
+        domains
+            .iter()
             .flat_map(|it| [it.ca_secret(name), it.server_secret(name)])
+    }
+
+    pub(crate) fn all_secrets(name: &EnsembleName) -> impl Iterator<Item = String> {
+        Self::secrets(&Self::ALL, name)
     }
 }

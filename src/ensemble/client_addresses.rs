@@ -8,15 +8,15 @@ use std::collections::BTreeMap;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::membership::ServerLine;
 use crate::ensemble::service_address_drift::is_loopback;
 
 /// Returns the TLS stage of a server's pod, or of its next pod.
-fn stage(seen: &Observed, id: ServerId) -> TlsStage {
+fn stage(seen: &Observed, id: ServerId) -> ClientTls {
     let member = seen.members.get(&id);
     let running = member.and_then(|it| Some(it.pod.as_ref()?.security.tls));
-    let next = member.and_then(|it| Some(it.workload.as_ref()?.tls));
+    let next = member.and_then(|it| Some(it.workload.as_ref()?.tls.clients));
     running
         .or(next)
         .or(seen.ensemble().map(|it| it.security.tls))
@@ -25,7 +25,7 @@ fn stage(seen: &Observed, id: ServerId) -> TlsStage {
 
 fn is_outdated(seen: &Observed, id: ServerId, line: &ServerLine) -> bool {
     let host = line.client.as_ref().and_then(|it| it.rsplit_once(':'));
-    host.is_some_and(|(host, _)| is_loopback(host)) != (stage(seen, id) == TlsStage::Only)
+    host.is_some_and(|(host, _)| is_loopback(host)) != (stage(seen, id) == ClientTls::Only)
 }
 
 /// Whether any server's member list has a client address on which that member does not listen.

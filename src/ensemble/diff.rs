@@ -60,10 +60,13 @@ impl Ensemble {
             let ticks = self.default_init_limit();
             fields[CONFIG.field()][INIT_LIMIT] = format!("{ticks} (default)").into();
         }
-        if let Some(goal) = self.security.tls_goal {
-            fields[TLS.field()] =
-                format!("{} (towards {})", self.security.tls.as_str(), goal.as_str()).into();
-        }
+        let (stage, goal) = (self.security.stage(), self.security.final_stage());
+        let towards = |now: &str, goal: &str| match now == goal {
+            true => now.to_owned(),
+            false => format!("{now} (towards {goal})"),
+        };
+        fields[TLS.field()] = towards(stage.clients.as_str(), goal.clients.as_str()).into();
+        fields["quorumTls"] = towards(stage.quorum.as_str(), goal.quorum.as_str()).into();
         for (user, revision) in &self.security.sasl_users {
             if user != PLUGIN_USER || 1 < *revision {
                 fields["users"][user] = format!("login revision {revision}").into();

@@ -19,6 +19,7 @@ pub(crate) mod roles;
 pub(crate) mod security_settings;
 pub(crate) mod service;
 pub(crate) mod setting;
+pub(crate) mod tls_stage;
 pub(crate) mod variable_defaults;
 pub(crate) mod voter_count;
 pub(crate) mod warnings;

@@ -51,11 +51,12 @@ use crate::ensemble::ServerId;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::apply_history::History;
+use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::intent::pod_template::references::Lookup;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::TlsStage;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::LastBackup;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
@@ -548,13 +549,16 @@ impl Observed {
         self.members.values().any(|it| Some(0) < counted(it))
     }
 
-    /// Returns the running servers that have TLS.
-    pub(crate) fn tls_servers(&self) -> impl Iterator<Item = (ServerId, &Pod)> {
+    /// Returns the running servers that have TLS at these ports.
+    pub(crate) fn tls_servers(
+        &self,
+        domain: TrustDomain,
+    ) -> impl Iterator<Item = (ServerId, &Pod)> {
         let pods = self
             .members
             .values()
             .filter_map(|it| Some((it.id, it.pod.as_ref()?)));
-        pods.filter(|(_, pod)| pod.running && pod.security.tls.is_on())
+        pods.filter(move |(_, pod)| pod.running && pod.security.stage().domains().contains(&domain))
     }
 
     pub(crate) fn unfinished_adoption(&self) -> Option<&Adoption> {

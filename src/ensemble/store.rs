@@ -3,6 +3,7 @@
 
 mod earlier_goals;
 pub(crate) mod file_defaults;
+mod security;
 
 use std::collections::BTreeMap;
 

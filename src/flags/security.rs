@@ -12,8 +12,9 @@ use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::JAAS_FLAG;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::intent::security_settings::SASL_PROVIDER;
-use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::intent::setting::keys::PORT_KEYS;
+use crate::ensemble::intent::tls_stage::ClientTls;
+use crate::ensemble::intent::tls_stage::QuorumTls;
 use crate::ensemble::intent::variable_defaults::OmittedSecurity;
 use crate::ensemble::notation::Notation;
 use crate::ensemble::security::SUPERUSER;
@@ -32,8 +33,8 @@ use crate::flags::value_parsers;
 /// The flags that describe an ensemble's TLS and authentication.
 #[derive(Args, Clone, Debug, Default, PartialEq)]
 pub(crate) struct SecurityFlags {
-    /// Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default
-    /// without a value) also serves plaintext clients, and only does not
+    /// Serve clients over TLS: both (the default without a value) also serves plaintext clients,
+    /// and only does not
     #[arg(long, value_enum, num_args = 0..=1, require_equals = true, default_missing_value = "both", value_name = "MODE", help_heading = "Security options")]
     tls: Option<TlsMode>,
     /// TLS Secret with the certificate for the client port, such as one of cert-manager
@@ -92,11 +93,16 @@ impl SecurityFlags {
     pub(super) fn apply(self, desired: &mut Ensemble) -> Result<(), Error> {
         let mut security = desired.security.clone();
         let mode = self.tls.map(|mode| match mode {
-            TlsMode::Both => TlsStage::Both,
-            TlsMode::Only => TlsStage::Only,
-            TlsMode::Off => TlsStage::Off,
+            TlsMode::Both => ClientTls::Both,
+            TlsMode::Only => ClientTls::Only,
+            TlsMode::Off => ClientTls::Off,
         });
-        security.tls_goal = mode.or(security.tls_goal);
+        let mut goal = security.final_stage();
+        goal.clients = mode.unwrap_or(goal.clients);
+        if goal.clients.is_on() {
+            goal.quorum = QuorumTls::Required;
+        }
+        security.tls_goal = Some(goal);
         security = security.at_goal();
         let has_own_jaas = desired.jvm_flags.contains(JAAS_FLAG);
         match if has_own_jaas { self.sasl } else { self.sasl() } {
@@ -169,7 +175,9 @@ pub(crate) fn check_security(desired: &Ensemble) -> Result<(), Error> {
     };
     if let Some((key, value)) = security.fixed_keys().into_iter().find(is_overridden) {
         return fail(
-            &format!("the security flags need {key}={value}, but it is set to another value"),
+            &format!(
+                "the servers' TLS and logins need {key}={value}, but it is set to another value"
+            ),
             &format!(
                 "remove it from {CONFIG} and {JVM_FLAGS}{}",
                 CONFIG.remove_entry(&key).for_update()

@@ -298,7 +298,7 @@ mod tests {
         seen.data = [2, 3]
             .map(|id| (ServerId::any(id), Comparison::Same))
             .into();
-        *fixture::intent_mut(&mut seen) = Ensemble::recommended(seen.name.clone());
+        *fixture::intent_mut(&mut seen) = Ensemble::recommended(seen.name.clone()).protected();
         seen.rejections = Some(Rejections::default());
         for member in seen.members.values_mut() {
             fixture::response_mut(member).version = Version::of_image(DEFAULT_IMAGE);

@@ -136,7 +136,7 @@ fn settings(seen: &Observed, launch: Option<&Launch>) -> Option<Ensemble> {
     let heap = launch.heap_mebibytes.map(i128::from);
     settings.heap = heap.map(Quantity::from_mebibytes).or(settings.heap);
     let security = &mut settings.security;
-    security.tls = launch.security.tls;
+    security.set_stage(launch.security.stage());
     security.tls_secret.clone_from(&launch.tls_secret);
     security.require_auth = launch.security.require_auth;
     if launch.security.has_sasl {

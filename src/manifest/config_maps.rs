@@ -75,7 +75,7 @@ fn files(ensemble: &Ensemble) -> BTreeMap<String, String> {
     if ensemble.security.needs_secrets() {
         scripts.push(("secure", SECURE_SCRIPT));
     }
-    if ensemble.security.tls.is_on() {
+    if ensemble.security.stage().is_on() {
         scripts.extend(TLS_SCRIPTS);
     }
     let mut files = embed(&scripts);

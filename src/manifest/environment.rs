@@ -15,6 +15,7 @@ use crate::manifest::peer_address_config_map;
 // The plugin reads these back from a pod, to learn how to connect to its server.
 pub(crate) const NAME_VARIABLE: &str = "ZK_ENSEMBLE_NAME";
 pub(crate) const TLS_VARIABLE: &str = "ZK_TLS";
+pub(crate) const QUORUM_TLS_VARIABLE: &str = "ZK_QUORUM_TLS";
 pub(crate) const SASL_VARIABLE: &str = "ZK_SASL_USERS";
 pub(crate) const REQUIRE_AUTH_VARIABLE: &str = "ZK_REQUIRE_AUTH";
 /// Tells a pod whose script tests its Secrets from the pods of earlier releases.
@@ -48,8 +49,10 @@ pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) ->
     if security.needs_secrets() {
         variables.push(variable(TEST_SECRETS_VARIABLE, "true".to_owned()));
     }
+    let (tls, quorum_tls) = security.stage().words();
+    variables.extend(quorum_tls.map(|it| variable(QUORUM_TLS_VARIABLE, it.as_str().to_owned())));
     if security.tls.is_on() {
-        variables.push(variable(TLS_VARIABLE, security.tls.as_str().to_owned()));
+        variables.push(variable(TLS_VARIABLE, tls.to_owned()));
         let external = security.tls_secret.clone();
         variables.extend(external.map(|it| variable("ZK_TLS_SECRET", it)));
     }

@@ -97,7 +97,7 @@ pub(crate) fn is_sealed(identity: &Secret) -> bool {
 /// Returns the names of the other Secrets that the plugin keeps for these settings.
 pub(crate) fn required_secrets(ensemble: &Ensemble) -> BTreeSet<String> {
     let (name, security) = (&ensemble.name, &ensemble.security);
-    let certificates = TrustDomain::all_secrets(name).filter(|_| security.tls.is_on());
+    let certificates = TrustDomain::secrets(security.domains(), name);
     certificates
         .chain(security.sasl_users.keys().map(|it| name.user_secret(it)))
         .collect()

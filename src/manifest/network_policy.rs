@@ -18,8 +18,8 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyMode;
-use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::intent::setting::keys::PORT_KEYS;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::security::CLIENT;
 use crate::ensemble::security::ELECTION;
 use crate::ensemble::security::MESH_PORTS;
@@ -66,7 +66,7 @@ fn rules(ensemble: &Ensemble, servers: &[StatefulSet]) -> Vec<NetworkPolicyIngre
     let clients = ensemble
         .security
         .tls
-        .min(TlsStage::Both)
+        .min(ClientTls::Both)
         .client_ports()
         .iter()
         .copied();

@@ -26,7 +26,7 @@ use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::security::CLIENT;
 use crate::ensemble::security::CLIENT_PORT;
 use crate::ensemble::security::ELECTION;
@@ -192,8 +192,8 @@ fn resources(ensemble: &Ensemble) -> ResourceRequirements {
 
 /// Probes the plaintext port, which the kubelet cannot reach in the TLS mode `only`. A server would
 /// count each probe of its TLS port as a failed handshake.
-fn open_port_probe(tls: TlsStage) -> Probe {
-    if tls == TlsStage::Only {
+fn open_port_probe(tls: ClientTls) -> Probe {
+    if tls == ClientTls::Only {
         let script = format!("exec 3<>/dev/tcp/127.0.0.1/{CLIENT_PORT}");
         let command = Some(["bash", "-c", &script].map(str::to_owned).to_vec());
         return Probe {

@@ -47,6 +47,16 @@ pub(crate) fn secrets_to_save(
         .collect()
 }
 
+/// Returns those of [`secrets_to_save`] whose loss would affect clients.
+pub(crate) fn secrets_of_clients(
+    ensemble: &Ensemble,
+    registered: &BTreeSet<String>,
+) -> Vec<String> {
+    let mut all = secrets_to_save(ensemble, registered);
+    all.retain(|_, it| !matches!(it, SecretPurpose::Ca(TrustDomain::Quorum)));
+    all.into_keys().collect()
+}
+
 /// Returns the Secrets that a schedule's jobs must be allowed to read. Jobs that encrypt may read
 /// those of TLS and SASL before they exist, so that only a new user changes their Role.
 pub(crate) fn job_secrets(
@@ -55,7 +65,10 @@ pub(crate) fn job_secrets(
     registered: &BTreeSet<String>,
 ) -> BTreeSet<String> {
     let (name, mut names) = (&ensemble.name, BTreeSet::new());
-    if encrypts || ensemble.security.needs_secrets() {
+    if ensemble.security.quorum_tls.is_on() {
+        names.insert(TrustDomain::Quorum.server_secret(name));
+    }
+    if encrypts || ensemble.security.has_client_credentials() {
         names.extend(TrustDomain::ALL.map(|it| it.server_secret(name)));
         names.insert(name.user_secret(PLUGIN_USER));
     }

@@ -11,7 +11,6 @@ use k8s_openapi::api::core::v1::VolumeProjection;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::security_settings::SECRETS_DIR;
 use crate::manifest::identity_secret::PASSWORD;
 
@@ -32,9 +31,9 @@ pub(super) fn build(ensemble: &Ensemble) -> Vec<(Volume, VolumeMount)> {
             },
         ));
     }
+    let domains = security.domains().iter();
+    volumes.extend(domains.map(|it| (it.as_str(), secret(it.server_secret(name), None))));
     if security.tls.is_on() {
-        volumes
-            .extend(TrustDomain::ALL.map(|it| (it.as_str(), secret(it.server_secret(name), None))));
         // Without the user's Secret, a new pod presents the plugin's certificate.
         volumes.extend(
             security

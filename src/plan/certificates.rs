@@ -132,12 +132,10 @@ impl CertificatePlanner<'_> {
                 domain,
             })
         };
-        if let Some(step) = TrustDomain::ALL.into_iter().find_map(step) {
+        if let Some(step) = self.stored.domains().find_map(step) {
             return CertificateDecision::Do(step);
         }
-        let pending = TrustDomain::ALL
-            .into_iter()
-            .find(|it| !self.loaded.contains(it));
+        let pending = self.stored.domains().find(|it| !self.loaded.contains(it));
         pending.map_or(CertificateDecision::Done, CertificateDecision::Wait)
     }
 

@@ -7,7 +7,7 @@ use std::net::Ipv6Addr;
 
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::SecuritySettings;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::ClientTls;
 
 /// The sources of port-forwards, including the plugin's own. A service mesh has another loopback address.
 pub(crate) const OWN_POD: [IpAddr; 2] = [
@@ -61,10 +61,10 @@ pub(crate) enum Restriction {
 impl Restriction {
     /// Returns the restrictions that `desired` has and `current` lacks.
     pub(crate) fn added(current: &SecuritySettings, desired: &SecuritySettings) -> Vec<Self> {
-        let becomes = |stage: TlsStage| desired.tls == stage && current.tls != stage;
+        let becomes = |stage: ClientTls| desired.tls == stage && current.tls != stage;
         let all = [
-            becomes(TlsStage::Only).then_some(Self::NoPlaintext),
-            becomes(TlsStage::Off).then_some(Self::NoTls),
+            becomes(ClientTls::Only).then_some(Self::NoPlaintext),
+            becomes(ClientTls::Off).then_some(Self::NoTls),
             (current.tls.is_on()
                 && desired.tls.is_on()
                 && current.tls_secret != desired.tls_secret)

@@ -140,7 +140,7 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
             back.for_each(revert_template);
             let tls = seen
                 .ensemble()
-                .map(|it| it.security.tls)
+                .map(|it| it.security.stage())
                 .unwrap_or_default();
             for workload in seen
                 .members
@@ -218,10 +218,9 @@ fn recreate_pod(member: &mut Member) {
             revision,
             ..Pod::default()
         };
-        pod.security.tls = member
-            .workload
-            .as_ref()
-            .map_or(pod.security.tls, |it| it.tls);
+        if let Some(workload) = &member.workload {
+            pod.security.set_stage(workload.tls);
+        }
     }
 }
 
@@ -346,10 +345,8 @@ fn running_pod(member: &Member) -> Pod {
         .as_ref()
         .map(|it| it.tls)
         .unwrap_or_default();
-    let security = ServerSecurity {
-        tls,
-        ..ServerSecurity::default()
-    };
+    let mut security = ServerSecurity::default();
+    security.set_stage(tls);
     Pod {
         running: true,
         ready: true,

@@ -124,7 +124,10 @@ fn a_role_for_one_ensemble_names_its_resources() {
         let pods = of("pods/portforward", right);
         assert_eq!((pods.len(), pods[24].as_str()), (26, "zk-server-25-0"));
     }
-    assert_eq!(of("secrets", "delete"), ["zk-identity"]);
+    assert_eq!(
+        of("secrets", "delete"),
+        ["zk-identity", "zk-quorum-ca", "zk-quorum-tls"]
+    );
     assert!(of("persistentvolumeclaims", "delete").contains(&"data-zk-server-9-0".to_owned()));
     assert!(of("pods", "list").is_empty() && of("persistentvolumeclaims", "list").is_empty());
 }

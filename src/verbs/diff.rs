@@ -256,7 +256,7 @@ pub(crate) async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, E
         .policy
         .detection(current.network_policy, PolicyDetection::None);
     let mut desired = apply_update(current.clone(), args.change, &args.unset, &args.disks)?;
-    seen.take_back_init_limit(&mut desired);
+    seen.take_back_implied(&mut desired);
     let desired = with_updated_policy_mode(context, desired, detection).await?;
     let desired = required_secrets::with_current_users(context, current, desired).await?;
     let naming = naming(&args.output);

@@ -66,7 +66,8 @@ pub(crate) const STATUS: VerbSpec = VerbSpec::subcommand("tls.status", READ_CERT
 
 /// Show and rotate an ensemble's certificates, and issue certificates for clients
 ///
-/// To turn TLS on or off, use the --tls flag of `create` or `update`.
+/// The servers always use TLS among themselves. To turn it on or off for clients, use the --tls flag
+/// of `create` or `update`.
 #[derive(Args, Debug)]
 #[command(about = "Show and rotate an ensemble's certificates", long_about)]
 pub(crate) struct TlsArgs {
@@ -112,7 +113,10 @@ pub(crate) async fn run(context: &Context<'_>, mut args: TlsArgs) -> Result<Exit
     member_lookup::resolve(context, name).await?;
     let name = &name.clone();
     let (mut seen, ensemble) = require_intent(context, name, "manage the certificates of").await?;
-    let enable = format!("to turn it on: {}", seen.advice(&TLS.enable("both")));
+    let enable = format!(
+        "to serve clients over TLS: {}",
+        seen.advice(&TLS.enable("both"))
+    );
     match &args.command {
         TlsCommand::Status(args) => {
             seen.registered_secrets = context.cluster.secret_registry(name).await.ok();
@@ -131,9 +135,11 @@ pub(crate) async fn run(context: &Context<'_>, mut args: TlsArgs) -> Result<Exit
             )?;
             if !ensemble.security.tls.is_on() {
                 context.ui.hint(&enable);
-            } else if seen
-                .security_state()
-                .is_some_and(|it| matches!(it.certificates, Fact::Unknown))
+            }
+            if ensemble.security.stage().is_on()
+                && seen
+                    .security_state()
+                    .is_some_and(|it| matches!(it.certificates, Fact::Unknown))
             {
                 context.ui.warning(
                     "the Secrets could not be read, so it is unknown what a server will present \
@@ -148,13 +154,16 @@ pub(crate) async fn run(context: &Context<'_>, mut args: TlsArgs) -> Result<Exit
                     .warning(&format!("not every client Secret is examined: {why}"));
             }
         }
-        _ if !ensemble.security.tls.is_on() => {
-            return Err(
-                Error::new(Kind::Refused, format!("ensemble {name} has no TLS")).hint(enable),
-            );
+        TlsCommand::Rotate(args) if ensemble.security.stage().is_on() => {
+            Box::pin(rotate::run(context, &seen, &ensemble, args)).await?;
         }
-        TlsCommand::Rotate(args) => Box::pin(rotate::run(context, &seen, &ensemble, args)).await?,
-        TlsCommand::Client(args) => Box::pin(client::run(context, &ensemble, args)).await?,
+        TlsCommand::Client(args) if ensemble.security.tls.is_on() => {
+            Box::pin(client::run(context, &ensemble, args)).await?;
+        }
+        _ => {
+            let text = format!("ensemble {name} has no TLS for clients");
+            return Err(Error::new(Kind::Refused, text).hint(enable));
+        }
     }
     Ok(Exit::Success)
 }

@@ -39,7 +39,8 @@ pub(crate) struct TlsStatus {
     name: String,
     /// The ensemble's namespace.
     namespace: String,
-    /// `off`, `both` or `only`; during a migration also `accepting` or `connecting`.
+    /// The mode of the client ports: `off`, `both` or `only`. While the quorum ports get TLS at the same
+    /// time, `both` is `accepting` and then `connecting`.
     mode: &'static str,
     /// The scheme with which clients must authenticate, if any.
     require_auth: Option<&'static str>,
@@ -156,15 +157,13 @@ impl TlsStatus {
                 error: handshake.err(),
             }
         };
-        let ports = TrustDomain::ALL
-            .into_iter()
-            .filter(|_| settings.tls.is_on());
+        let ports = settings.domains().iter().copied();
         Self {
             api_version: API_VERSION,
             kind: "TlsStatus",
             name: seen.name.to_string(),
             namespace: seen.namespace.clone(),
-            mode: settings.tls.as_str(),
+            mode: settings.stage().words().0,
             require_auth: settings.require_auth.map(AuthScheme::as_str),
             items: ports
                 .flat_map(|port| seen.members.keys().map(move |id| item(port, *id)))

@@ -40,7 +40,7 @@ use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::Phase;
 use crate::ensemble::adoption::observed::AdoptionState;
 use crate::ensemble::announcement::ChangeGoal;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -403,7 +403,7 @@ async fn remaining_steps(
     );
     let enables_tls = adoption.enables_tls
         && (steps.contains(&AdoptStep::Finish)
-            || ensemble.security.tls_goal == Some(TlsStage::Both));
+            || ensemble.security.tls_goal == Some(ClientTls::Both));
     steps.extend(enables_tls.then_some(AdoptStep::EnableTls));
     Ok(steps)
 }
@@ -526,7 +526,7 @@ async fn take_ownership(
     let adoption = ensemble.adoption_record();
     let (seen, mut desired) = require_intent(context, name, "update").await?;
     desired.security = desired.security.at_goal();
-    if adoption.enables_tls && seen.updating && desired.security.tls == TlsStage::Both {
+    if adoption.enables_tls && seen.updating && desired.security.tls == ClientTls::Both {
         context.ui.status(&AdoptStep::EnableTls.to_string());
         let how = RollingFlags::with_timeout(options.timeout);
         Box::pin(update::run_without_output(

@@ -135,8 +135,9 @@ pub(crate) const UPDATE_NEEDS: &[Need] = needs![
         required(
             "secrets",
             "patch",
-            "its labels and annotations, with --label or --annotation",
+            "a certificate; labels and annotations, with --label or --annotation",
         ),
+        required("secrets", "create", "a CA or a certificate that is missing"),
         required(
             NETWORK_POLICIES,
             "create",

@@ -146,7 +146,11 @@ pub(crate) async fn run_without_output(
     }
     warn_of_outage(context, first, &plan.steps);
     Box::pin(required_secrets::ensure(context, &pass, false)).await?;
-    if first.has_backup_schedule() || pass.security.needs_secrets() {
+    if first.has_backup_schedule()
+        || first
+            .ensemble()
+            .is_none_or(|it| it.security != pass.security)
+    {
         backup_schedule::keep_working(context, first.ensemble(), &pass).await;
     }
     if is_idle(&seen, &plan) && pass == *desired && seen.disk_move_leftovers().is_empty() {
@@ -287,13 +291,15 @@ async fn run_passes(
         // `have` is from before this observation, so that a concurrent change is detected.
         let seen = require_managed(context, &options.name, "update").await?;
         let (fresh, _) = Box::pin(changes(context, options, &seen, &pass, old_disks)).await?;
-        let stage = pass.security.tls;
-        if have.as_ref().is_some_and(|it| it.security.tls != stage) {
-            context.ui.status(&format!(
-                "TLS stage {}: {}",
-                stage.as_str(),
-                tls_migration::describe(stage)
-            ));
+        let stage = pass.security.stage();
+        if let Some(before) = have
+            .as_ref()
+            .map(|it| it.security.stage())
+            .filter(|it| *it != stage)
+        {
+            context
+                .ui
+                .status(&format!("TLS: {}", tls_migration::describe(before, stage)));
         }
         let changes = Changes {
             have: have.map(Box::new),

@@ -20,6 +20,7 @@ use crate::cluster::change::delete::owned_object;
 use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::intent::labels;
 use crate::manifest::credential_secrets::NEXT_PASSWORD;
@@ -210,7 +211,7 @@ impl Cluster {
         let patch = Patch::Merge(
             json!({"metadata": {"annotations": {labels::REFRESHED: Timestamp::now().to_string()}}}),
         );
-        for (_, pod) in seen.tls_servers() {
+        for (_, pod) in seen.tls_servers(TrustDomain::Quorum) {
             self.api::<Pod>()
                 .patch(&pod.name, &patch_params(), &patch)
                 .await?;

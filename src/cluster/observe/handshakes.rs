@@ -53,9 +53,12 @@ impl Cluster {
         let dial = &*self.dial(&seen.namespace);
         let serves_clients =
             |domain, id| domain == TrustDomain::Client && seen.serving().any(|(it, _)| it.id == id);
-        let targets = seen
-            .tls_servers()
-            .flat_map(|(id, pod)| TrustDomain::ALL.map(|domain| (domain, id, pod)))
+        let targets = TrustDomain::ALL
+            .into_iter()
+            .flat_map(|domain| {
+                seen.tls_servers(domain)
+                    .map(move |(id, pod)| (domain, id, pod))
+            })
             .filter(|(domain, id, _)| all_ports || serves_clients(*domain, *id));
         let each = targets.map(|(domain, id, pod)| async move {
             let server = Access::new(dial, pod, self.deadline());
@@ -89,7 +92,7 @@ impl Cluster {
         identity: &Tls,
     ) -> Option<(ServerId, Unreachable)> {
         let dial = &*self.dial(&seen.namespace);
-        let each = seen.tls_servers().map(|(id, pod)| async move {
+        let each = seen.tls_servers(domain).map(|(id, pod)| async move {
             let server = Access::new(dial, pod, self.deadline());
             Some((id, server.mutual_handshake(domain, identity).await.err()?))
         });

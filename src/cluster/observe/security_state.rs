@@ -41,6 +41,8 @@ pub(crate) struct TlsSecrets {
 /// The plugin's own TLS Secrets and the Services of an ensemble, as fetched during its observation.
 /// Each is `None` if it could not be read.
 pub(crate) struct PrefetchedTls {
+    /// The domains of the pods, which can be fewer than those of the intent.
+    domains: &'static [TrustDomain],
     secrets: Option<BTreeMap<String, Secret>>,
     services: Option<Vec<Summary<object_summary::Service>>>,
     handshakes: EarlyHandshakes,
@@ -48,6 +50,7 @@ pub(crate) struct PrefetchedTls {
 
 impl PrefetchedTls {
     pub(super) fn new(
+        domains: &'static [TrustDomain],
         secrets: Option<BTreeMap<String, Secret>>,
         listed: &ObjectLists,
         handshakes: EarlyHandshakes,
@@ -55,6 +58,7 @@ impl PrefetchedTls {
         let right = Permission::new("list", "services");
         let services = (!listed.missing_rights.contains(&right)).then(|| listed.services.clone());
         Self {
+            domains,
             secrets,
             services,
             handshakes,
@@ -92,6 +96,7 @@ impl TlsSecrets {
         StoredCertificates {
             quorum: domain(TrustDomain::Quorum, BTreeSet::new()),
             client: domain(TrustDomain::Client, self.required_names.clone()),
+            is_quorum_only: !ensemble.security.tls.is_on(),
             has_external: ensemble.security.tls_secret.is_some(),
             external: ensemble.security.tls_secret.as_ref().and_then(parse),
         }
@@ -152,8 +157,8 @@ impl Cluster {
         namespace: &str,
         ensemble: &Ensemble,
     ) -> Result<TlsSecrets, Fault> {
-        let names =
-            TrustDomain::all_secrets(&ensemble.name).chain(ensemble.security.tls_secret.clone());
+        let names = TrustDomain::secrets(ensemble.security.domains(), &ensemble.name)
+            .chain(ensemble.security.tls_secret.clone());
         let services: Api<Service> = Api::namespaced(self.client.clone(), namespace);
         // An observation selects the same Services, so a rotation adds every name that it misses.
         let mut own = labels::common(&ensemble.name);
@@ -171,9 +176,10 @@ impl Cluster {
     pub(super) async fn own_tls_secrets(
         &self,
         name: &EnsembleName,
+        domains: &[TrustDomain],
     ) -> Result<BTreeMap<String, Secret>, Fault> {
         let mut by_name = BTreeMap::new();
-        for secret in TrustDomain::all_secrets(name) {
+        for secret in TrustDomain::secrets(domains, name) {
             by_name.extend(self.secrets(&self.namespace, [secret]).await?);
         }
         Ok(by_name)
@@ -188,7 +194,7 @@ impl Cluster {
     ) -> Option<TlsSecrets> {
         let Some(PrefetchedTls {
             secrets, services, ..
-        }) = prefetched
+        }) = prefetched.filter(|it| it.domains == ensemble.security.domains())
         else {
             return self.tls_secrets(namespace, ensemble).await.ok();
         };
@@ -208,16 +214,19 @@ impl Cluster {
         prefetched: Option<&PrefetchedTls>,
     ) -> Option<Box<SecurityState>> {
         let ensemble = seen.ensemble().filter(|it| it.security.needs_secrets())?;
-        let has_tls = ensemble.security.tls.is_on();
+        let has_tls = ensemble.security.stage().is_on();
         let secrets = || self.readable_tls_secrets(&seen.namespace, ensemble, prefetched);
         let secrets = OptionFuture::from(has_tls.then(secrets)).await;
         let certificates = secrets.flatten().map(|it| it.certificates(ensemble));
         let early = prefetched.map(|it| &it.handshakes);
         let registered = seen.registered_secrets.as_ref();
         let clients = || Box::pin(self.client_secrets(&seen.namespace, &seen.name, registered));
+        // Only a certificate that is renewed can be outdated on a server whose Secret looks right.
+        let has_clients = ensemble.security.tls.is_on();
+        let all_ports = is_thorough || has_clients && certificates.is_none();
         let ((handshakes, resetting), clients) = futures::join!(
-            Box::pin(self.examine_ports(seen, is_thorough || certificates.is_none(), early)),
-            OptionFuture::from(certificates.is_some().then(clients))
+            Box::pin(self.examine_ports(seen, all_ports, early)),
+            OptionFuture::from((has_clients && certificates.is_some()).then(clients))
         );
         Some(Box::new(SecurityState {
             handshakes,

@@ -10,6 +10,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::ensemble::intent::tls_stage::QuorumTls;
 use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::ensemble::observed::tls_client_credentials::Tls;
 use crate::manifest::credential_secrets;
@@ -99,7 +100,7 @@ impl Cluster {
         match server
             .ensemble
             .as_ref()
-            .filter(|_| server.tls.requires_quorum_tls())
+            .filter(|_| server.quorum_tls == QuorumTls::Required)
         {
             Some(name) => self
                 .key_pair(&self.namespace, &TrustDomain::Quorum.server_secret(name))

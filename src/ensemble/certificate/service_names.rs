@@ -2,8 +2,8 @@
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::x509::Certificate;
-use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::intent::service::ServiceType;
+use crate::ensemble::intent::tls_stage::ClientTls;
 
 /// Describes the names that `certificate` lacks, and the clients that need them.
 pub(crate) fn missing(
@@ -29,7 +29,7 @@ pub(crate) fn missing(
     let domain = cluster_domain(certificate, namespace);
     let full = peers.iter().map(|it| format!("{it}.{domain}"));
     let full: Vec<String> = full.filter(|it| !certificate.covers(it)).collect();
-    if !full.is_empty() && ensemble.security.at_goal().tls != TlsStage::Only {
+    if !full.is_empty() && ensemble.security.at_goal().tls != ClientTls::Only {
         names.extend(full);
         consequences.push("Curator clients cannot reconnect to those servers");
     }

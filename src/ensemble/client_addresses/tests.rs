@@ -10,7 +10,7 @@ fn id(number: u8) -> ServerId {
 }
 
 /// The servers in `restarted` run at stage `to`, and have changed their own line in their own list.
-fn migrating(from: TlsStage, to: TlsStage, restarted: &[ServerId]) -> Observed {
+fn migrating(from: ClientTls, to: ClientTls, restarted: &[ServerId]) -> Observed {
     let mut seen = fixture::ensemble(3, 3);
     if let Intent::Known(ensemble) = &mut seen.intent {
         ensemble.security.tls = to;
@@ -18,7 +18,7 @@ fn migrating(from: TlsStage, to: TlsStage, restarted: &[ServerId]) -> Observed {
     for (own, member) in &mut seen.members {
         let running = if restarted.contains(own) { to } else { from };
         member.pod.as_mut().unwrap().security.tls = running;
-        member.workload.as_mut().unwrap().tls = to;
+        member.workload.as_mut().unwrap().tls.clients = to;
         for (id, line) in &mut fixture::response_mut(member)
             .config
             .as_mut()
@@ -35,8 +35,8 @@ fn migrating(from: TlsStage, to: TlsStage, restarted: &[ServerId]) -> Observed {
 fn every_line_is_restated_with_the_address_on_which_its_server_listens() {
     let joiner = BTreeMap::from([(id(4), ServerLine::with_default_ports("10.0.0.4".to_owned()))]);
     for (from, to) in [
-        (TlsStage::Both, TlsStage::Only),
-        (TlsStage::Only, TlsStage::Connecting),
+        (ClientTls::Both, ClientTls::Only),
+        (ClientTls::Only, ClientTls::Off),
     ] {
         for subset in 1..8 {
             let restarted: Vec<ServerId> = (1..=3)
@@ -74,10 +74,10 @@ fn every_line_is_restated_with_the_address_on_which_its_server_listens() {
 
 #[test]
 fn outside_a_migration_only_the_joiner_is_listed() {
-    for stage in TlsStage::ALL {
+    for stage in ClientTls::ALL {
         let address = match stage {
-            TlsStage::Off | TlsStage::Accepting | TlsStage::Connecting | TlsStage::Both => "2181",
-            TlsStage::Only => "127.0.0.1:2181",
+            ClientTls::Off | ClientTls::Both => "2181",
+            ClientTls::Only => "127.0.0.1:2181",
         };
         let seen = migrating(stage, stage, &[]);
         assert!(!are_outdated(&seen));
@@ -90,7 +90,7 @@ fn outside_a_migration_only_the_joiner_is_listed() {
 
 #[test]
 fn a_server_without_a_pod_gets_the_address_of_its_next_pod() {
-    let mut seen = migrating(TlsStage::Both, TlsStage::Only, &[]);
+    let mut seen = migrating(ClientTls::Both, ClientTls::Only, &[]);
     assert!(!are_outdated(&seen));
     seen.members.get_mut(&id(3)).unwrap().pod = None;
     let lines = restate(&seen, BTreeMap::new(), &[]).into_values();

@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 use serde::Deserialize;
 use serde::Serialize;
 
-use crate::ensemble::security::CLIENT;
-use crate::ensemble::security::CLIENT_PORT;
-use crate::ensemble::security::NamedPort;
-use crate::ensemble::security::TLS_CLIENT;
+use crate::ensemble::certificate::TrustDomain;
+use crate::ensemble::intent::tls_stage::ClientTls;
+use crate::ensemble::intent::tls_stage::QuorumTls;
+use crate::ensemble::intent::tls_stage::TlsStage;
 use crate::ensemble::security::TLS_CLIENT_PORT;
 
 /// The directory in which a server's pod mounts its Secrets.
@@ -31,44 +31,23 @@ const CIPHER_SUITES: &str = "TLS_AES_256_GCM_SHA384,TLS_AES_128_GCM_SHA256,\
     TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,\
     TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256";
 
-/// The TLS and authentication settings of an ensemble.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase", default, deny_unknown_fields)]
+/// The TLS and authentication settings of an ensemble. `store` has their stored form.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct SecuritySettings {
-    /// The stage that the pod templates have.
-    pub(crate) tls: TlsStage,
-    /// The mode that an unfinished migration leads to.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The mode of the client ports in the pod templates.
+    pub(crate) tls: ClientTls,
+    /// The stage of the quorum ports in the pod templates.
+    pub(crate) quorum_tls: QuorumTls,
+    /// The stage that an unfinished migration leads to.
     pub(crate) tls_goal: Option<TlsStage>,
     /// The user's Secret with the certificate of the client port.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) tls_secret: Option<String>,
     /// Additional DNS names and IP addresses for the certificate of the client port.
-    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) tls_names: BTreeSet<String>,
     /// The SASL users, with the revision of each password. Empty without SASL; otherwise it
     /// includes the plugin's own user.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) sasl_users: BTreeMap<String, u32>,
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) require_auth: Option<AuthScheme>,
-}
-
-/// A TLS mode, or one of the two stages between `off` and the other modes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub(crate) enum TlsStage {
-    /// Every port is plaintext.
-    #[default]
-    Off,
-    /// Every port also accepts TLS, but servers connect to each other in plaintext.
-    Accepting,
-    /// Servers connect to each other with TLS, but still accept plaintext.
-    Connecting,
-    /// The quorum ports require TLS. Clients may use plaintext or TLS.
-    Both,
-    /// The plaintext client port listens only on the pod's loopback address.
-    Only,
 }
 
 /// A way to authenticate that an ensemble can require.
@@ -86,65 +65,6 @@ impl AuthScheme {
         match self {
             Self::Sasl => "sasl",
             Self::X509 => "x509",
-        }
-    }
-}
-
-impl TlsStage {
-    /// Returns the number of rolling restarts between `off` and this stage.
-    pub(crate) fn level(self) -> usize {
-        self.min(Self::Both) as usize
-    }
-
-    pub(crate) const ALL: [Self; 5] = [
-        Self::Off,
-        Self::Accepting,
-        Self::Connecting,
-        Self::Both,
-        Self::Only,
-    ];
-
-    pub(crate) fn as_str(self) -> &'static str {
-        match self {
-            Self::Off => "off",
-            Self::Accepting => "accepting",
-            Self::Connecting => "connecting",
-            Self::Both => "both",
-            Self::Only => "only",
-        }
-    }
-
-    pub(crate) fn is_on(self) -> bool {
-        self != Self::Off
-    }
-
-    pub(crate) fn requires_quorum_tls(self) -> bool {
-        Self::Both <= self
-    }
-
-    /// The named client ports that other pods can reach. Clients use the first by default.
-    pub(crate) fn client_ports(self) -> &'static [NamedPort] {
-        match self {
-            Self::Off => &[CLIENT],
-            Self::Only => &[TLS_CLIENT],
-            _ => &[CLIENT, TLS_CLIENT],
-        }
-    }
-
-    /// The port that new clients should use.
-    pub(crate) fn preferred_client_port(self) -> u16 {
-        if self.is_on() {
-            TLS_CLIENT_PORT
-        } else {
-            CLIENT_PORT
-        }
-    }
-
-    /// The part of a server's line in the member list that follows the semicolon.
-    pub(crate) fn client_address(self) -> String {
-        match self {
-            Self::Only => format!("127.0.0.1:{CLIENT_PORT}"),
-            _ => CLIENT_PORT.to_string(),
         }
     }
 }
@@ -169,8 +89,34 @@ impl SecuritySettings {
         self.require_auth == Some(AuthScheme::X509) || self.requires_own_sasl()
     }
 
+    pub(crate) fn stage(&self) -> TlsStage {
+        TlsStage {
+            clients: self.tls,
+            quorum: self.quorum_tls,
+        }
+    }
+
+    pub(crate) fn set_stage(&mut self, stage: TlsStage) {
+        (self.tls, self.quorum_tls) = (stage.clients, stage.quorum);
+    }
+
+    /// Returns the stage at the end of any unfinished migration.
+    pub(crate) fn final_stage(&self) -> TlsStage {
+        self.tls_goal.unwrap_or(self.stage())
+    }
+
+    /// Returns the ports that have a certificate.
+    pub(crate) fn domains(&self) -> &'static [TrustDomain] {
+        self.stage().domains()
+    }
+
     /// Whether the servers need any Secret other than the identity.
     pub(crate) fn needs_secrets(&self) -> bool {
+        self.stage().is_on() || self.has_sasl()
+    }
+
+    /// Whether clients depend on a CA or a password of the ensemble.
+    pub(crate) fn has_client_credentials(&self) -> bool {
         self.tls.is_on() || self.has_sasl()
     }
 
@@ -178,7 +124,8 @@ impl SecuritySettings {
     #[must_use]
     pub(crate) fn at_goal(&self) -> Self {
         let mut goal = self.clone();
-        goal.tls = goal.tls_goal.take().unwrap_or(goal.tls);
+        goal.set_stage(self.final_stage());
+        goal.tls_goal = None;
         if !goal.tls.is_on() {
             goal.tls_secret = None;
             goal.tls_names.clear();
@@ -189,16 +136,16 @@ impl SecuritySettings {
     /// Returns the `zoo.cfg` keys that the user may override.
     pub(crate) fn default_keys(&self) -> BTreeMap<String, String> {
         let mut keys: BTreeMap<String, String> = BTreeMap::new();
-        if self.tls.is_on() {
-            for prefix in ["ssl", "ssl.quorum"] {
-                for (key, value) in [
-                    ("protocol", "TLSv1.3"),
-                    ("enabledProtocols", "TLSv1.3,TLSv1.2"),
-                    ("ciphersuites", CIPHER_SUITES),
-                ] {
-                    keys.insert(format!("{prefix}.{key}"), value.to_owned());
-                }
+        for prefix in self.domains().iter().copied().map(key_prefix) {
+            for (key, value) in [
+                ("protocol", "TLSv1.3"),
+                ("enabledProtocols", "TLSv1.3,TLSv1.2"),
+                ("ciphersuites", CIPHER_SUITES),
+            ] {
+                keys.insert(format!("{prefix}.{key}"), value.to_owned());
             }
+        }
+        if self.stage().is_on() {
             // Otherwise, closing the TLS socket of a frozen leader doubles the failover time.
             for key in ["leader.closeSocketAsync", "learner.closeSocketAsync"] {
                 keys.insert(key.to_owned(), "true".to_owned());
@@ -212,16 +159,17 @@ impl SecuritySettings {
         let mut keys: BTreeMap<String, String> = BTreeMap::new();
         let mut set =
             |key: &str, value: &dyn ToString| keys.insert(key.to_owned(), value.to_string());
-        if self.tls.is_on() {
-            for (prefix, store) in [("ssl", "client"), ("ssl.quorum", "quorum")] {
-                for (key, suffix) in [("keyStore", ""), ("trustStore", "-ca")] {
-                    set(
-                        &format!("{prefix}.{key}.location"),
-                        &format!("{SECRETS_DIR}/stores/{store}{suffix}.pem"),
-                    );
-                    set(&format!("{prefix}.{key}.type"), &"PEM");
-                }
+        for domain in self.domains() {
+            let (prefix, store) = (key_prefix(*domain), domain.as_str());
+            for (key, suffix) in [("keyStore", ""), ("trustStore", "-ca")] {
+                set(
+                    &format!("{prefix}.{key}.location"),
+                    &format!("{SECRETS_DIR}/stores/{store}{suffix}.pem"),
+                );
+                set(&format!("{prefix}.{key}.type"), &"PEM");
             }
+        }
+        if self.tls.is_on() {
             set(
                 "serverCnxnFactory",
                 &"org.apache.zookeeper.server.NettyServerCnxnFactory",
@@ -230,9 +178,11 @@ impl SecuritySettings {
             set("ssl.clientAuth", &"want");
             set("client.certReload", &true);
             // Curator's ensemble tracker sends TLS clients to the port in the member list.
-            set("client.portUnification", &(self.tls != TlsStage::Only));
-            set("sslQuorum", &(TlsStage::Connecting <= self.tls));
-            set("portUnification", &!self.tls.requires_quorum_tls());
+            set("client.portUnification", &(self.tls != ClientTls::Only));
+        }
+        if self.quorum_tls.is_on() {
+            set("sslQuorum", &(QuorumTls::Connecting <= self.quorum_tls));
+            set("portUnification", &(self.quorum_tls < QuorumTls::Required));
             set("sslQuorumReloadCertFiles", &true);
             set("ssl.quorum.clientAuth", &"need");
             // The reverse DNS name of a pod is unpredictable. The quorum's own CA identifies members.
@@ -253,5 +203,13 @@ impl SecuritySettings {
             set("enforce.auth.schemes", &schemes);
         }
         keys
+    }
+}
+
+/// Returns the prefix of the `zoo.cfg` keys for the TLS of these ports.
+fn key_prefix(domain: TrustDomain) -> &'static str {
+    match domain {
+        TrustDomain::Quorum => "ssl.quorum",
+        TrustDomain::Client => "ssl",
     }
 }

@@ -27,7 +27,8 @@ fn the_intent_survives_a_json_round_trip() {
 fn the_extension_is_stored_at_the_top_level_and_unknown_fields_are_refused() {
     let mut intent = intent();
     assert_eq!(serde_json::to_value(&intent).unwrap().get("security"), None);
-    intent.security.tls = security_settings::TlsStage::Both;
+    intent.security.tls = tls_stage::ClientTls::Both;
+    intent.security.quorum_tls = tls_stage::QuorumTls::Required;
     let stored = serde_json::to_value(&intent).unwrap();
     assert_eq!(stored["security"], serde_json::json!({"tls": "both"}));
     assert_eq!(stored["security"], serde_json::json!(intent.security));

@@ -42,6 +42,9 @@ impl OmittedSecurity {
         if self.tls {
             (desired.tls, desired.tls_goal) = (existing.tls, existing.tls_goal);
         }
+        if desired.tls == existing.tls {
+            desired.quorum_tls = existing.quorum_tls;
+        }
         if desired.tls.is_on() && desired.tls_secret.is_none() && desired.tls_names.is_empty() {
             desired.tls_secret.clone_from(&existing.tls_secret);
             desired.tls_names.clone_from(&existing.tls_names);

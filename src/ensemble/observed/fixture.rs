@@ -58,7 +58,7 @@ pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
         created: Some(0),
         intent: Intent::Known(Box::new(Ensemble {
             replicas: crate::ensemble::Size::try_from(size).unwrap(),
-            ..Ensemble::new("zk".parse().unwrap())
+            ..Ensemble::new("zk".parse().unwrap()).protected()
         })),
         sealed: Fact::Known(false),
         budget: Fact::Known(Some(i32::from(size) - 1)),

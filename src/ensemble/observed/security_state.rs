@@ -14,7 +14,9 @@ use crate::ensemble::certificate::verification::Purpose;
 use crate::ensemble::certificate::verification::Rejection;
 use crate::ensemble::certificate::verification::verify;
 use crate::ensemble::intent::security_settings::AuthScheme;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::ClientTls;
+use crate::ensemble::intent::tls_stage::QuorumTls;
+use crate::ensemble::intent::tls_stage::TlsStage;
 use crate::ensemble::observed::known_or_hidden::Fact;
 
 /// The security settings with which one server runs. During an update, they differ from the intent.
@@ -22,7 +24,8 @@ use crate::ensemble::observed::known_or_hidden::Fact;
 pub(crate) struct ServerSecurity {
     /// The ensemble whose Secrets the server uses.
     pub(crate) ensemble: Option<EnsembleName>,
-    pub(crate) tls: TlsStage,
+    pub(crate) tls: ClientTls,
+    pub(crate) quorum_tls: QuorumTls,
     /// Whether the pod normalises and tests its Secrets before the server loads them. The pods of
     /// earlier releases do not.
     pub(crate) tests_secrets: bool,
@@ -35,6 +38,17 @@ pub(crate) struct ServerSecurity {
 }
 
 impl ServerSecurity {
+    pub(crate) fn stage(&self) -> TlsStage {
+        TlsStage {
+            clients: self.tls,
+            quorum: self.quorum_tls,
+        }
+    }
+
+    pub(crate) fn set_stage(&mut self, stage: TlsStage) {
+        (self.tls, self.quorum_tls) = (stage.clients, stage.quorum);
+    }
+
     /// Returns the scheme in which the plugin must log in. It has no user in the owner's JAAS file.
     pub(crate) fn plugin_login(&self) -> Option<AuthScheme> {
         self.require_auth
@@ -71,6 +85,8 @@ pub(crate) struct DomainSecrets {
 pub(crate) struct StoredCertificates {
     pub(crate) quorum: DomainSecrets,
     pub(crate) client: DomainSecrets,
+    /// Whether the client ports have no TLS, so that `client` is empty.
+    pub(crate) is_quorum_only: bool,
     /// Whether `--tls-secret` is set.
     pub(crate) has_external: bool,
     /// The Secret of `--tls-secret`, if it is set and exists.
@@ -98,6 +114,14 @@ impl Handshake {
 }
 
 impl StoredCertificates {
+    /// Returns the ports that need a certificate.
+    pub(crate) fn domains(&self) -> impl Iterator<Item = TrustDomain> + use<> {
+        let has_clients = !self.is_quorum_only;
+        TrustDomain::ALL
+            .into_iter()
+            .filter(move |it| has_clients || *it == TrustDomain::Quorum)
+    }
+
     pub(crate) fn of(&self, domain: TrustDomain) -> &DomainSecrets {
         match domain {
             TrustDomain::Quorum => &self.quorum,
@@ -132,7 +156,8 @@ impl StoredCertificates {
     pub(crate) fn renewal_locks_clients_out(&self) -> bool {
         let is_lost = |it: Option<&TlsSecret>| it.is_none_or(|it| it.damage().is_some());
         let client = &self.client;
-        is_lost(client.server.as_ref())
+        !self.is_quorum_only
+            && is_lost(client.server.as_ref())
             && (is_lost(client.ca.as_ref())
                 || client.lacks_cross_certificate() && !self.has_external)
     }

@@ -45,10 +45,10 @@ impl Observed {
 
     /// Whether all servers have served with an earlier stage of the unfinished TLS migration.
     pub(crate) fn has_passed_tls_stage(&self) -> bool {
-        let before = self.intent_before_update().map(|it| it.security.tls);
-        before
+        let quorum = |it: &Ensemble| it.security.quorum_tls as usize;
+        self.intent_before_update()
             .zip(self.ensemble())
-            .is_some_and(|(before, now)| 1 < before.level().abs_diff(now.security.tls.level()))
+            .is_some_and(|(before, now)| 1 < quorum(before).abs_diff(quorum(now)))
     }
 
     /// Whether `desired` returns from an unfinished update to the settings before it. The numbers
@@ -65,13 +65,22 @@ impl Observed {
                     && (desired.storage == before.storage || !self.is_moving_disks()))
     }
 
-    /// Gives `desired` the default `initLimit` from before an unfinished update if it returns to that
-    /// heap, so that the earlier flags are a way back also for an ensemble of an earlier release.
-    pub(crate) fn take_back_init_limit(&self, desired: &mut Ensemble) {
-        if let Some(before) = self.intent_before_update()
-            && desired.needs_same_init_limit(before)
-        {
+    /// Takes back what an unfinished update has only implied if `desired` takes back its cause, so
+    /// that the earlier flags are a way back. That is the default `initLimit` of a heap, and the TLS
+    /// between the servers that came with that of the clients.
+    pub(crate) fn take_back_implied(&self, desired: &mut Ensemble) {
+        let Some((before, current)) = self.intent_before_update().zip(self.ensemble()) else {
+            return;
+        };
+        if desired.needs_same_init_limit(before) {
             desired.inherit_init_limit(before);
+        }
+        let earlier = before.security.final_stage();
+        if current.security.final_stage().clients.is_on()
+            && !desired.security.tls.is_on()
+            && !earlier.clients.is_on()
+        {
+            desired.security.set_stage(earlier);
         }
     }
 

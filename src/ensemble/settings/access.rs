@@ -46,7 +46,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: Kind::Text,
         flag: Flag::InStruct,
         default: Some("off"),
-        value: |it| json!(it.security.tls),
+        value: |it| json!(it.security.stage().words().0),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
         effect: |old, new| match (old.security.at_goal().tls, new.security.tls) {

@@ -111,6 +111,7 @@ impl FileDefaults {
         }
         let policy = self.policy.unwrap_or_default();
         (base.network_policy, base.network_policy_mode) = (policy.enabled, policy.mode);
+        base.security.quorum_tls = current.security.final_stage().quorum;
         base.defaults.clone_from(&current.defaults);
         base.defaults.cpu = self.requests.clone().and_then(|it| it.cpu);
         // The user cannot change, and either default may have suited the cluster.

@@ -173,6 +173,7 @@ mod tests {
     fn a_denied_secret_is_reported_with_the_whole_command() {
         let mut seen = fixture::ensemble(3, 3);
         seen.schedule_access = Some(ScheduleAccess {
+            is_outdated: false,
             flags: Some(
                 ["--schedule", "0 3 * * *", "--keep=30"]
                     .map(str::to_owned)

@@ -161,7 +161,7 @@ pub(crate) fn create_as_observed(seen: &Observed) -> Suggestion {
     let is_restricted = seen.policy_restricts_clients
         || seen
             .ensemble()
-            .is_some_and(|it| it.security.needs_secrets() || !it.allow_from.is_empty());
+            .is_some_and(|it| it.security.has_client_credentials() || !it.allow_from.is_empty());
     command!("kubectl zk create {}", seen.name)
         .flag("--replicas", (0 < voters).then_some(voters))
         .args(has_tls.then(|| format!("--tls={}", security.tls.as_str())))

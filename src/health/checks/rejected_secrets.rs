@@ -39,7 +39,7 @@ fn reports(seen: &Observed) -> impl Iterator<Item = (&ServerId, &BTreeMap<String
 fn testing_servers(seen: &Observed) -> impl Iterator<Item = ServerId> {
     seen.members.values().filter_map(|member| {
         let security = &member.pod.as_ref()?.security;
-        (security.tests_secrets && security.tls.is_on()).then_some(member.id)
+        (security.tests_secrets && security.stage().is_on()).then_some(member.id)
     })
 }
 
@@ -115,7 +115,7 @@ fn has_visible_problem(seen: &Observed, domain: Option<TrustDomain>) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ensemble::intent::security_settings::TlsStage;
+    use crate::ensemble::intent::tls_stage::ClientTls;
     use crate::ensemble::observed::fixture;
     use crate::health::checks::tests::finding_lines;
 
@@ -123,7 +123,7 @@ mod tests {
     fn quotes_the_pods_and_is_unknown_without_a_log() {
         let mut seen = fixture::ensemble(3, 3);
         for pod in seen.members.values_mut().filter_map(|it| it.pod.as_mut()) {
-            (pod.security.tests_secrets, pod.security.tls) = (true, TlsStage::Both);
+            (pod.security.tests_secrets, pod.security.tls) = (true, ClientTls::Both);
         }
         assert!(finding_lines(&REJECTED_SECRET, &seen).is_empty());
         let reasons = BTreeMap::from([("pub".to_owned(), "Java cannot use it".to_owned())]);

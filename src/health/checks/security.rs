@@ -42,12 +42,19 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
 };
 
 fn applies(rule: &Rule, seen: &Observed) -> bool {
+    let stage = seen
+        .ensemble()
+        .map(|it| it.security.stage())
+        .unwrap_or_default();
     let has_no_clients =
         stored(seen).is_some() && clients(seen).is_empty() && unread_clients(seen).is_none();
     if rule.id == CLIENT_SECRET.id && has_no_clients {
         return false;
     }
-    seen.ensemble().is_some_and(|it| it.security.tls.is_on())
+    if [CLIENT_SECRET.id, CERTIFICATE_NAMES.id, CLIENT_ADDRESSES.id].contains(&rule.id) {
+        return stage.clients.is_on();
+    }
+    stage.is_on()
 }
 
 fn unknown_reason(rule: &Rule, seen: &Observed) -> Option<String> {
@@ -100,7 +107,7 @@ fn unread_clients(seen: &Observed) -> Option<String> {
 fn domains(seen: &Observed) -> impl Iterator<Item = (TrustDomain, &DomainSecrets)> {
     stored(seen)
         .into_iter()
-        .flat_map(|it| TrustDomain::ALL.map(|domain| (domain, it.of(domain))))
+        .flat_map(|it| it.domains().map(|domain| (domain, it.of(domain))))
 }
 
 fn handshakes(seen: &Observed) -> impl Iterator<Item = (TrustDomain, ServerId, &Handshake)> {
@@ -551,7 +558,7 @@ fn named_certificate(seen: &Observed) -> Option<&Certificate> {
 pub(super) const NO_CA: Rule = Rule {
     id: "no-ca",
     severity: Severity::Warning,
-    fine: "both CAs can issue certificates",
+    fine: "every CA can issue certificates",
     sees: &[Source::Intent],
     check: no_ca,
 };

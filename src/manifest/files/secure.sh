@@ -5,7 +5,7 @@
 # once, so the server never sees content that it could not load. Keys and passwords pass only
 # through builtins and pipes, so no process list shows them.
 set -euo pipefail
-: "${ZK_SECRETS:=/kubectl-zk}" "${ZK_BASE:=/zk}" "${ZK_TLS:=off}" "${ZK_ENSEMBLE_NAME:=zk}"
+: "${ZK_SECRETS:=/kubectl-zk}" "${ZK_BASE:=/zk}" "${ZK_TLS:=off}" "${ZK_QUORUM_TLS:=$ZK_TLS}" "${ZK_ENSEMBLE_NAME:=zk}"
 : "${ZK_TERMINATION_LOG:=/dev/termination-log}"
 config=$1
 conf=${1%/*}
@@ -43,7 +43,8 @@ write_atomically() {
 
 # The TLS Secrets by their volume: the name, the content that was last examined, and why that is
 # unusable.
-declare -A secrets=([quorum]=$ZK_ENSEMBLE_NAME-quorum-tls [client]=$ZK_ENSEMBLE_NAME-client-tls) examined=() problems=()
+declare -A secrets=([quorum]=$ZK_ENSEMBLE_NAME-quorum-tls) examined=() problems=()
+[[ $ZK_TLS == off ]] || secrets[client]=$ZK_ENSEMBLE_NAME-client-tls
 [[ -z ${ZK_TLS_SECRET:-} ]] || secrets[external]=$ZK_TLS_SECRET
 # The stores that Java last rejected, and its reason.
 declare -A rejected=() rejections=()
@@ -190,8 +191,9 @@ update_stores() {
     done
     next_report=$((SECONDS + 30))
   fi
-  install_store quorum-ca quorum-ca && install_store quorum quorum &&
-    install_store client-ca client-ca quorum-ca && install_store client external client quorum
+  install_store quorum-ca quorum-ca && install_store quorum quorum || return
+  [[ $ZK_TLS == off ]] ||
+    { install_store client-ca client-ca quorum-ca && install_store client external client quorum; }
 }
 
 # The syntax of RFC 3629. Java would replace other bytes, and so accept another password.
@@ -284,7 +286,7 @@ fi
 logback=$(<"$ZK_BASE/logback.xml") || refuse "no $ZK_BASE/logback.xml: is the ConfigMap complete?"
 write_atomically "$conf/logback.xml" "$logback"$'\n' ||
   refuse "cannot write $conf/logback.xml: is the disk full or read-only?"
-if [[ $ZK_TLS != off ]]; then
+if [[ $ZK_QUORUM_TLS != off ]]; then
   # shellcheck source-path=SCRIPTDIR source=pem.sh
   source "$ZK_BASE/pem"
   # shellcheck source-path=SCRIPTDIR source=handshake.sh

@@ -7,10 +7,12 @@ use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::JAAS_FLAG;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::QuorumTls;
+use crate::ensemble::intent::tls_stage::TlsStage;
 use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::ensemble::security::SERVER_LINE_CLIENT_PREFIX;
 use crate::manifest::environment::NAME_VARIABLE;
+use crate::manifest::environment::QUORUM_TLS_VARIABLE;
 use crate::manifest::environment::REQUIRE_AUTH_VARIABLE;
 use crate::manifest::environment::SASL_VARIABLE;
 use crate::manifest::environment::TEST_SECRETS_VARIABLE;
@@ -122,12 +124,15 @@ pub(crate) fn security(container: &Container) -> ServerSecurity {
     let Some(ensemble) = value(NAME_VARIABLE).and_then(|it| it.parse().ok()) else {
         return ServerSecurity::default();
     };
+    let quorum = QuorumTls::ALL
+        .into_iter()
+        .find(|it| value(QUORUM_TLS_VARIABLE) == Some(it.as_str()));
+    let stage =
+        TlsStage::from_words(value(TLS_VARIABLE).unwrap_or("off"), quorum).unwrap_or_default();
     ServerSecurity {
         ensemble: Some(ensemble),
-        tls: TlsStage::ALL
-            .into_iter()
-            .find(|it| value(TLS_VARIABLE) == Some(it.as_str()))
-            .unwrap_or_default(),
+        tls: stage.clients,
+        quorum_tls: stage.quorum,
         tests_secrets: value(TEST_SECRETS_VARIABLE).is_some(),
         sasl_users: value(SASL_VARIABLE)
             .unwrap_or_default()

@@ -45,7 +45,7 @@ pub(crate) fn workload(set: &StatefulSet) -> observed::Workload {
         failed_create: None,
         tls: template(set)
             .and_then(server)
-            .map(|it| server_detection::security(it).tls)
+            .map(|it| server_detection::security(it).stage())
             .unwrap_or_default(),
         unlabelled: false,
         marked: restart_annotation(set).as_deref().and_then(parse_timestamp),

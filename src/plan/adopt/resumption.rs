@@ -3,7 +3,7 @@
 use crate::ensemble::Ensemble;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::diff::Naming;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::plan::adopt::source_logins::SourceLogins;
 
 /// Returns the settings to which the flags of a later run apply.
@@ -12,7 +12,7 @@ pub(crate) fn settings_at_goal(existing: &Ensemble) -> Ensemble {
     let mut current = existing.clone();
     current.security = current.security.at_goal();
     if adoption.enables_tls && adoption.is_in_progress() {
-        current.security.tls = TlsStage::Both;
+        current.security.tls = ClientTls::Both;
     }
     current
 }

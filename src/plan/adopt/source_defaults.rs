@@ -23,9 +23,9 @@ use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::roles::MAX_OBSERVERS;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
-use crate::ensemble::intent::security_settings::TlsStage;
 use crate::ensemble::intent::setting;
 use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::object_fields;
 use crate::ensemble::security::RESERVED_PORTS;
 use crate::ensemble::selectors::isolated_directions;
@@ -246,7 +246,7 @@ impl SourceDefaults {
             security.require_auth = is_required.then_some(AuthScheme::Sasl);
         }
         if adoption.quorum_sasl {
-            security.tls = TlsStage::Both;
+            security.tls = ClientTls::Both;
             self.not_carried_over.push(
                 "SASL between the servers: at the end, TLS authenticates them instead, unless you \
                  add --tls=off"

@@ -8,7 +8,7 @@ fn only_new_restrictions_count() {
         tls,
         ..SecuritySettings::default()
     };
-    let [off, accepting, _, both, only] = TlsStage::ALL.map(at);
+    let [off, accepting, _, both, only] = ClientTls::ALL.map(at);
     let strict = SecuritySettings {
         sasl_users: [("app".to_owned(), 1)].into(),
         require_auth: Some(AuthScheme::Sasl),

@@ -3,7 +3,8 @@
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::security_settings::JAAS_FLAG;
 use crate::ensemble::intent::security_settings::SecuritySettings;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::ClientTls;
+use crate::ensemble::intent::tls_stage::QuorumTls;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::settings::access::REQUIRE_AUTH;
 use crate::ensemble::settings::access::SASL;
@@ -31,10 +32,11 @@ pub(crate) struct Exposure {
 
 pub(super) fn obstacle(running: &Ensemble, wanted: &Ensemble) -> Option<Obstacle> {
     let (from, to) = (running.security.tls, wanted.security.tls);
-    if wanted.is_ephemeral() && (from == TlsStage::Only) != (to == TlsStage::Only) {
+    if wanted.is_ephemeral() && (from == ClientTls::Only) != (to == ClientTls::Only) {
         return Some(Obstacle::NoDisks);
     }
-    (!from.is_on() && to.is_on() && is_true(running, "sslQuorum")).then_some(Obstacle::OwnQuorumTls)
+    let gains_quorum_tls = !running.security.stage().is_on() && wanted.security.stage().is_on();
+    (gains_quorum_tls && is_true(running, "sslQuorum")).then_some(Obstacle::OwnQuorumTls)
 }
 
 /// Returns the restriction that the user's own `enforce.auth` settings add.
@@ -75,14 +77,14 @@ pub(super) fn exposure(running: &SecuritySettings, wanted: &SecuritySettings) ->
     let login = running
         .require_auth
         .filter(|_| wanted.require_auth.is_none());
-    let loses_tls = running.tls.requires_quorum_tls() && wanted.tls < running.tls;
+    let loses_tls = running.quorum_tls == QuorumTls::Required && wanted.tls < running.tls;
     let flags = [
         loses_tls.then(|| TLS.set(running.tls.as_str())),
         (running.has_sasl() && !wanted.has_sasl()).then(|| SASL.enable("true")),
         login.map(|it| REQUIRE_AUTH.set(it.as_str())),
     ];
     let flags: SettingChange = flags.into_iter().flatten().collect();
-    let is_grave = login.is_some() || running.tls == TlsStage::Only && !wanted.tls.is_on();
+    let is_grave = login.is_some() || running.tls == ClientTls::Only && !wanted.tls.is_on();
     (!flags.is_empty()).then_some(Exposure { flags, is_grave })
 }
 
@@ -98,11 +100,11 @@ pub(super) fn side_effects(
     );
     let all = [
         (
-            becomes(TlsStage::Only),
+            becomes(ClientTls::Only),
             "the member list will name a loopback address, so Curator clients need ensembleTracker(false)",
         ),
         (
-            becomes(TlsStage::Off),
+            becomes(ClientTls::Off),
             "without TLS, ACL entries of the x509 scheme match nobody; TLS clients that Curator's ensemble tracker moved to the plaintext port cannot be listed, and are cut off",
         ),
         (

@@ -205,7 +205,7 @@ fn certificates(seen: &Observed) -> Vec<Loss> {
         "TLS clients need new files before the servers' certificate expires"
     };
     let mut losses = Vec::new();
-    for domain in TrustDomain::ALL {
+    for domain in stored.domains() {
         let secrets = stored.of(domain);
         let (is_client, is_unsigned) = (
             domain == TrustDomain::Client,

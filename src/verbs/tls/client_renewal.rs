@@ -8,6 +8,7 @@ use crate::engine::Context;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::client_record::ClientRecord;
+use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::certificate::client_secret::ClientSecret;
 use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::ensemble::suggestion::command;
@@ -41,6 +42,8 @@ impl<'a> ClientRenewal<'a> {
     ) -> Result<Self, Error> {
         let (cluster, name, ui) = (context.cluster, &ensemble.name, context.ui);
         let registered = match cluster.secret_registry(name).await {
+            // Without TLS for clients, there is no CA that could renew their Secrets.
+            _ if after.is_quorum_only => Some(SecretRegistry::default()),
             Err(fault) if fault.is_forbidden() => None,
             other => Some(other?),
         };

@@ -138,9 +138,10 @@ pub(super) async fn run(
 fn replaces_every_client_ca(before: &StoredCertificates, after: &StoredCertificates) -> bool {
     let earlier = before.client.ca.iter().chain(&before.client.server);
     let accepted = after.accepted_client_cas().unwrap_or_default();
-    !earlier
-        .flat_map(|it| &it.trusted)
-        .any(|it| accepted.contains(it))
+    !after.is_quorum_only
+        && !earlier
+            .flat_map(|it| &it.trusted)
+            .any(|it| accepted.contains(it))
 }
 
 /// Prints the result, and what is left to do.

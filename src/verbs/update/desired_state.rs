@@ -67,7 +67,7 @@ pub(crate) async fn desired_ensemble(
         }
     }
     let mut desired = apply_update(base, change, &args.unset, &args.disks)?;
-    seen.take_back_init_limit(&mut desired);
+    seen.take_back_implied(&mut desired);
     let desired = with_current_users(context, &current, desired).await?;
     with_updated_policy_mode(context, desired, detection).await
 }

@@ -32,7 +32,7 @@ use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::Phase;
 use crate::ensemble::adoption::observed::AdoptionState;
 use crate::ensemble::intent::roles::Roles;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::membership::Role;
 use crate::error::Error;
 use crate::error::Kind;
@@ -269,7 +269,7 @@ impl AdoptReconciler<'_> {
         let adoption = step.advance(&ensemble.adoption_record());
         let mut next = ensemble.with_adoption(adoption.clone());
         if *step == AdoptStep::Finish && adoption.enables_tls {
-            next.security.tls_goal = Some(TlsStage::Both);
+            next.security.tls_goal = Some(ClientTls::Both);
         }
         if step.changes_routing() {
             self.routing_changed = None;

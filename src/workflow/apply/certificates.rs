@@ -56,8 +56,8 @@ pub(crate) async fn changes(
 ) -> Result<Vec<Change>, Error> {
     let (cluster, ensemble) = (context.cluster, &declaration.ensemble);
     let (name, declared) = (&ensemble.name, &declaration.client_certificates);
-    let has_tls = ensemble.security.tls.is_on();
-    if !has_tls && !declared.is_empty() {
+    let has_tls = ensemble.security.stage().is_on();
+    if !ensemble.security.tls.is_on() && !declared.is_empty() {
         return Err(Error::new(Kind::Usage, "spec.clientCertificates needs TLS")
             .hint("set spec.tls to both or only"));
     }
@@ -81,7 +81,7 @@ pub(crate) async fn changes(
     let mut stored = StoredCertificates::default();
     // Otherwise the creation or the update issues the servers' certificates.
     if let Some(seen) = seen
-        && let Some(current) = seen.ensemble().filter(|it| it.security.tls.is_on())
+        && let Some(current) = seen.ensemble().filter(|it| it.security.stage().is_on())
     {
         let mut secrets = cluster.tls_secrets(&cluster.namespace, current).await?;
         let steps = simulate(current, &mut secrets, Rotation::Due, cluster.api_time())?;
@@ -93,7 +93,7 @@ pub(crate) async fn changes(
             )
         }));
         stored = secrets.certificates(current);
-        if seen.tls_servers().next().is_some() {
+        if seen.tls_servers(TrustDomain::Quorum).next().is_some() {
             warn_of_authorities(context, name, &stored);
             all.extend(unrenewable(&stored, cluster.api_time()).map(|it| {
                 change(
@@ -103,6 +103,9 @@ pub(crate) async fn changes(
                 )
             }));
         }
+    }
+    if !ensemble.security.tls.is_on() {
+        return Ok(all);
     }
     registered.names.retain(|it| !dropped.contains(it));
     let (clients, _) = read_clients(context, name, registered).await?;
@@ -139,7 +142,7 @@ pub(crate) async fn apply(
         )
         .await?;
     }
-    if !ensemble.security.tls.is_on() {
+    if !ensemble.security.stage().is_on() {
         return Ok(());
     }
     let mut secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
@@ -153,7 +156,9 @@ pub(crate) async fn apply(
         Box::pin(servers.run(timeout)).await?;
         secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
     }
-    Box::pin(issue_clients(context, declaration, &secrets)).await?;
+    if ensemble.security.tls.is_on() {
+        Box::pin(issue_clients(context, declaration, &secrets)).await?;
+    }
     let Some(domain) = unrenewable(&secrets.certificates(ensemble), cluster.api_time()) else {
         return Ok(());
     };
@@ -348,7 +353,7 @@ async fn delete(context: &Context<'_>, ensemble: &EnsembleName, name: &str) -> R
 
 /// Returns a domain whose certificate is about to expire, and has no CA to renew it.
 fn unrenewable(stored: &StoredCertificates, now: i64) -> Option<TrustDomain> {
-    TrustDomain::ALL.into_iter().find(|domain| {
+    stored.domains().find(|domain| {
         let secrets = stored.of(*domain);
         let mut own = secrets.server.iter().flat_map(|it| it.chain.iter().take(1));
         own.any(|it| it.expires_soon(now))
@@ -386,7 +391,7 @@ fn warn_of_orphans<'a>(
 /// Replacing a CA involves every client, so `apply` leaves it to a person.
 fn warn_of_authorities(context: &Context<'_>, name: &EnsembleName, stored: &StoredCertificates) {
     let (ui, now) = (context.ui, context.cluster.api_time());
-    for domain in TrustDomain::ALL {
+    for domain in stored.domains() {
         let (secrets, secret) = (stored.of(domain), domain.ca_secret(name));
         let usable = secrets
             .ca

@@ -16,7 +16,6 @@ use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::allowance::seconds;
-use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::suggestion::command;
@@ -276,14 +275,11 @@ pub(super) async fn losses(
             create,
         ));
     }
-    for domain in TrustDomain::ALL
-        .into_iter()
-        .filter(|_| current.security.tls.is_on())
-    {
+    for &domain in current.security.domains() {
         // No workflow replaces a CA whose certificate running servers present.
         let ca = domain.ca_secret(name);
         if is_absent(&ca).await?
-            && (seen.is_none_or(|it| it.tls_servers().next().is_none())
+            && (seen.is_none_or(|it| it.tls_servers(domain).next().is_none())
                 || is_absent(&domain.server_secret(name)).await?)
         {
             all.push((

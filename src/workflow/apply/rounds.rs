@@ -437,7 +437,7 @@ impl Run<'_> {
                 it.change
                     .as_ref()
                     .map(|it| (it.aim.verb, it.aim.changes_logins())),
-                it.ensemble().map(|it| it.security.tls),
+                it.ensemble().map(|it| it.security.stage()),
             )
         };
         let free = poll::until(context.fit_timeout(self.flags.timeout, seen), || async {

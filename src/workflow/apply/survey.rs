@@ -155,7 +155,7 @@ impl Survey {
             Box::pin(desired::resolve(context, file, current.as_ref(), stored)).await?;
         let (mut held, mut repairs, mut has_unused_claims) = <(Held, Repairs, bool)>::default();
         if let Some((seen, current)) = observed.zip(current.as_ref()) {
-            seen.take_back_init_limit(&mut declaration.ensemble);
+            seen.take_back_implied(&mut declaration.ensemble);
             has_unused_claims = current.storage != declaration.ensemble.storage
                 && !unused_claims::find(context, seen).await?.is_empty();
             let mut file = file.clone();

@@ -16,6 +16,7 @@ use crate::manifest::scheduled_backup_record::schedule_flags;
 use crate::rights::Grant;
 use crate::rights::Holder;
 use crate::rights::RbacObjects;
+use crate::rights::groups::needs;
 use crate::rights::requirement::DISCOVER_UNMANAGED;
 use crate::rights::requirement::Need;
 use crate::rights::requirement::PORT_FORWARD;
@@ -23,8 +24,18 @@ use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::VerbSpec;
 
-/// The permissions of `backup`, which a schedule grants to its jobs.
-pub(crate) const BACKUP_NEEDS: &[Need] = &[
+/// The permissions of `backup`.
+pub(crate) const BACKUP_NEEDS: &[Need] = needs![
+    JOB_NEEDS,
+    &[required(
+        "secrets",
+        "get",
+        "the certificate of the quorum ports"
+    )]
+];
+
+/// The permissions that a schedule grants to its jobs, beside the Secrets that it names.
+const JOB_NEEDS: &[Need] = &[
     required("pods", "list", "the servers"),
     required(PORT_FORWARD, "get", "receives the data over a port-forward"),
     required(
@@ -36,7 +47,7 @@ pub(crate) const BACKUP_NEEDS: &[Need] = &[
     DISCOVER_UNMANAGED,
 ];
 
-const JOB: VerbSpec = VerbSpec::subcommand("backup.job", BACKUP_NEEDS);
+const JOB: VerbSpec = VerbSpec::subcommand("backup.job", JOB_NEEDS);
 
 /// Builds the schedule's objects. The CronJob is last because its jobs depend on the others.
 pub(crate) fn documents(

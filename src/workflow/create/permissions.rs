@@ -70,7 +70,7 @@ pub(crate) const CREATE_NEEDS: &[Need] = &[
         "patch",
         "the servers' configuration, applied; the announced change",
     ),
-    required("secrets", "create", "the identity"),
+    required("secrets", "create", "the identity and the certificates"),
     required(STATEFUL_SETS, "get", "the version that an apply expects"),
     required(STATEFUL_SETS, "patch", "applied"),
     required(STATEFUL_SETS, "create", "applied for the first time"),

@@ -8,7 +8,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::formatting::count;
 use crate::ensemble::intent::security_settings::AuthScheme;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::notation::Consent::Force;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::settings::access::ALLOW_FROM;
@@ -281,7 +281,7 @@ impl Verdict<'_> {
                 {
                     Some(TLS.set("both"))
                 }
-                Restriction::NoTls if security.tls == TlsStage::Only => Some(TLS.set("both")),
+                Restriction::NoTls if security.tls == ClientTls::Only => Some(TLS.set("both")),
                 Restriction::Require(AuthScheme::Sasl)
                     if !security.has_sasl() && !security.requires_own_sasl() =>
                 {

@@ -24,7 +24,7 @@ use crate::workflow::restore::executor::hand_over_to_create;
 use crate::workflow::restore::executor::ignore_stale;
 
 pub(super) fn consequences(ensemble: &Ensemble, earlier: &EarlierUuid) -> String {
-    let access = if ensemble.security.needs_secrets() {
+    let access = if ensemble.security.has_client_credentials() {
         "clients need its present certificates and passwords"
     } else {
         "it has neither TLS nor logins, even if the earlier ensemble had them"

@@ -112,7 +112,7 @@ pub(super) async fn find(
             Box::pin(search.add_user(user, saved)).await?;
         }
     }
-    if ensemble.security.tls.is_on() {
+    if ensemble.security.stage().is_on() {
         Box::pin(search.add_certificates()).await?;
     }
     if scope == Scope::Required {
@@ -218,7 +218,7 @@ impl Search<'_> {
         let (name, now) = (&ensemble.name, cluster.api_time());
         let mut secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
         let before = secrets.certificates(ensemble);
-        for domain in TrustDomain::ALL {
+        for domain in before.domains() {
             let (stored, secret) = (before.of(domain), domain.ca_secret(name));
             let Some(saved) = self
                 .backup
@@ -244,7 +244,7 @@ impl Search<'_> {
         if let Some(ca) = after.client.ca.as_ref().or(after.client.server.as_ref()) {
             self.add_clients(&ca.trusted).await?;
         }
-        for domain in TrustDomain::ALL {
+        for domain in before.domains() {
             let stored = after.of(domain);
             if stored.server.is_none()
                 && stored

@@ -439,8 +439,8 @@ fn secret_names(ensemble: &Ensemble, users: &BTreeSet<String>) -> Vec<String> {
     if ensemble.security.tls.is_on() {
         let clients = users.iter().filter(|it| *it != PLUGIN_USER);
         names.extend(clients.map(|it| name.client_certificate_secret(it)));
-        names.extend(TrustDomain::all_secrets(name));
     }
+    names.extend(TrustDomain::secrets(ensemble.security.domains(), name));
     names.retain(|it| labels::is_object_name(it));
     names
 }

@@ -72,10 +72,10 @@ impl Candidates<'_> {
                 _ => {}
             }
         }
+        for &domain in self.ensemble.security.domains() {
+            self.choose_domain(domain, &mut chosen)?;
+        }
         if self.ensemble.security.tls.is_on() {
-            for domain in TrustDomain::ALL {
-                self.choose_domain(domain, &mut chosen)?;
-            }
             self.choose_client_certificates(&mut chosen);
         }
         Ok(chosen)

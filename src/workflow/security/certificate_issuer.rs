@@ -1,5 +1,6 @@
 //! Generates keys and certificates, and builds the Secret that each step of a rotation writes.
 
+use std::ops::Range;
 use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Secret;
@@ -32,9 +33,10 @@ use crate::manifest::credential_secrets::with_values;
 use crate::plan::certificates::CertificateAction;
 use crate::plan::certificates::CertificateStep;
 
-/// The lifetime of CAs and of the quorum's certificate. Only the servers see the latter, and its
-/// expiry would end the quorum.
-const LONG_DAYS: u32 = 3650;
+/// The start of the year 9999, in Unix seconds. Only the servers see the quorum's CA and certificate,
+/// and their expiry would end the quorum.
+const QUORUM_EXPIRY: i64 = 253_370_764_800;
+const CLIENT_CA_DAYS: u32 = 3650;
 const CLIENT_PORT_DAYS: u32 = 365;
 
 /// A new certificate and its key, in PEM format.
@@ -77,7 +79,7 @@ impl Authority {
         self.issue(
             user,
             Vec::new(),
-            days,
+            days_after(self.now, days),
             vec![ExtendedKeyUsagePurpose::ClientAuth],
         )
         .map_err(issue_error)
@@ -87,11 +89,10 @@ impl Authority {
         &self,
         subject: &str,
         names: Vec<String>,
-        days: u32,
+        expiry: i64,
         usages: Vec<ExtendedKeyUsagePurpose>,
     ) -> Result<Issued, rcgen::Error> {
-        let expiry =
-            (self.now + i64::from(days) * DAY_SECONDS).min(self.certificates.chain[0].not_after);
+        let expiry = expiry.min(self.certificates.chain[0].not_after);
         let mut params = params(subject, names, self.now, expiry)?;
         params.is_ca = IsCa::ExplicitNoCa;
         params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
@@ -151,8 +152,11 @@ pub(crate) fn secret_after(
                 &change_id()?[..8]
             );
             match domain {
-                TrustDomain::Quorum => new_authority(&subject, None, &[], now),
-                TrustDomain::Client => new_authority(&subject, authority.as_ref(), &trusted, now),
+                TrustDomain::Quorum => new_authority(&subject, None, &[], now..QUORUM_EXPIRY),
+                TrustDomain::Client => {
+                    let validity = now..days_after(now, CLIENT_CA_DAYS);
+                    new_authority(&subject, authority.as_ref(), &trusted, validity)
+                }
             }
             .map_err(issue_error)?
         }
@@ -166,10 +170,9 @@ pub(crate) fn secret_after(
         }
         (CertificateAction::TrustCa, _) => vec![(TRUST_KEY, to_pem(&trusted))],
         (CertificateAction::IssueCertificate, Some(ca)) => {
-            let days = if domain == TrustDomain::Client {
-                CLIENT_PORT_DAYS
-            } else {
-                LONG_DAYS
+            let expiry = match domain {
+                TrustDomain::Quorum => QUORUM_EXPIRY,
+                TrustDomain::Client => days_after(now, CLIENT_PORT_DAYS),
             };
             let usages = vec![
                 ExtendedKeyUsagePurpose::ServerAuth,
@@ -181,7 +184,7 @@ pub(crate) fn secret_after(
                 .issue(
                     &subject,
                     Vec::from_iter(stored.required_names),
-                    days,
+                    expiry,
                     usages,
                 )
                 .map_err(issue_error)?;
@@ -214,14 +217,9 @@ fn new_authority(
     subject: &str,
     previous: Option<&Authority>,
     retained: &[Certificate],
-    now: i64,
+    validity: Range<i64>,
 ) -> Result<Vec<(&'static str, String)>, rcgen::Error> {
-    let mut params = params(
-        subject,
-        Vec::new(),
-        now,
-        now + i64::from(LONG_DAYS) * DAY_SECONDS,
-    )?;
+    let mut params = params(subject, Vec::new(), validity.start, validity.end)?;
     params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
     params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
     let key = KeyPair::generate()?;
@@ -252,6 +250,10 @@ fn params(
     (params.not_before, params.not_after) = (at(now - DAY_SECONDS), at(expiry));
     params.use_authority_key_identifier_extension = true;
     Ok(params)
+}
+
+fn days_after(time: i64, days: u32) -> i64 {
+    time + i64::from(days) * DAY_SECONDS
 }
 
 fn issue_error(why: rcgen::Error) -> Error {

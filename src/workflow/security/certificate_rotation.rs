@@ -174,7 +174,7 @@ impl CertificateReconciler<'_> {
     /// Ends the run once every server accepts the certificates that it presents.
     async fn confirm(&mut self, seen: &Observed) -> Result<Decision<Self>, Error> {
         let context = self.run.context;
-        for domain in TrustDomain::ALL {
+        for &domain in self.run.ensemble.security.domains() {
             let name = domain.server_secret(&seen.name);
             let identity = match context.cluster.key_pair(&seen.namespace, &name).await {
                 Err(fault) if fault.is_transient() => return Ok(self.wait(fault.to_string())),
@@ -191,7 +191,7 @@ impl CertificateReconciler<'_> {
                 )));
             }
         }
-        if seen.tls_servers().next().is_none() {
+        if seen.tls_servers(TrustDomain::Quorum).next().is_none() {
             context.ui.warning(
                 "no server is running with TLS, so no handshake has confirmed the certificates",
             );
@@ -235,7 +235,7 @@ impl Reconciler for CertificateReconciler<'_> {
             Handshakes::new()
         };
         let pending = |domain: TrustDomain| {
-            seen.tls_servers()
+            seen.tls_servers(domain)
                 .find_map(|(id, _)| match handshakes.get(&(domain, id)) {
                     Some(Ok(handshake)) if stored.is_own_loaded(domain, handshake) => None,
                     Some(Err(why)) => Some(format!(

@@ -90,7 +90,7 @@ pub(crate) async fn ensure_certificates(
     context: &Context<'_>,
     ensemble: &Ensemble,
 ) -> Result<(), Error> {
-    if ensemble.security.tls.is_on() {
+    if ensemble.security.stage().is_on() {
         // A Role that is restricted to the ensemble cannot read the user's Secret, which is not needed here.
         let ensemble = &mut ensemble.clone();
         ensemble.security.tls_secret = None;
@@ -153,7 +153,7 @@ pub(crate) async fn ensure(
 /// Generates all Secrets for a client dry run. The Services have no addresses yet.
 pub(crate) fn generate(ensemble: &Ensemble, namespace: Option<&str>) -> Result<Vec<Secret>, Error> {
     let mut all: Vec<Secret> = Vec::new();
-    if ensemble.security.tls.is_on() {
+    if ensemble.security.stage().is_on() {
         let unknown = || {
             Error::new(
                 Kind::Usage,
@@ -161,8 +161,11 @@ pub(crate) fn generate(ensemble: &Ensemble, namespace: Option<&str>) -> Result<V
             )
             .hint("add -n NAMESPACE")
         };
-        let required_names =
-            credential_secrets::required_names(ensemble, namespace.ok_or_else(unknown)?, &[]);
+        let required_names = if ensemble.security.tls.is_on() {
+            credential_secrets::required_names(ensemble, namespace.ok_or_else(unknown)?, &[])
+        } else {
+            BTreeSet::new()
+        };
         let mut secrets = TlsSecrets {
             by_name: BTreeMap::new(),
             required_names,
@@ -241,8 +244,7 @@ pub(crate) async fn require_mountable(
     context: &Context<'_>,
     ensemble: Option<&Ensemble>,
 ) -> Result<(), Error> {
-    let Some(Ensemble { name, security, .. }) = ensemble.filter(|it| it.security.tls.is_on())
-    else {
+    let Some(Ensemble { name, security, .. }) = ensemble else {
         return Ok(());
     };
     let refusal = |effect: &str, secret: &str, problem: &str| {
@@ -251,7 +253,7 @@ pub(crate) async fn require_mountable(
             format!("{effect}, because Secret {secret} {problem}"),
         )
     };
-    for domain in TrustDomain::ALL {
+    for &domain in security.domains() {
         let secret = domain.server_secret(name);
         let Ok(found) = certificate_checks::read(context, &secret).await else {
             continue;

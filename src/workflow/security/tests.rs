@@ -22,6 +22,7 @@ use crate::ensemble::certificate::TlsSecret;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::certificate::TrustDomain::Client;
 use crate::ensemble::certificate::TrustDomain::Quorum;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::observed::security_state::Handshake;
 use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::manifest::credential_secrets::with_values;
@@ -44,8 +45,10 @@ const ROTATIONS: [Rotation; 4] = [
     Rotation::DropOldCa,
 ];
 
-fn ensemble() -> Ensemble {
-    Ensemble::new("zk".parse().unwrap())
+pub(crate) fn ensemble() -> Ensemble {
+    let mut ensemble = Ensemble::new("zk".parse().unwrap()).protected();
+    ensemble.security.tls = ClientTls::Both;
+    ensemble
 }
 
 /// Returns the Secrets of an ensemble that was created `days` ago.

@@ -4,7 +4,7 @@ use crate::engine::Context;
 use crate::engine::driver::DriveResult;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::health::running;
@@ -27,7 +27,7 @@ pub(crate) fn advise(context: &Context<'_>, before: &Observed, desired: &Ensembl
     let hint = |command: Suggestion| context.ui.hint_at_end(context.in_namespace(&command));
     if servers.values().any(|it| it.security.tls < wanted.tls) {
         let task = match wanted.tls {
-            TlsStage::Only => {
+            ClientTls::Only => {
                 "every client needs the TLS settings, and Curator also .ensembleTracker(false)"
             }
             _ => "clients use plaintext until you give them the TLS settings",

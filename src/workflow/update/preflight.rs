@@ -28,6 +28,9 @@ pub(super) async fn check(
         seen.ensemble().unwrap_or(desired),
     );
     check_secrets(context, options, seen, desired).await?;
+    if options.upgrades && options.how.is_dry_run() {
+        ui.status("before these steps, the ACLs of the root and of the quotas are closed");
+    }
     let review = guard
         .check(seen, &transition(options, seen, desired))
         .await?;
@@ -114,7 +117,7 @@ async fn check_secrets(
         return Ok(());
     }
     required_secrets::check(context, desired).await?;
-    if options.how.is_dry_run() && wanted.tls.is_on() && !current.tls.is_on() {
+    if options.how.is_dry_run() && current.domains().len() < wanted.domains().len() {
         ui.status(
             "before these steps, any missing CA or certificate is issued and stored in a Secret",
         );

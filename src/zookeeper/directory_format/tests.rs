@@ -78,7 +78,15 @@ fn every_kind_of_znode_survives_at_every_level() {
                     }
                 };
                 let znodes: Vec<DesiredZnode> = (0..levels).map(at).collect();
-                assert_eq!(to_znodes(to_files(znodes.clone()).unwrap()), Ok(znodes));
+                let mut read = to_znodes(to_files(znodes.clone()).unwrap()).unwrap();
+                let mut inherited = [Acl::world(Acl::ALL)].into();
+                for znode in &mut read {
+                    if znode.acl.is_empty() {
+                        znode.acl = inherited;
+                    }
+                    inherited = znode.acl.clone();
+                }
+                assert_eq!(read, znodes);
             }
         }
     }

@@ -21,6 +21,8 @@ use tokio_rustls::TlsAcceptor;
 pub(crate) struct TlsState {
     /// The stage of each server's latest pod.
     pub(crate) stages: BTreeMap<u8, String>,
+    /// The same for the quorum ports alone.
+    quorum_stages: BTreeMap<u8, String>,
     /// The stages that ran at the same time, although such servers cannot connect to each other.
     pub(crate) conflicts: Vec<String>,
     /// The last version of each Secret.
@@ -43,14 +45,17 @@ pub(crate) struct TlsState {
 impl TlsState {
     /// Records a server's pod, and returns its stage.
     pub(crate) fn start<'a>(&mut self, id: u8, pod: &'a Value) -> &'a str {
-        let mut variables = pod["spec"]["containers"][0]["env"]
-            .as_array()
-            .into_iter()
-            .flatten();
-        let stage = variables
-            .find(|it| it["name"] == "ZK_TLS")
-            .map_or("off", |it| it["value"].as_str().unwrap());
-        self.stages.insert(id, stage.to_owned());
+        let variable = |name: &str| {
+            let mut all = pod["spec"]["containers"][0]["env"].as_array()?.iter();
+            all.find(|it| it["name"] == name)?["value"].as_str()
+        };
+        let mode = variable("ZK_TLS").unwrap_or("off");
+        let stage = match variable("ZK_QUORUM_TLS").unwrap_or(mode) {
+            "both" | "only" => "required",
+            stage => stage,
+        };
+        self.stages.insert(id, mode.to_owned());
+        self.quorum_stages.insert(id, stage.to_owned());
         if pod["metadata"]["annotations"]["fault"] == "handshake" {
             self.resetting.insert(id);
         } else if pod["metadata"]["annotations"]["fault"] == "none" {
@@ -61,17 +66,17 @@ impl TlsState {
         let external = external.and_then(|it| it["secret"]["secretName"].as_str());
         self.external.insert(id, external.map(str::to_owned));
         let connects = |from: &str, to: &str| match from {
-            "off" | "accepting" => !["both", "only"].contains(&to),
+            "off" | "accepting" => to != "required",
             _ => to != "off",
         };
         if !self
-            .stages
+            .quorum_stages
             .values()
             .all(|it| connects(it, stage) && connects(stage, it))
         {
-            self.conflicts.push(format!("{:?}", self.stages));
+            self.conflicts.push(format!("{:?}", self.quorum_stages));
         }
-        stage
+        mode
     }
 
     /// Records a handshake, and returns its delay.
@@ -82,12 +87,12 @@ impl TlsState {
 
     /// Returns `None` unless the port has TLS and a usable certificate.
     pub(crate) fn acceptor(&self, id: u8, port: u16) -> Option<TlsAcceptor> {
-        self.stages.get(&id).filter(|it| *it != "off")?;
+        let quorum = self.quorum_stages.get(&id).filter(|it| *it != "off")?;
         let stale = self.stale.as_ref().filter(|it| it.0 == id);
         let secrets = stale.map_or(&self.secrets, |it| &it.1);
         let secret = secrets.get(match port {
-            2182 => "zk-client-tls",
-            2888 if ["both", "only"].contains(&self.stages[&id].as_str()) => "zk-quorum-tls",
+            2182 if self.stages[&id] != "off" => "zk-client-tls",
+            2888 if quorum == "required" => "zk-quorum-tls",
             3888 => "zk-quorum-tls",
             _ => return None,
         })?;

@@ -54,7 +54,7 @@ impl Cluster {
     /// Records why an unresponsive server cannot load its key store or trust store, if that is the
     /// cause. A server that has only just started is not examined.
     pub(super) async fn add_store_exception(&self, namespace: &str, pod: &mut Pod, now: i64) {
-        let is_suspect = pod.security.tls.is_on() && !pod.ready && pod.is_running_stably(now);
+        let is_suspect = pod.security.stage().is_on() && !pod.ready && pod.is_running_stably(now);
         if is_suspect
             && pod.node_trouble.is_none()
             && !pod.deleting

@@ -20,7 +20,7 @@ impl Pod {
         let thrown = self
             .exception
             .as_deref()
-            .filter(|_| self.security.tls.is_on())?;
+            .filter(|_| self.security.stage().is_on())?;
         let (store, why) = exception::store_failure(thrown)?;
         Some(Trouble::new(
             format!("it cannot load the {store} from its TLS Secret: {why}"),

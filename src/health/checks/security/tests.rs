@@ -7,7 +7,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::DAY_SECONDS;
 use crate::ensemble::certificate::client_secret::ClientSecrets;
 use crate::ensemble::intent::security_settings::SecuritySettings;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::fixture;
 use crate::ensemble::observed::security_state::SecurityState;
@@ -38,7 +38,7 @@ fn state(seen: &mut Observed) -> &mut SecurityState {
 fn observe(secrets: &TlsSecrets) -> Observed {
     let mut seen = fixture::ensemble(3, 3);
     seen.now = NOW;
-    settings(&mut seen).tls = TlsStage::Both;
+    settings(&mut seen).tls = ClientTls::Both;
     settings(&mut seen).tls_secret = secrets.by_name.keys().find(|it| *it == "own").cloned();
     seen.security = Some(Box::new(SecurityState {
         certificates: Fact::Known(secrets.certificates(seen.ensemble().unwrap())),
@@ -101,7 +101,10 @@ fn without(name: &str) -> TlsSecrets {
 /// Returns healthy Secrets in which `name` is the client certificate of another ensemble.
 fn with_foreign(name: &str, days: i64) -> TlsSecrets {
     let mut secrets = secrets_aged(1);
-    let (mut other, ensemble) = (secrets_aged(days), Ensemble::new("zk".parse().unwrap()));
+    let (mut other, ensemble) = (
+        secrets_aged(days),
+        crate::workflow::security::tests::ensemble(),
+    );
     other
         .required_names
         .extend(required_names(&ensemble, "default", &[]));
@@ -133,7 +136,7 @@ fn rules_are_listed_only_where_they_apply() {
         outcomes(&seen).into_values().collect::<Vec<_>>(),
         vec![Outcome::Fine; 7]
     );
-    settings(&mut seen).tls = TlsStage::Off;
+    settings(&mut seen).tls = ClientTls::Off;
     assert_eq!(outcomes(&seen), BTreeMap::new());
 }
 
@@ -343,7 +346,7 @@ fn a_lost_ca() {
 fn client_addresses_of_another_mode() {
     let mut seen = observe(&secrets_aged(1));
     for member in seen.members.values_mut() {
-        member.pod.as_mut().unwrap().security.tls = TlsStage::Only;
+        member.pod.as_mut().unwrap().security.tls = ClientTls::Only;
     }
     assert_eq!(
         lines(&seen),

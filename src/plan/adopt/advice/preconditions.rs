@@ -7,7 +7,7 @@ use crate::ensemble::adoption::source::Source;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::network_policy::PolicyMode;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::object_fields::label;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
@@ -280,7 +280,7 @@ pub(crate) fn lasting_policy_mode(
 pub(crate) fn harmful_flag(source: &Ensemble, desired: &Ensemble) -> Option<&'static str> {
     let (before, after) = (&source.security, &desired.security);
     [
-        (after.tls == TlsStage::Only, "--tls=only"),
+        (after.tls == ClientTls::Only, "--tls=only"),
         (
             after.require_auth.is_some() && after.require_auth != before.require_auth,
             "--require-auth",

@@ -6,7 +6,7 @@ use crate::ensemble::adoption::tests::fixture::new_ensemble;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::security_settings::AuthScheme;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::manifest::pod::ensemble_pod_labels;
 use crate::plan::adopt::inspection::Inspection;
 use crate::plan::adopt::source_defaults::SourceDefaults;
@@ -172,17 +172,17 @@ fn one_disk_has_room_for_the_snapshots_and_the_log() {
 #[test]
 fn authentication_is_not_weakened() {
     for (entries, required, tls) in [
-        ("", None, TlsStage::Off),
-        ("quorum.auth.enableSasl=true", None, TlsStage::Both),
+        ("", None, ClientTls::Off),
+        ("quorum.auth.enableSasl=true", None, ClientTls::Off),
         (
             "sessionRequireClientSASLAuth=true",
             Some(AuthScheme::Sasl),
-            TlsStage::Off,
+            ClientTls::Off,
         ),
         (
             "enforce.auth.enabled=true\nenforce.auth.schemes=sasl",
             Some(AuthScheme::Sasl),
-            TlsStage::Off,
+            ClientTls::Off,
         ),
     ] {
         let mut found = Inspection::chart(3).with_entries(entries);

@@ -1,7 +1,7 @@
 //! Tests for unresponsive servers, and for servers blocked by another container.
 
 use super::*;
-use crate::ensemble::intent::security_settings::TlsStage;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::FailingContainer;
@@ -187,7 +187,7 @@ fn a_server_with_an_unusable_key_store_is_not_said_to_be_loading() {
     let (what, fix) = diagnose_last_server(1, |member| {
         let pod = member.pod.as_mut().unwrap();
         (pod.ready, pod.fails_probe, pod.running_since) = (false, true, Some(900));
-        pod.security.tls = TlsStage::Both;
+        pod.security.tls = ClientTls::Both;
         pod.exception = Some(format!(
             "org.apache.zookeeper.common.X509Exception$KeyManagerException: {cause}"
         ));
