@@ -15,6 +15,9 @@ use serde::Serialize;
 use crate::ensemble::adoption::source::Source;
 use crate::ensemble::formatting;
 use crate::ensemble::intent::name::EnsembleName;
+use crate::ensemble::intent::tls_stage::ClientTls;
+use crate::ensemble::intent::tls_stage::QuorumTls;
+use crate::ensemble::intent::tls_stage::TlsStage;
 use crate::ensemble::server_id::ServerId;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
@@ -113,6 +116,18 @@ pub(crate) enum Phase {
 }
 
 impl Adoption {
+    /// Returns the TLS stage to which the new servers go once the old ones have left.
+    pub(crate) fn tls_goal(&self) -> TlsStage {
+        TlsStage {
+            clients: if self.enables_tls {
+                ClientTls::Both
+            } else {
+                ClientTls::Off
+            },
+            quorum: QuorumTls::Required,
+        }
+    }
+
     pub(crate) fn is_in_progress(&self) -> bool {
         self.phase != Phase::Done
     }

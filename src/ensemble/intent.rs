@@ -12,6 +12,7 @@ pub(crate) mod name;
 pub(crate) mod network_policy;
 pub(crate) mod placement;
 pub(crate) mod pod_template;
+pub(crate) mod protection;
 pub(crate) mod quantity;
 pub(crate) mod recommended;
 pub(crate) mod recorded_defaults;

@@ -17,6 +17,7 @@ use crate::ensemble::settings::servers::default_storage;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::security::SecurityFlags;
+use crate::flags::security::protect;
 
 pub(crate) use crate::flags::update::UpdateFlags;
 use crate::flags::value_parsers::User;
@@ -70,7 +71,7 @@ impl EnsembleFlags {
             let text = format!("{key}- removes {key}, but there is nothing to remove yet");
             return Err(Error::new(Kind::Usage, text));
         }
-        self.over(Ensemble::recommended(name))
+        protect(self.over(Ensemble::recommended(name))?)
     }
 
     /// Builds the intent with `usual` as the defaults, such as the settings from a backup. The

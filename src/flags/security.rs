@@ -130,6 +130,12 @@ impl SecurityFlags {
     }
 }
 
+/// Adds the protections that every new ensemble has. Fails if `--config` contradicts them.
+pub(crate) fn protect(ensemble: Ensemble) -> Result<Ensemble, Error> {
+    let protected = ensemble.protected();
+    check_security(&protected).map(|()| protected)
+}
+
 /// Checks the security settings against each other and against `--config` and `--jvm-flags`.
 pub(crate) fn check_security(desired: &Ensemble) -> Result<(), Error> {
     let security = &desired.security;

@@ -301,14 +301,10 @@ pub(crate) async fn print(
     if secrets.is_empty() {
         let create = command!("kubectl zk create {}", ensemble.name).flag("-n", namespace);
         ui.hint(&format!(
-            "the Secret {} is not printed: --with-identity prints a fresh one, and `{}` creates \
-             one",
-            ensemble.name.identity(),
+            "the Secrets that the servers need are not printed: --with-identity prints fresh ones, \
+             and `{}` creates them",
             create.in_cluster()
         ));
-        if ensemble.security.needs_secrets() {
-            ui.hint("the same goes for the Secrets with certificates and SASL passwords");
-        }
     }
     Ok(Exit::Success)
 }

@@ -29,6 +29,7 @@ use crate::error::Kind;
 use crate::flags::backup::BackupReadFlags;
 use crate::flags::backup::ReplaceDataFlags;
 use crate::flags::dry_run::StepFlags;
+use crate::flags::security::protect;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::duration;
 use crate::rights::verb_spec::Group;
@@ -242,7 +243,7 @@ async fn restore_as_new(
     } else {
         prepared.stored_settings(context, &args.name).await?
     };
-    let ensemble = apply_flags(args, former);
+    let ensemble = protect(apply_flags(args, former))?;
     let omitted = OmittedFlags {
         security: OmittedSecurity::default(),
         image: args.image.is_none(),

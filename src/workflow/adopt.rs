@@ -401,9 +401,8 @@ async fn remaining_steps(
         &state,
         |adoption, id| adoption_server(ensemble, adoption, id),
     );
-    let enables_tls = adoption.enables_tls
-        && (steps.contains(&AdoptStep::Finish)
-            || ensemble.security.tls_goal == Some(ClientTls::Both));
+    let enables_tls = steps.contains(&AdoptStep::Finish)
+        || ensemble.security.tls_goal == Some(adoption.tls_goal());
     steps.extend(enables_tls.then_some(AdoptStep::EnableTls));
     Ok(steps)
 }
@@ -526,7 +525,7 @@ async fn take_ownership(
     let adoption = ensemble.adoption_record();
     let (seen, mut desired) = require_intent(context, name, "update").await?;
     desired.security = desired.security.at_goal();
-    if adoption.enables_tls && seen.updating && desired.security.tls == ClientTls::Both {
+    if seen.updating && desired.security.stage() == adoption.tls_goal() {
         context.ui.status(&AdoptStep::EnableTls.to_string());
         let how = RollingFlags::with_timeout(options.timeout);
         Box::pin(update::run_without_output(

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
+use crate::ensemble::intent::protection;
 use crate::ensemble::intent::recorded_defaults::RecordedDefaults;
 use crate::ensemble::intent::setting;
 use crate::ensemble::settings::servers::default_cpu;
@@ -59,7 +60,7 @@ fn applies(key: &str, ensemble: &Ensemble) -> bool {
 }
 
 impl Ensemble {
-    /// Returns the ensemble that `create` makes without flags, before it looks at the namespace.
+    /// Returns the settings to which `create` applies its flags.
     pub(crate) fn recommended(name: EnsembleName) -> Self {
         let mut ensemble = Self::new(name);
         ensemble.defaults = RecordedDefaults {
@@ -91,7 +92,7 @@ impl Ensemble {
     /// this ensemble, and the user's own.
     pub(crate) fn effective_config(&self) -> BTreeMap<String, String> {
         let mut config = self.defaults.config.clone();
-        config.retain(|key, _| applies(key, self));
+        config.retain(|key, _| applies(key, self) && !protection::is_needless(key, &self.image));
         if self.has_metrics_disabled() {
             config.insert(METRICS_PROVIDER.to_owned(), BUILT_IN_PROVIDER.to_owned());
         }

@@ -3,7 +3,6 @@
 use crate::ensemble::Ensemble;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::diff::Naming;
-use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::plan::adopt::source_logins::SourceLogins;
 
 /// Returns the settings to which the flags of a later run apply.
@@ -11,8 +10,8 @@ pub(crate) fn settings_at_goal(existing: &Ensemble) -> Ensemble {
     let adoption = existing.adoption_record();
     let mut current = existing.clone();
     current.security = current.security.at_goal();
-    if adoption.enables_tls && adoption.is_in_progress() {
-        current.security.tls = ClientTls::Both;
+    if adoption.is_in_progress() {
+        current.security.set_stage(adoption.tls_goal());
     }
     current
 }

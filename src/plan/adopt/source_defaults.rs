@@ -246,11 +246,8 @@ impl SourceDefaults {
             security.require_auth = is_required.then_some(AuthScheme::Sasl);
         }
         if adoption.quorum_sasl {
-            security.tls = ClientTls::Both;
             self.not_carried_over.push(
-                "SASL between the servers: at the end, TLS authenticates them instead, unless you \
-                 add --tls=off"
-                    .to_owned(),
+                "SASL between the servers: at the end, TLS authenticates them instead".to_owned(),
             );
         }
     }

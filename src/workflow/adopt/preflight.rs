@@ -17,11 +17,13 @@ use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyDetection;
+use crate::ensemble::intent::tls_stage::TlsStage;
 use crate::ensemble::shell;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::create::EnsembleFlags;
+use crate::flags::security::protect;
 use crate::manifest;
 use crate::manifest::adoption::servers::adoption_server;
 use crate::manifest::pod::ensemble_pod_labels;
@@ -312,7 +314,7 @@ async fn new_ensemble(
         .jvm_flags
         .map(|it| format!("{} {it}", defaults.jvm_flags).trim().to_owned());
     let mut omitted = flags.omitted();
-    let mut ensemble = flags.over(defaults.clone())?;
+    let mut ensemble = protect(flags.over(defaults.clone())?)?;
     ensemble.size_init_limit();
     if let Some(flag) = preconditions::harmful_flag(&defaults, &ensemble) {
         let error = Error::new(
@@ -329,7 +331,9 @@ async fn new_ensemble(
     if ensemble.disruption_budget_disabled {
         spare_budget(found, &mut record);
     }
-    record.enables_tls = std::mem::take(&mut ensemble.security.tls).is_on();
+    // The old servers cannot use the plugin's certificates, so TLS comes last.
+    record.enables_tls = ensemble.security.tls.is_on();
+    ensemble.security.set_stage(TlsStage::default());
     ensemble.adoption = Some(Box::new(record));
     // The clients keep a port that was open to all, also under a default deny.
     let lost = lost_clients(around, &ensemble, &found.leader().labels());

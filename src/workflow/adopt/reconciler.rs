@@ -32,7 +32,6 @@ use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::Phase;
 use crate::ensemble::adoption::observed::AdoptionState;
 use crate::ensemble::intent::roles::Roles;
-use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::membership::Role;
 use crate::error::Error;
 use crate::error::Kind;
@@ -268,8 +267,8 @@ impl AdoptReconciler<'_> {
         let Observation { seen, ensemble, .. } = observation;
         let adoption = step.advance(&ensemble.adoption_record());
         let mut next = ensemble.with_adoption(adoption.clone());
-        if *step == AdoptStep::Finish && adoption.enables_tls {
-            next.security.tls_goal = Some(ClientTls::Both);
+        if *step == AdoptStep::Finish {
+            next.security.tls_goal = Some(adoption.tls_goal());
         }
         if step.changes_routing() {
             self.routing_changed = None;

@@ -25,6 +25,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::ensemble_file::EnsembleFile;
 use crate::flags::ensemble_file::Spec;
+use crate::flags::security::protect;
 use crate::manifest;
 
 /// Returns the state that the file declares, and `record` with the file's hash and defaults. For a
@@ -56,7 +57,12 @@ pub(crate) async fn resolve(
         )
     } else {
         let mut new = spec.over(Ensemble::recommended(name.clone()))?;
-        new.ensemble = Box::pin(with_cluster_defaults(context, new.ensemble, omitted)).await?;
+        new.ensemble = Box::pin(with_cluster_defaults(
+            context,
+            protect(new.ensemble)?,
+            omitted,
+        ))
+        .await?;
         let mut defaults = FileDefaults::of(&new.ensemble, None).map_err(unreadable)?;
         forget_stated(&mut defaults, spec, omitted);
         (new, defaults)

@@ -312,7 +312,10 @@ async fn preflight(
             let desired = with_existing_defaults(desired, options.omitted, existing);
             start_resume_or_refuse::effective_ensemble(&desired, options.name_only, existing)
         };
-        let found = context.cluster.preflight(&desired.name, &meant).await?;
+        let mut found = context.cluster.preflight(&desired.name, &meant).await?;
+        if *remembered.borrow() == Intent::Absent {
+            found = Box::pin(with_running_quorum_tls(context, found)).await?;
+        }
         if found.terminating.is_empty() {
             require_restored_disk(context, &found, options)?;
             require_retained_tls_mode(context, &found, options, &remembered.borrow())?;
@@ -342,6 +345,35 @@ async fn preflight(
         }
         _ => error,
     })
+}
+
+/// Servers that have lost all records of their settings keep the TLS stage of their quorum ports,
+/// because a restarted one could not join the others with another.
+async fn with_running_quorum_tls(
+    context: &Context<'_>,
+    found: Preflight,
+) -> Result<Preflight, Error> {
+    if !found
+        .versions
+        .keys()
+        .any(|it| it.starts_with("statefulset"))
+    {
+        return Ok(found);
+    }
+    let (cluster, name) = (context.cluster, &found.ensemble.name);
+    let seen = cluster.observe_pods(name).await?;
+    let members = seen.iter().flat_map(|it| it.members.values());
+    let running = members
+        .filter_map(|it| Some(it.pod.as_ref()?.security.quorum_tls))
+        .min();
+    let mut ensemble = found.ensemble.clone();
+    match running {
+        Some(stage) if stage != ensemble.security.quorum_tls && !ensemble.security.tls.is_on() => {
+            ensemble.security.quorum_tls = stage;
+            Ok(cluster.preflight(name, &|_| ensemble.clone()).await?)
+        }
+        _ => Ok(found),
+    }
 }
 
 /// Retained disks have the member list of their TLS mode, which only `update` can change.

@@ -18,6 +18,7 @@ use crate::error::Kind;
 use crate::flags::backup::BackupReadFlags;
 use crate::flags::create::EnsembleFlags;
 use crate::flags::file_argument::is_standard_input;
+use crate::flags::security::protect;
 use crate::health::danger::Setting;
 use crate::plan::create::start_resume_or_refuse::object_conflict;
 use crate::plan::restore::step::RestoreStep;
@@ -89,7 +90,7 @@ async fn restore_first_disk(
         ..desired.omitted()
     };
     let explicit = ExplicitSettings::of(&desired.change);
-    let ensemble = desired.over(stored)?.with_single_bootstrap_server();
+    let ensemble = protect(desired.over(stored)?)?.with_single_bootstrap_server();
     let ensemble = settings_for_data::adapt_settings(ui, &prepared.profile, &ensemble, &explicit)?;
     let mut ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
     settings_for_data::require_references(context, &ensemble).await?;
