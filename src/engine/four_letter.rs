@@ -9,7 +9,7 @@ use crate::ensemble::Member;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::intent::setting;
+use crate::ensemble::intent::protection::WHITELIST;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
@@ -19,14 +19,13 @@ use crate::error::Kind;
 use crate::ui::format::serialize;
 use crate::zookeeper::admin;
 use crate::zookeeper::four_letter::cons;
+use crate::zookeeper::four_letter::from_admin;
 use crate::zookeeper::four_letter::query::QueryError;
 use crate::zookeeper::four_letter::query::query_word;
 use crate::zookeeper::four_letter::word::Word;
 
 /// The probe timeout for a server that is starting.
 pub(crate) const STARTUP_PROBE_TIMEOUT: Duration = Duration::from_secs(2);
-
-const WHITELIST: &str = "4lw.commands.whitelist";
 
 /// A four-letter-word client for one server.
 pub(crate) struct FourLetterClient<'a> {
@@ -104,6 +103,10 @@ impl FourLetterClient<'_> {
             Ok(answer) => answer,
             Err(error) => return Err(self.unless_not_serving(word, failed.caused_by(error)).await),
         };
+        if let Some(text) = from_admin::text(word, &answer).filter(|_| !self.seen.is_third_party())
+        {
+            return Ok(text.into_bytes());
+        }
         self.context.ui.status(&format!(
             "server {}: {why}; this is the AdminServer's {command} instead",
             self.id,
@@ -147,9 +150,7 @@ impl FourLetterClient<'_> {
             return "add the word to 4lw.commands.whitelist in zoo.cfg".to_owned();
         }
         let words = match self.context.cluster.intent(name).await {
-            Ok((Intent::Known(ensemble), _)) => {
-                setting::effective(&ensemble.config).remove(WHITELIST)
-            }
+            Ok((Intent::Known(ensemble), _)) => ensemble.effective_config().remove(WHITELIST),
             _ => None,
         };
         let words = words.as_deref().unwrap_or("PRESENT_WORDS");

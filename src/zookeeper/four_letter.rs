@@ -5,6 +5,7 @@
 
 pub(crate) mod conf;
 pub(crate) mod cons;
+pub(crate) mod from_admin;
 pub(crate) mod line_parser;
 pub(crate) mod mntr;
 pub(crate) mod query;
