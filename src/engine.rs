@@ -32,6 +32,7 @@ pub(crate) mod server_log;
 pub(crate) mod service_address;
 pub(crate) mod stale_servers;
 pub(crate) mod startup_failure;
+pub(crate) mod system_acls;
 pub(crate) mod unmanaged_error;
 
 use std::time::Duration;

@@ -26,6 +26,7 @@ use crate::engine::startup_failure::explain_wait_error;
 use crate::engine::startup_failure::fail_if_stuck;
 use crate::engine::startup_failure::startup_error;
 use crate::engine::startup_failure::wait_reason;
+use crate::engine::system_acls;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
@@ -189,6 +190,10 @@ async fn retry(context: &Context<'_>, member: &Member) -> bool {
 /// Creates the seal if it is missing, then marks the disks. The next run detects and completes a
 /// seal without marks. Returns the observation with the marks added.
 pub(crate) async fn seal(context: &Context<'_>, seen: &Observed) -> Result<Observed, Error> {
+    // Whichever command verifies the first quorum also closes the ACLs.
+    if seen.sealed.is(&false) && seen.ensemble().is_some_and(Ensemble::is_protected) {
+        Box::pin(system_acls::close(context, seen)).await?;
+    }
     let made = seal_and_mark(context, seen).await;
     made.map_err(|fault| missing_identity_error(context, &seen.name, fault))
 }

@@ -10,7 +10,7 @@ use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::flags::value_parsers;
 
-#[derive(Args, Debug)]
+#[derive(Args, Clone, Debug)]
 pub(crate) struct SessionFlags {
     /// Log in as this user [default: anonymous]
     #[arg(long, value_name = "USER", value_parser = login_name, group = "identity", help_heading = "Session")]

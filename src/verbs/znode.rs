@@ -52,6 +52,7 @@ use crate::verbs::znode::args::WatchArgs;
 use crate::verbs::znode::copy_operands::CopyOperands;
 use crate::workflow::znode::client::ZnodeClient;
 use crate::workflow::znode::copy::CopyLocation;
+use crate::workflow::znode::login::SessionCredentials;
 use crate::workflow::znode::server_choice::Workload;
 
 const WHY_CONNECT: &str = "opens a session over a port-forward";
@@ -160,7 +161,7 @@ enum ZnodeCommand {
     /// Show, replace and audit ACLs
     #[command(subcommand)]
     Acl(AclCommand),
-    /// Show, set and remove quotas
+    /// Show, set and remove quotas; without --login, changes are made as the superuser
     #[command(subcommand)]
     Quota(QuotaCommand),
 }
@@ -219,6 +220,13 @@ impl ZnodeCommand {
         }
     }
 
+    fn changes_quota(&self) -> bool {
+        matches!(
+            self,
+            Self::Quota(QuotaCommand::Set(_) | QuotaCommand::Rm(_))
+        )
+    }
+
     fn is_dry_run(&self) -> bool {
         match self {
             Self::Create(CreateArgs { preview, .. })
@@ -262,7 +270,7 @@ pub(crate) fn spec(args: &ZnodeArgs) -> &'static VerbSpec {
         return &HISTORY;
     };
     let (_, flags) = command.session();
-    if flags.superuser || flags.login.is_some() {
+    if flags.superuser || flags.login.is_some() || command.changes_quota() {
         &VERB
     } else {
         &ANONYMOUS
@@ -287,6 +295,16 @@ pub(crate) async fn run(context: &Context<'_>, args: ZnodeArgs) -> Result<Exit, 
     member_lookup::resolve(context, &mut name).await?;
     let Some(seen) = context.cluster.observe_pods(&name).await? else {
         return Err(not_found_for_verb(context, &name, NEEDS).await);
+    };
+    // The quotas belong to the superuser.
+    let flags = &SessionFlags {
+        superuser: flags.superuser
+            || command.changes_quota()
+                && flags.login.is_none()
+                && SessionCredentials::superuser(context, &name)
+                    .await
+                    .is_some(),
+        ..flags.clone()
     };
     let client = &mut ZnodeClient::new(context, seen, flags, workload);
     client.is_dry_run = command.is_dry_run();

@@ -32,6 +32,7 @@ use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::engine::rolling_flags::RollingFlags;
+use crate::engine::system_acls;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -40,7 +41,6 @@ use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::Phase;
 use crate::ensemble::adoption::observed::AdoptionState;
 use crate::ensemble::announcement::ChangeGoal;
-use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -526,6 +526,7 @@ async fn take_ownership(
     let (seen, mut desired) = require_intent(context, name, "update").await?;
     desired.security = desired.security.at_goal();
     if seen.updating && desired.security.stage() == adoption.tls_goal() {
+        Box::pin(system_acls::close(context, &seen)).await?;
         context.ui.status(&AdoptStep::EnableTls.to_string());
         let how = RollingFlags::with_timeout(options.timeout);
         Box::pin(update::run_without_output(

@@ -11,6 +11,7 @@ use crate::engine::plan_output::final_status;
 use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::service_address::where_clients_connect;
+use crate::engine::system_acls;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -154,6 +155,10 @@ async fn finish(
         require_restored_uuid(context, &ensemble.name, options).await?;
     }
     let mut seen = Box::pin(add_missing_members(context, lease, seen, options.timeout)).await?;
+    // Restored data has the ACLs of its source, and an ephemeral ensemble may have lost its own.
+    if ensemble.is_protected() && (found.existing.sealed || !found.existing.claims.is_empty()) {
+        Box::pin(system_acls::close(context, &seen)).await?;
+    }
     if found.existing.claims.values().any(|disk| disk.restored) {
         context.cluster.clear_restored_mark(&ensemble.name).await?;
     }

@@ -125,8 +125,10 @@ async fn write(
     } else {
         [vec![Acl::world(Acl::READ)], client.own_acl(Acl::ALL).await?].concat()
     };
+    // Other users must be able to add their own quotas below the same parent.
+    let shared = if client.flags.superuser { &acl } else { &open };
     client
-        .ensure_path(&directory.parent().unwrap_or_default(), &open)
+        .ensure_path(&directory.parent().unwrap_or_default(), shared)
         .await?;
     client.ensure_path(directory, &acl).await?;
     let [limits_path, usage_path] =
