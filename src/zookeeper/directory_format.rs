@@ -118,8 +118,13 @@ pub(crate) fn to_files(znodes: Vec<DesiredZnode>) -> Result<Vec<LocalEntry>, ser
         .collect();
     let mut directories: BTreeMap<String, Directory> = BTreeMap::new();
     let mut entries: Vec<LocalEntry> = Vec::new();
+    let mut closed_parents: HashSet<String> = HashSet::new();
     for znode in znodes {
-        let acl = (*znode.acl != [Acl::world(Acl::ALL)])
+        let is_open = *znode.acl == [Acl::world(Acl::ALL)];
+        if !is_open && parents.contains(&znode.path) {
+            closed_parents.insert(znode.path.clone());
+        }
+        let acl = (!is_open || parent(&znode.path).is_some_and(|it| closed_parents.contains(it)))
             .then(|| znode.acl.iter().map(acl_text::format_with_hash).collect());
         let mut own = Metadata {
             name: None,
@@ -229,7 +234,8 @@ pub(crate) fn is_safe_file_name(name: &str) -> bool {
     ZnodePath::default().child(name).is_ok() && name.len() <= MAX_NAME_BYTES && !is_special
 }
 
-/// The inverse of `to_files`. An error has the path of the file at fault.
+/// The inverse of `to_files`. A znode whose ACL is not stated gets an empty one, and is to inherit its
+/// parent's. An error has the path of the file at fault.
 pub(crate) fn to_znodes(entries: Vec<LocalEntry>) -> Result<Vec<DesiredZnode>, (PathBuf, String)> {
     let mut metadata: HashMap<PathBuf, BTreeMap<String, Metadata>> = HashMap::new();
     let mut data_files: HashMap<PathBuf, ZnodeData> = HashMap::new();
@@ -261,7 +267,6 @@ pub(crate) fn to_znodes(entries: Vec<LocalEntry>) -> Result<Vec<DesiredZnode>, (
         HashMap::<PathBuf, ZnodePath>::new(),
         HashSet::<ZnodePath>::new(),
     );
-    let open: Arc<[Acl]> = [Acl::world(Acl::ALL)].into();
     let mut znodes: Vec<DesiredZnode> = Vec::new();
     for (file, mut data) in ordinary {
         let invalid = |why: &str| (file.clone(), why.to_owned());
@@ -289,7 +294,7 @@ pub(crate) fn to_znodes(entries: Vec<LocalEntry>) -> Result<Vec<DesiredZnode>, (
                 .map(|it| acl_text::split_entry(it))
                 .collect::<Option<_>>()
                 .ok_or_else(|| invalid("its ACL in zknode.json is invalid"))?,
-            None => open.clone(),
+            None => Arc::default(),
         };
         znodes.push(DesiredZnode {
             path: path.prefix().to_owned(),

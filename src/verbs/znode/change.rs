@@ -31,6 +31,7 @@ use crate::workflow::znode::copy::CopyLocation;
 use crate::workflow::znode::copy::CopyOptions;
 use crate::workflow::znode::edit;
 use crate::workflow::znode::guards;
+use crate::workflow::znode::inheritance;
 use crate::workflow::znode::local_files;
 use crate::workflow::znode::remove;
 use crate::workflow::znode::remove::Removal;
@@ -51,7 +52,8 @@ pub(super) async fn create(client: &mut ZnodeClient<'_>, args: &CreateArgs) -> R
     guards::refuse_reserved(&path)?;
     let acl = match &args.acl {
         Some(text) => guards::resolve_acl(client, text, &[]).await?,
-        None => vec![Acl::world(Acl::ALL)],
+        // With a trailing slash, the parent is the path itself.
+        None => inheritance::acl_for(client, &ZnodePath::from_server(format!("{name}0"))).await?,
     };
     let data = read_data(&args.data)?;
     let sequential = args.sequential;
@@ -71,9 +73,6 @@ pub(super) async fn create(client: &mut ZnodeClient<'_>, args: &CreateArgs) -> R
         with_parents: args.parents,
     };
     let created = write::create(client, &znode).await?;
-    if args.acl.is_none() {
-        guards::warn_of_open_acl(client);
-    }
     if client.is_dry_run && !args.output.is_human_readable() {
         let stat = Stat {
             ctime: Timestamp::now().as_millisecond(),

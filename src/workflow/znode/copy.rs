@@ -22,6 +22,7 @@ use crate::workflow::znode::dry_run;
 use crate::workflow::znode::errors::Action;
 use crate::workflow::znode::errors::CONTINUE_HINT;
 use crate::workflow::znode::guards;
+use crate::workflow::znode::inheritance;
 use crate::workflow::znode::local_files;
 use crate::workflow::znode::local_files::FileState;
 use crate::workflow::znode::sequence_counters;
@@ -39,6 +40,7 @@ use crate::zookeeper::sequence_gaps;
 use crate::zookeeper::snapshot::subtree_requests;
 use crate::zookeeper::snapshot::subtree_requests::DesiredZnode;
 use crate::zookeeper::snapshot::subtree_requests::Op;
+use crate::zookeeper::snapshot::subtree_requests::ZnodeState;
 use crate::zookeeper::snapshot::subtree_requests::plan_ops;
 use crate::zookeeper::snapshot::znode::parent;
 use crate::zookeeper::znode_data::DataStore;
@@ -288,8 +290,10 @@ async fn upload(
         )
         .hint(client.command("stat", path)));
     }
-    let open = [Acl::world(Acl::ALL)];
-    let parents = guards::missing_parents(client, root, acl.unwrap_or(&open)).await?;
+    inheritance::complete(client, &mut znodes, &existing.states).await?;
+    let mut parents = guards::missing_parents(client, root, acl.unwrap_or_default()).await?;
+    let missing = vec![ZnodeState::Missing; parents.len()];
+    inheritance::complete(client, &mut parents, &missing).await?;
     let mut ops = skip_large_sequence_gaps(context, plan_ops(&znodes, &existing.states));
     sequence_counters::skip_forbidden(client, root, &mut ops).await?;
     sequence_counters::limit_total(context.ui, &mut ops);
@@ -331,13 +335,12 @@ async fn upload(
             ))
             .await?;
     }
-    if acl.is_none() && created.iter().any(|it| *it.acl == open) {
-        guards::warn_of_open_acl(client);
-    }
     let work = async {
-        client
-            .ensure_path(&root.parent().unwrap_or_default(), acl.unwrap_or(&open))
-            .await?;
+        if let Some(parent) = parents.last() {
+            client
+                .ensure_path(&ZnodePath::from_server(&parent.path), &parent.acl)
+                .await?;
+        }
         write_znodes(client, &ops).await.map(|()| changes)
     };
     interruptible(work)

@@ -139,16 +139,6 @@ pub(crate) async fn resolve_acl(
     Ok(acl)
 }
 
-/// A user who logged in probably expects a new znode to be as protected as its parent.
-pub(crate) fn warn_of_open_acl(client: &ZnodeClient<'_>) {
-    if !client.is_anonymous() {
-        client
-            .context
-            .ui
-            .warning("ACLs are not inherited: without --acl, a new znode is open to everyone");
-    }
-}
-
 pub(crate) fn parse_acl(text: &str) -> Result<Vec<Acl>, Error> {
     acl_text::parse(text).map_err(|why| Error::new(Kind::Usage, "invalid ACL").caused_by(why))
 }
