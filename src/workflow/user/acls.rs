@@ -15,6 +15,7 @@ use crate::workflow::security::acl_rewrite::rewrite_in;
 use crate::workflow::security::acl_rewrite::znode_error;
 use crate::workflow::user::account::Account;
 use crate::workflow::user::paths::identities;
+use crate::workflow::user::paths::keep_occupied;
 use crate::workflow::user::preflight::is_unexplained;
 use crate::zookeeper::acl_edit::AclEdit;
 use crate::zookeeper::error::Code;
@@ -58,6 +59,7 @@ pub(super) async fn grant_path(
             Err(why) => return Err(znode_error(znode, why)),
         };
     }
+    keep_occupied(&mut session, root).await?;
     if is_new {
         drop(session.close().await);
         context

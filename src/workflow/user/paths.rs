@@ -11,6 +11,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::user_goal::UserGoal;
 use crate::ensemble::suggestion::command;
+use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::workflow::security::acl_rewrite;
@@ -19,10 +20,12 @@ use crate::workflow::security::acl_rewrite::znode_error;
 use crate::workflow::user::preflight::foreign_path_error;
 use crate::workflow::user::preflight::is_revoked;
 use crate::workflow::user::preflight::is_unexplained;
+use crate::zookeeper::acl_audit::allows_anyone;
 use crate::zookeeper::acl_edit::names_user;
 use crate::zookeeper::acl_edit::x509_id;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::CreateMode;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::message::stat_and_acl::Stat;
 use crate::zookeeper::user_acls::admitted_user;
@@ -30,6 +33,9 @@ use crate::zookeeper::user_acls::revoked_user;
 
 /// The limit on the znodes that a search reads.
 const MAX_SEARCHED: usize = 1000;
+
+/// The child that keeps a user's path from being empty.
+const PLACEHOLDER: &str = ".kubectl-zk";
 
 /// The ACLs of znodes, by path.
 pub(crate) type PathAcls = BTreeMap<String, Vec<Acl>>;
@@ -99,6 +105,55 @@ async fn read_acl(
         Err(SessionError::Server(Code::NoNode)) => Ok(None),
         read => read.map(Some).map_err(|why| znode_error(path, why)),
     }
+}
+
+/// Adds a child with the path's ACL if anyone may delete the children of its parent. Otherwise they
+/// could replace the path with an open one whenever it is empty.
+pub(super) async fn keep_occupied(session: &mut ServerSession, path: &str) -> Result<(), Error> {
+    let parent = ZnodePath::from_server(path).parent().unwrap_or_default();
+    let above = read_acl(session, parent.as_str()).await?;
+    if !above.is_some_and(|(acl, _)| allows_anyone(&acl, Acl::DELETE)) {
+        return Ok(());
+    }
+    let Some((acl, _)) = read_acl(session, path).await? else {
+        return Ok(());
+    };
+    let child = format!("{path}/{PLACEHOLDER}");
+    match session
+        .create(&child, &[], &acl, CreateMode::Persistent)
+        .await
+    {
+        Ok(_) | Err(SessionError::Server(Code::NodeExists | Code::NoChildrenForEphemerals)) => {
+            Ok(())
+        }
+        Err(why) => Err(znode_error(&child, why)),
+    }
+}
+
+/// Does the same for the paths of all users.
+pub(crate) async fn keep_all_occupied(
+    context: &Context<'_>,
+    seen: &Observed,
+    ensemble: &Ensemble,
+) -> Result<(), Error> {
+    let secrets = context.cluster.registered_secrets(&seen.name).await?;
+    let names = secrets.iter().filter_map(|it| seen.name.user_of_secret(it));
+    let mut users: BTreeMap<String, Vec<Chroot>> = names.map(|it| (it, Vec::new())).collect();
+    if users.is_empty() {
+        return Ok(());
+    }
+    match find(context, seen, ensemble, &mut users).await {
+        Err(error) if error.kind == Kind::Refused => context.ui.warning(&format!(
+            "{error}: repeat `user create --path` to protect the other paths"
+        )),
+        found => found?,
+    }
+    let mut session = Box::pin(superuser_session(context, seen)).await?;
+    for path in users.values().flatten().filter_map(Chroot::path) {
+        keep_occupied(&mut session, path).await?;
+    }
+    drop(session.close().await);
+    Ok(())
 }
 
 /// Fails if granting an existing znode with this ACL could lock a client out. `known` are the digest
