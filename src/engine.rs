@@ -34,6 +34,7 @@ pub(crate) mod stale_servers;
 pub(crate) mod startup_failure;
 pub(crate) mod system_acls;
 pub(crate) mod unmanaged_error;
+mod user_znodes;
 
 use std::time::Duration;
 

@@ -21,6 +21,7 @@ use crate::cluster::server::admin_report::running_max_buffer;
 use crate::cluster::server::logins::Login;
 use crate::engine::Context;
 use crate::engine::client_session::open_any_session;
+use crate::engine::user_znodes;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
@@ -78,7 +79,8 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
         pod.admin_port = context.cluster.admin_port_of(&seen.namespace, pod).await;
     });
     join_all(ports).await;
-    let (znodes, mut quotas, admins, managed_by, metrics) = join!(
+    let (open, znodes, mut quotas, admins, managed_by, metrics) = join!(
+        Box::pin(user_znodes::search(context, seen)),
         Box::pin(in_session(context, seen, scan_top_levels)),
         Box::pin(in_session(context, seen, hard_quotas)),
         query_serving(context, seen, async |server, said| admin_report(
@@ -99,6 +101,7 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
         quotas.is_enforced = settings.values().map(|it| it.enforces_quotas).max();
     }
     seen.hard_quotas = quotas;
+    seen.open_user_znodes = open.map(Box::new);
     seen.znodes = znodes.map_or(Fact::Unknown, Fact::Known);
     seen.admins = Fact::Known(with_client_pod_names(context, admins).await);
     let (managed_by, ineffective_login) = managed_by.unzip();

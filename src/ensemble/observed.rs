@@ -74,6 +74,7 @@ use crate::ensemble::observed::identity::Identity;
 use crate::ensemble::observed::incident::Incident;
 use crate::ensemble::observed::inheritance::Inheritance;
 use crate::ensemble::observed::inspection::AdminReport;
+use crate::ensemble::observed::inspection::OpenUserZnodes;
 use crate::ensemble::observed::inspection::Volumes;
 use crate::ensemble::observed::inspection::Znodes;
 pub(crate) use crate::ensemble::observed::known_or_hidden::Fact;
@@ -233,6 +234,8 @@ pub struct Observed {
     pub(crate) next_pod_trial: Option<PodTrial>,
     /// Observed only by `check`, and only if it could open a session.
     pub(crate) hard_quotas: Option<HardQuotas>,
+    /// Observed only by `check`, and only if the ensemble has users.
+    pub(crate) open_user_znodes: Option<Box<OpenUserZnodes>>,
     /// What a finished adoption by or of this ensemble has left. Observed only for reports.
     pub(crate) inheritance: Option<Box<Inheritance>>,
     /// The inherited Services that the user has declared retired, or not retired.
@@ -436,6 +439,7 @@ impl Observed {
             helper_trials: None,
             next_pod_trial: None,
             hard_quotas: None,
+            open_user_znodes: None,
             inheritance: None,
             retired_services: BTreeMap::new(),
             update_progress: None,

@@ -224,6 +224,7 @@ registry! {
         check(&quotas::FILLING_QUOTA, Planned, Harmless, Any)
             .when(&quotas::PRECONDITIONS),
         check(&znodes::OPEN_ZNODES, Outside, Harmless, Any),
+        check(&znodes::OPEN_USER_ZNODES, Outside, Harmless, Any).when(&znodes::USER_PRECONDITIONS),
         check(&settings::KNOWN_DEFECTS, Planned, Harmless, Any),
         check(&settings::KNOWN_VULNERABILITIES, Planned, Harmless, Any),
         check(&settings::INEFFECTIVE_LOGIN, Planned, Harmless, Any)

@@ -14,6 +14,14 @@ pub(crate) struct Znodes {
     pub(crate) unseen: Vec<Unseen>,
 }
 
+/// The znodes below the users' paths that admit everyone.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct OpenUserZnodes {
+    /// The topmost ones, each with its user.
+    pub(crate) tops: Vec<(String, String)>,
+    pub(crate) is_complete: bool,
+}
+
 /// The reason why znodes were not inspected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Unseen {

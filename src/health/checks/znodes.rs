@@ -6,12 +6,15 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::inspection::Unseen;
 use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::inspection::Znodes;
+use crate::ensemble::suggestion::command;
 use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
+use crate::health::finding::in_namespace;
 use crate::health::max_buffer::MaxBuffer;
 use crate::health::max_buffer::list_size;
 use crate::health::max_buffer::raise_buffer_command;
 use crate::health::rule::Case;
+use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
@@ -64,6 +67,40 @@ pub(super) const OPEN_ZNODES: Rule = Rule {
     sees: &[Source::Znodes],
     check: open_znodes,
 };
+
+pub(super) const OPEN_USER_ZNODES: Rule = Rule {
+    id: "open-user-znodes",
+    severity: Severity::Warning,
+    fine: "no znode below a user's path admits everyone",
+    sees: &[],
+    check: open_user_znodes,
+};
+
+pub(super) const USER_PRECONDITIONS: Preconditions = Preconditions {
+    applies: |_, seen| seen.open_user_znodes.is_some(),
+    unknown_reason: |_, seen| {
+        let is_complete = seen.open_user_znodes.as_ref()?.is_complete;
+        (!is_complete).then(|| "not all of them were read; `znode acl audit` reads all".to_owned())
+    },
+};
+
+/// A parent's ACL does not protect its children from a client that knows their names.
+fn open_user_znodes(seen: &Observed) -> Vec<Case> {
+    let tops = seen.open_user_znodes.iter().flat_map(|it| &it.tops);
+    let case = |(path, user): &(String, String)| {
+        let what = format!(
+            "anyone who can reach a server may read or change {path}, below a path of user {user}"
+        );
+        let fix = command!(
+            "kubectl zk znode acl set {} {} auth::cdrwa -r --login {}",
+            seen.name,
+            path,
+            user
+        );
+        Case::new(what).with_fix(in_namespace(seen, &fix))
+    };
+    tops.take(MAX_LISTED_PATHS).map(case).collect()
+}
 
 /// Reports znodes that any client may modify.
 fn open_znodes(seen: &Observed) -> Vec<Case> {
@@ -180,6 +217,18 @@ mod tests {
             [
                 "open-znodes: anyone who can reach a server may change or delete /a, /b, /c and 1 more [-]"
             ]
+        );
+    }
+
+    #[test]
+    fn an_open_znode_below_the_path_of_a_user_is_named_with_that_user() {
+        let mut seen = fixture::ensemble(3, 3);
+        seen.open_user_znodes.get_or_insert_default().tops =
+            vec![("/solr/a".to_owned(), "solr".to_owned())];
+        let found = OPEN_USER_ZNODES.findings(&seen);
+        assert_eq!(
+            format!("{}: {}", found[0].id, found[0].what),
+            "open-user-znodes: anyone who can reach a server may read or change /solr/a, below a path of user solr"
         );
     }
 }
