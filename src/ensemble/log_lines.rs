@@ -50,7 +50,6 @@ macro_rules! lines {
 
 lines! {
     SASL_LOGIN = line(Level::Info, SERVER, ": adding SASL authorization");
-    DIGEST_LOGIN = line(Level::Info, SERVER, ": auth success for scheme digest");
     CERTIFICATE_LOGIN = line(Level::Info, &["auth.X509AuthenticationProvider"], "Authenticated Id '");
     SNAPSHOT_TAKEN = line(Level::Info, SERVER, "Snapshot taken in ");
     SLOW_SYNC = line(Level::Warn, &["persistence.FileTxnLog"], "fsync-ing the write ahead log in ");

@@ -23,8 +23,6 @@ pub(crate) struct ClientFacts {
     pub(crate) has_sasl_login: Option<bool>,
     /// Whether its server's log was read, and has no certificate that can be this client's.
     pub(crate) lacks_certificate: bool,
-    /// Whether it logged in with the digest scheme, or `None` if the log was not read.
-    pub(crate) has_digest_login: Option<bool>,
     /// Whether the CAs of its server's certificate also verify the next one, if that is known.
     pub(crate) trusts_next_issuer: Option<bool>,
 }
@@ -52,10 +50,6 @@ pub(crate) enum Restriction {
     Require(AuthScheme),
     /// A login of the owner's JAAS file, or a certificate.
     RequireOwnSasl,
-    /// With `or_other`, a login of another scheme may suffice.
-    RequireDigest {
-        or_other: bool,
-    },
 }
 
 impl Restriction {
@@ -92,10 +86,7 @@ impl Restriction {
     pub(crate) fn depends_on_sasl(self) -> bool {
         matches!(
             self,
-            Self::RequireDigest { or_other: true }
-                | Self::NoSasl
-                | Self::Require(AuthScheme::Sasl)
-                | Self::RequireOwnSasl
+            Self::NoSasl | Self::Require(AuthScheme::Sasl) | Self::RequireOwnSasl
         )
     }
 
@@ -129,16 +120,6 @@ impl Restriction {
             }
             (Self::NoSasl | Self::Require(AuthScheme::Sasl) | Self::RequireOwnSasl, _, None) => {
                 Impact::Unknown("may use SASL or not, which its server's log does not show")
-            }
-            (Self::RequireDigest { or_other }, uses_tls, has_sasl_login) => {
-                match client.has_digest_login {
-                    Some(true) => return None,
-                    Some(false) if or_other && (uses_tls || has_sasl_login != Some(false)) => {
-                        Impact::Possible("needs a login of one of the required schemes")
-                    }
-                    Some(false) => Impact::CutOff("has no digest login in its server's log"),
-                    None => Impact::Possible("needs a digest login, which was not checked"),
-                }
             }
             _ => return None,
         })

@@ -346,7 +346,6 @@ impl Transition {
     pub(crate) fn restrictions(&self, id: ServerId) -> Vec<Restriction> {
         let added = |running: &Ensemble| {
             let mut all = Restriction::added(&running.security, &self.wanted.security);
-            all.extend(security::digest_restriction(running, &self.wanted));
             all.extend(security::jaas_restriction(running, &self.wanted));
             all
         };

@@ -86,11 +86,6 @@ impl Cluster {
         )
     }
 
-    pub(crate) async fn digest_sessions(&self, pod: &observed::Pod) -> Option<BTreeSet<u64>> {
-        self.logged_sessions(pod, log_lines::DIGEST_LOGIN.text, "")
-            .await
-    }
-
     async fn logged_sessions(
         &self,
         pod: &observed::Pod,

@@ -2,6 +2,7 @@
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::init_limit::INIT_LIMIT;
+use crate::ensemble::intent::warnings::ineffective_login;
 use crate::ensemble::settings::access::REQUIRE_AUTH;
 use crate::ensemble::settings::servers::CONFIG;
 
@@ -87,6 +88,11 @@ pub(crate) fn check(old: &Ensemble, new: &Ensemble) -> Result<(), String> {
             };
             return Err(format!("{key}={value} cannot be set: {why}{instead}"));
         }
+    }
+    if let Some(why) = ineffective_login(|key| new.property(key))
+        && ineffective_login(|key| old.property(key)).is_none()
+    {
+        return Err(format!("{why}, with {REQUIRE_AUTH}"));
     }
     if enforces_no_scheme(new) && !enforces_no_scheme(old) {
         let cure = if old.config.get(ENFORCES).is_some_and(|it| is_true(it)) {

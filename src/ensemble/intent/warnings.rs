@@ -24,7 +24,7 @@ use crate::ensemble::settings::servers::EPHEMERAL;
 use crate::ensemble::settings::servers::HEAP;
 use crate::ensemble::settings::servers::LOG_LEVEL;
 
-/// Warns if the servers' settings require a login of a scheme that refuses nobody.
+/// Says so if the servers' settings require a login of a scheme that refuses nobody.
 pub(crate) fn ineffective_login<'a>(property: impl Fn(&str) -> Option<&'a str>) -> Option<String> {
     let is_true = |key: &str| property(key).is_some_and(|it| it.eq_ignore_ascii_case("true"));
     // ZooKeeper ignores the list if the second setting is on.
@@ -46,7 +46,6 @@ pub(crate) fn ineffective_login<'a>(property: impl Fn(&str) -> Option<&'a str>) 
 impl Ensemble {
     pub(crate) fn warnings(&self) -> Vec<String> {
         let size = self.replicas.even_size_warning().into_iter();
-        let login = ineffective_login(|key| self.property(key));
         let certificates = self.security.requires_own_sasl().then(|| {
             "besides a login of your JAAS file, a client certificate of `tls client` \
              also admits a client, because the plugin logs in with one"
@@ -54,7 +53,6 @@ impl Ensemble {
         });
         size.chain(self.setting_warnings())
             .chain(certificates)
-            .chain(login)
             .chain(self.vulnerabilities())
             .collect()
     }

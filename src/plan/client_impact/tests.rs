@@ -8,7 +8,7 @@ fn only_new_restrictions_count() {
         tls,
         ..SecuritySettings::default()
     };
-    let [off, accepting, _, both, only] = ClientTls::ALL.map(at);
+    let [off, both, only] = ClientTls::ALL.map(at);
     let strict = SecuritySettings {
         sasl_users: [("app".to_owned(), 1)].into(),
         require_auth: Some(AuthScheme::Sasl),
@@ -24,7 +24,7 @@ fn only_new_restrictions_count() {
         (&only, &both, &[]),
         (&strict, &strict, &[]),
         (&both, &only, &[Restriction::NoPlaintext]),
-        (&accepting, &off, &[Restriction::NoTls]),
+        (&both, &off, &[Restriction::NoTls]),
         (
             &off,
             &strict,
@@ -64,7 +64,7 @@ fn every_restriction_and_client() {
                 uses_tls_port,
                 has_sasl_login,
                 lacks_certificate: false,
-                has_digest_login: None,
+
                 trusts_next_issuer: None,
             }) {
                 Some(Impact::CutOff(_)) => "x",

@@ -39,16 +39,6 @@ pub(super) fn obstacle(running: &Ensemble, wanted: &Ensemble) -> Option<Obstacle
     (gains_quorum_tls && is_true(running, "sslQuorum")).then_some(Obstacle::OwnQuorumTls)
 }
 
-/// Returns the restriction that the user's own `enforce.auth` settings add.
-pub(super) fn digest_restriction(running: &Ensemble, wanted: &Ensemble) -> Option<Restriction> {
-    let schemes = required_schemes(wanted).filter(|it| it.contains(&"digest"))?;
-    let keeps_all =
-        required_schemes(running).is_some_and(|old| old.iter().all(|it| schemes.contains(it)));
-    (!keeps_all).then_some(Restriction::RequireDigest {
-        or_other: 1 < schemes.len(),
-    })
-}
-
 /// Returns the restriction of a change that drops the owner's JAAS file. The plugin's users may take
 /// over from its users, unless a login of that file was required, as it is for Kerberos.
 pub(super) fn jaas_restriction(running: &Ensemble, wanted: &Ensemble) -> Option<Restriction> {
@@ -61,16 +51,6 @@ pub(super) fn drops_jaas_file(running: &Ensemble, wanted: &Ensemble) -> bool {
     running.jvm_flags.contains(JAAS_FLAG)
         && !running.security.has_sasl()
         && !wanted.jvm_flags.contains(JAAS_FLAG)
-}
-
-/// Returns the schemes of which a client needs one. Every client has a login of the `ip` scheme.
-fn required_schemes(settings: &Ensemble) -> Option<Vec<&str>> {
-    let schemes: Vec<&str> = settings
-        .property("enforce.auth.schemes")?
-        .split(',')
-        .map(str::trim)
-        .collect();
-    (is_true(settings, "enforce.auth.enabled") && !schemes.contains(&"ip")).then_some(schemes)
 }
 
 pub(super) fn exposure(running: &SecuritySettings, wanted: &SecuritySettings) -> Option<Exposure> {

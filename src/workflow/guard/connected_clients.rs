@@ -143,16 +143,6 @@ async fn list_once(
             logins.is_complete = is_conclusive(&log_lines::SASL_LOGIN, found.is_some());
             logins.sessions = found.unwrap_or_default();
         }
-        let mut digests = Logins::default();
-        if restrictions
-            .iter()
-            .any(|it| matches!(it, Restriction::RequireDigest { .. }))
-            && !route.is_undo()
-        {
-            let found = context.cluster.digest_sessions(pod).await;
-            digests.is_complete = is_conclusive(&log_lines::DIGEST_LOGIN, found.is_some());
-            digests.sessions = found.unwrap_or_default();
-        }
         let others = connections
             .iter()
             .filter(|it| !OWN_POD.contains(&it.address));
@@ -181,7 +171,7 @@ async fn list_once(
                 uses_tls_port: connection.uses_tls_port,
                 trusts_next_issuer,
                 lacks_certificate: anonymous.contains(&connection.session),
-                has_digest_login: digests.has(connection.session),
+
                 has_sasl_login: logins.has(connection.session),
             },
         }));
