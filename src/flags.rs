@@ -10,6 +10,7 @@ pub(crate) mod disks;
 pub(crate) mod dry_run;
 pub(crate) mod ensemble_file;
 pub(crate) mod exclusion;
+pub(crate) mod external_service;
 pub(crate) mod fail_on;
 pub(crate) mod file_argument;
 pub(crate) mod generated;

@@ -10,8 +10,6 @@ use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::notation::Consent::Force;
 use crate::ensemble::observed::Intent;
-use crate::ensemble::security::ELECTION_PORT;
-use crate::ensemble::security::PEER_PORT;
 use crate::ensemble::settings::access::ALLOW_FROM;
 use crate::ensemble::settings::access::NETWORK_POLICY;
 use crate::ensemble::suggestion::command;
@@ -22,20 +20,27 @@ use crate::manifest;
 const NO_CLIENTS: &str =
     "other NetworkPolicies select the servers, and none of them admits clients";
 
-/// Completes the network policy of an ensemble that is being created.
+/// Completes the network policy of an ensemble that is being created. One that has a mode from its
+/// source admits no fewer clients.
 pub(crate) async fn with_policy_mode(
     context: &Context<'_>,
     ensemble: Ensemble,
     detection: PolicyDetection,
 ) -> Result<Ensemble, Error> {
     warn_of_address_ranges(context, &ensemble).await;
+    // An external Service without sources was allowed only because the policy was stated.
+    let is_public = ensemble.is_external() && !ensemble.names_clients();
+    let alone = match ensemble.network_policy_mode {
+        None | Some(PolicyMode::Namespace) if !is_public => PolicyMode::Namespace,
+        _ => PolicyMode::Open,
+    };
     match detection {
         PolicyDetection::None => Ok(ensemble),
-        PolicyDetection::Optional => Box::pin(with_default_policy(context, ensemble)).await,
+        PolicyDetection::Optional => Box::pin(with_default_policy(context, ensemble, alone)).await,
         PolicyDetection::Required => {
             let ingress = require_ingress(context, &ensemble).await?;
             warn(context, &ensemble, &ingress).await;
-            Ok(with_neutral_mode(ensemble, &ingress))
+            Ok(with_mode(ensemble, &ingress, alone))
         }
     }
 }
@@ -67,12 +72,23 @@ pub(crate) async fn with_updated_policy_mode(
         )));
     }
     warn(context, &desired, &ingress).await;
-    Ok(with_neutral_mode(desired, &ingress))
+    // The detection cuts off no client that is admitted now.
+    let alone = match desired.network_policy_mode {
+        Some(PolicyMode::Namespace) => PolicyMode::Namespace,
+        Some(PolicyMode::Isolated) if desired.is_protected() => PolicyMode::Namespace,
+        _ => PolicyMode::Open,
+    };
+    Ok(with_mode(desired, &ingress, alone))
 }
 
 /// Gives a new ensemble a policy, or warns that it gets none. Without the list of the namespace's
 /// policies, either mode could open or close other ports.
-async fn with_default_policy(context: &Context<'_>, ensemble: Ensemble) -> Result<Ensemble, Error> {
+async fn with_default_policy(
+    context: &Context<'_>,
+    mut ensemble: Ensemble,
+    alone: PolicyMode,
+) -> Result<Ensemble, Error> {
+    ensemble.network_policy_mode = None;
     let cluster = context.cluster;
     match cluster.intent(&ensemble.name).await {
         Ok((Intent::Absent, _)) => {}
@@ -87,7 +103,7 @@ async fn with_default_policy(context: &Context<'_>, ensemble: Ensemble) -> Resul
             if let Some(obstacle) = obstacle(&ensemble, &ingress) {
                 obstacle
             } else {
-                let desired = with_neutral_mode(ensemble.clone(), &ingress);
+                let desired = with_mode(ensemble.clone(), &ingress, alone);
                 match cluster
                     .admit_policy(manifest::build(&desired).network_policy)
                     .await
@@ -107,13 +123,13 @@ async fn with_default_policy(context: &Context<'_>, ensemble: Ensemble) -> Resul
         }
     };
     context.ui.warning(&format!(
-        "no NetworkPolicy is added to close ports {PEER_PORT} and {ELECTION_PORT} to other pods; \
-         {reason}"
+        "no NetworkPolicy is added, so every pod can connect; {reason}"
     ));
-    let update =
-        NETWORK_POLICY
-            .set("auto")
-            .advice(&ensemble.name, &context.cluster.namespace, false);
+    let update = ALLOW_FROM.set_list([&cluster.namespace]).advice(
+        &ensemble.name,
+        &context.cluster.namespace,
+        false,
+    );
     context.ui.hint(&format!("to add it later: {update}"));
     Ok(ensemble)
 }
@@ -150,10 +166,16 @@ fn obstacle(ensemble: &Ensemble, ingress: &Ingress) -> Option<String> {
         .then(|| "other policies select only some of the servers".to_owned())
 }
 
-fn with_neutral_mode(ensemble: Ensemble, ingress: &Ingress) -> Ensemble {
+/// `alone` is the mode for pods that no other policy selects.
+fn with_mode(ensemble: Ensemble, ingress: &Ingress, alone: PolicyMode) -> Ensemble {
+    let mode = if ingress.isolating.is_empty() {
+        alone
+    } else {
+        PolicyMode::Isolated
+    };
     Ensemble {
         network_policy: true,
-        network_policy_mode: Some(ingress.neutral_mode()),
+        network_policy_mode: Some(mode),
         ..ensemble
     }
 }
@@ -167,16 +189,6 @@ fn blocks_all_clients(ensemble: &Ensemble, ingress: &Ingress) -> bool {
 /// Warns where other policies change what the user would expect of this one.
 async fn warn(context: &Context<'_>, ensemble: &Ensemble, ingress: &Ingress) {
     let ui = context.ui;
-    if let Some(policy) = ingress
-        .exposing_quorum
-        .iter()
-        .find(|it| ingress.isolating.contains(it))
-    {
-        ui.warning(&format!(
-            "NetworkPolicy {policy} admits other pods to port {PEER_PORT} or {ELECTION_PORT}, and \
-             no policy can deny what another allows"
-        ));
-    }
     if blocks_all_clients(ensemble, ingress) {
         ui.warning(&format!(
             "{NO_CLIENTS}; name your clients with {ALLOW_FROM}"

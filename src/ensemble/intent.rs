@@ -1,6 +1,7 @@
 //! The intent: the validated desired state of an ensemble. It is the only input of `manifest`, and
 //! is stored as `ensemble.json` in the ensemble's ConfigMap.
 
+mod admitted_clients;
 pub(crate) mod harmful_settings;
 pub(crate) mod heap;
 pub(crate) mod image;

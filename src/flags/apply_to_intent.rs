@@ -16,6 +16,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::config_file;
 use crate::flags::disks::DiskFlags;
+use crate::flags::external_service::Stated;
 use crate::flags::file_argument;
 use crate::flags::generated::Unset;
 use crate::flags::pod_template;
@@ -38,7 +39,7 @@ impl UpdateFlags {
     /// Fails on the first invalid flag or conflict between flags.
     pub(crate) fn over(self, current: Ensemble) -> Result<Ensemble, Error> {
         let before = current.clone();
-        let mut desired = current;
+        let (mut desired, stated) = (current, Stated::by(&self));
         let heap = self.jvm_flags.is_some() || self.memory.is_some() || self.heap.is_some();
         let sets = self.config_file.is_some() || !self.config.is_empty();
         set_some(&mut desired.pod_template, self.read_pod_template()?);
@@ -96,6 +97,7 @@ impl UpdateFlags {
         check_image(&desired.image)?;
         desired.validate().map_err(usage_error)?;
         check_routing(&desired).map_err(usage_error)?;
+        stated.complete(Some(&before), &mut desired)?;
         // A value that an earlier version accepted must not block an unrelated change.
         harmful_settings::check(&before, &desired).map_err(usage_error)?;
         if sets {

@@ -13,6 +13,7 @@ use clap::ValueEnum;
 use clap::builder::PossibleValue;
 
 use crate::ensemble::intent::Ensemble;
+use crate::ensemble::notation::Name;
 use crate::ensemble::notation::Notation;
 use crate::ensemble::settings;
 use crate::ensemble::settings::definition::Flag;
@@ -25,6 +26,10 @@ use crate::ensemble::settings::definition::Setting;
 pub(super) struct GeneratedFlags(BTreeMap<&'static str, Vec<String>>);
 
 impl GeneratedFlags {
+    pub(super) fn has(&self, name: Name) -> bool {
+        self.0.contains_key(name.flag)
+    }
+
     /// Removes a boolean flag if it is false, and returns whether it was.
     pub(super) fn take_false(&mut self, flag: &str) -> bool {
         self.0.get(flag).is_some_and(|it| *it == ["false"]) && self.0.remove(flag).is_some()

@@ -23,9 +23,9 @@ use crate::flags::value_parsers;
 /// The flags that decide which of an ensemble's ports are open, and to whom.
 #[derive(Args, Clone, Debug, Default, PartialEq)]
 pub(crate) struct PolicyFlags {
-    /// Admit only members to the peer and election ports. open allows all other ports, isolated
-    /// leaves them to the namespace's policies, auto chooses between the two, and true allows only
-    /// the client and metrics ports
+    /// Who may connect; only members reach the peer and election ports. namespace admits the clients
+    /// of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and
+    /// true admits all but only to the client and metrics ports
     #[arg(long = "network-policy", id = "network_policy", value_enum, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "MODE", help_heading = "Network options")]
     choice: Option<PolicyChoice>,
     /// Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace,
@@ -37,6 +37,7 @@ pub(crate) struct PolicyFlags {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum PolicyChoice {
     Auto,
+    Namespace,
     Open,
     Isolated,
     True,
@@ -59,6 +60,10 @@ impl PolicyFlags {
         }
     }
 
+    pub(super) fn names_mode(&self) -> bool {
+        self.choice.is_some()
+    }
+
     /// Applies everything that does not depend on the cluster.
     pub(super) fn apply(self, desired: &mut Ensemble) -> Result<(), Error> {
         if !self.allow_from.is_empty() {
@@ -67,6 +72,7 @@ impl PolicyFlags {
         }
         (desired.network_policy, desired.network_policy_mode) = match self.choice {
             None | Some(PolicyChoice::Auto) => return Ok(()),
+            Some(PolicyChoice::Namespace) => (true, Some(PolicyMode::Namespace)),
             Some(PolicyChoice::Open) => (true, Some(PolicyMode::Open)),
             Some(PolicyChoice::Isolated) => (true, Some(PolicyMode::Isolated)),
             Some(PolicyChoice::True) => (true, None),

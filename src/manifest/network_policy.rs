@@ -1,4 +1,5 @@
-//! The NetworkPolicy that admits only members to the quorum ports.
+//! The NetworkPolicy that admits only members to the quorum ports, and the ensemble's clients to the
+//! client ports.
 
 use std::collections::BTreeSet;
 
@@ -83,8 +84,8 @@ fn rules(ensemble: &Ensemble, servers: &[StatefulSet]) -> Vec<NetworkPolicyIngre
         .into_iter()
         .chain(clients.map(|(_, port)| port))
         .collect();
-    let restricts_clients = !ensemble.allow_from.is_empty()
-        || ensemble.network_policy_mode == Some(PolicyMode::Isolated);
+    let admitted = ensemble.admitted_clients();
+    let restricts_clients = admitted.is_some();
     client_ports.extend(restricts_clients.then_some(MESH_TUNNEL_PORT));
     // A follower sends all data to whoever connects to its `observerMasterPort`.
     let mut restricted: BTreeSet<i32> = configured_port(ensemble, "observerMasterPort")
@@ -94,13 +95,13 @@ fn rules(ensemble: &Ensemble, servers: &[StatefulSet]) -> Vec<NetworkPolicyIngre
     // The start script reads the member list from the other servers' client port.
     let member_ports = &restricted | &client_ports;
     let mut rules = vec![rule(members, member_ports.iter().copied().map(tcp))];
-    if !ensemble.allow_from.is_empty() {
-        let clients = ensemble.allow_from.iter().map(peer).collect();
+    if let Some(clients) = admitted.filter(|it| !it.is_empty()) {
+        let clients = clients.iter().map(peer).collect();
         rules.push(rule(Some(clients), client_ports.iter().copied().map(tcp)));
         restricted.extend(&client_ports);
     }
     match ensemble.network_policy_mode {
-        Some(PolicyMode::Open) => {
+        Some(PolicyMode::Open | PolicyMode::Namespace) => {
             let mut known = known_ports(ensemble, servers);
             known.sort_by_key(|port| !client_ports.contains(port));
             let limit = MAX_PORT_ENTRIES - member_ports.len();
@@ -117,15 +118,18 @@ fn rules(ensemble: &Ensemble, servers: &[StatefulSet]) -> Vec<NetworkPolicyIngre
     rules
 }
 
-/// Whether this is the ensemble's policy, and was built to admit only some clients.
+/// Whether this is the ensemble's policy, and was built to admit other clients than all or the default ones.
 pub(crate) fn restricts_clients(policy: &NetworkPolicy, name: &EnsembleName) -> bool {
-    let kubelet = peer(&ClientSource::Cidr(MESH_PROBE_SOURCE.to_owned()));
-    let mut rules = policy
-        .spec
-        .iter()
-        .flat_map(|it| it.ingress.iter().flatten());
+    let has_rule_for = |source: &ClientSource| {
+        let mut rules = policy
+            .spec
+            .iter()
+            .flat_map(|it| it.ingress.iter().flatten());
+        rules.any(|it| it.from == Some(vec![peer(source)]))
+    };
     policy.metadata.name == Some(name.intent())
-        && rules.any(|it| it.from.as_ref().is_some_and(|it| it.contains(&kubelet)))
+        && has_rule_for(&ClientSource::Cidr(MESH_PROBE_SOURCE.to_owned()))
+        && !has_rule_for(&ClientSource::OWN_NAMESPACE)
 }
 
 /// Lists every port but the restricted TCP ports, in at most `limit` entries. A range starts at as
@@ -198,7 +202,11 @@ fn peer(source: &ClientSource) -> NetworkPolicyPeer {
     match source {
         ClientSource::Pods { namespace, labels } => NetworkPolicyPeer {
             namespace_selector: namespace.as_deref().map(namespaces),
-            pod_selector: (!labels.is_empty()).then(|| labels::matching(labels.clone())),
+            pod_selector: if labels.is_empty() {
+                namespace.is_none().then(LabelSelector::default)
+            } else {
+                Some(labels::matching(labels.clone()))
+            },
             ip_block: None,
         },
         ClientSource::Cidr(cidr) => NetworkPolicyPeer {

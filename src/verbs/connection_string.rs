@@ -28,6 +28,7 @@ use crate::ensemble::Chroot;
 use crate::ensemble::ConnectString;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -37,6 +38,7 @@ use crate::flags::value_parsers;
 use crate::flags::value_parsers::dns_name;
 use crate::flags::value_parsers::duration;
 use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
@@ -81,6 +83,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
             "queries the servers, with --servers, --create-chroot or --verify; their session timeout, with --for",
         ),
         required(PORT_FORWARD, "create", "the same"),
+        optional("configmaps", "get", "which clients the ensemble admits"),
     ],
     formats: &[
         "wide",
@@ -237,13 +240,11 @@ struct Resolved {
 pub(crate) async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Result<Exit, Error> {
     validate_args(&args)?;
     let began = Instant::now();
-    let mut found = if args.external {
-        external::find(context, &args).await?
-    } else if args.servers {
-        Box::pin(in_cluster::resolve_servers(context, &args)).await?
-    } else {
-        in_cluster::resolve_client_service(context, &args).await?
-    };
+    let (found, intent) = futures::join!(
+        Box::pin(resolve(context, &args)),
+        context.cluster.intent(&args.name)
+    );
+    let mut found = found?;
     let security = Box::pin(security::resolve(context, &args, &found)).await?;
     let (text, notes) = text(context, &args, &found.string, &security.client)?;
     let chroot = found.string.chroot.clone();
@@ -258,13 +259,32 @@ pub(crate) async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Re
     found.string.chroot = chroot;
     context.print_api_warnings();
     context.ui.data(&text)?;
-    for note in notes {
+    let admitted = match intent {
+        Ok((Intent::Known(it), _)) => {
+            Some(it.describe_admitted_clients(&context.cluster.namespace))
+        }
+        Ok((Intent::Absent, _)) => None,
+        _ => {
+            Some("it is unknown who is admitted, because the settings could not be read".to_owned())
+        }
+    };
+    for note in admitted.into_iter().chain(notes) {
         context.ui.status(&format!("note: {note}"));
     }
     security_advice::print(context, &args, &found, &security);
     curator_advice::print(context, &args, &found);
     Box::pin(session_timeout::print_if_cut(context, &args, &found)).await;
     Ok(Exit::Success)
+}
+
+async fn resolve(context: &Context<'_>, args: &ConnectionStringArgs) -> Result<Resolved, Error> {
+    if args.external {
+        external::find(context, args).await
+    } else if args.servers {
+        Box::pin(in_cluster::resolve_servers(context, args)).await
+    } else {
+        in_cluster::resolve_client_service(context, args).await
+    }
 }
 
 /// Rejects invalid combinations, before the cluster is touched.

@@ -257,7 +257,7 @@ pub(crate) async fn print(
 ) -> Result<Exit, Error> {
     let output = args.output.clone();
     let (mut ensemble, options) = args.into_intent(ui)?;
-    let choose_mode = "add --network-policy=isolated if other policies select the pods, and --network-policy=open otherwise";
+    let choose_mode = "add --network-policy=isolated if other policies select the pods, and --network-policy=namespace otherwise";
     if options.omitted.policy == PolicyDetection::Required {
         return Err(Error::new(
             Kind::Usage,
@@ -290,7 +290,7 @@ pub(crate) async fn print(
     ui.data(&text)?;
     if options.omitted.policy == PolicyDetection::Optional && !ensemble.network_policy {
         ui.hint(&format!(
-            "no NetworkPolicy is printed; to close the quorum ports, {choose_mode}"
+            "no NetworkPolicy is printed; to admit only some clients, {choose_mode}"
         ));
     }
     if let (None, Some(request)) = (&ensemble.cpu, ensemble.cpu_request()) {

@@ -241,7 +241,9 @@ async fn restore_as_new(
     let former = if args.default_settings {
         Ensemble::recommended(args.name.clone())
     } else {
-        prepared.stored_settings(context, &args.name).await?
+        let mut stored = prepared.stored_settings(context, &args.name).await?;
+        stored.admit_clients_of(&prepared.manifest.namespace, &context.cluster.namespace);
+        stored
     };
     let ensemble = protect(apply_flags(args, former))?;
     let omitted = OmittedFlags {
@@ -249,6 +251,7 @@ async fn restore_as_new(
         image: args.image.is_none(),
         user: true,
         cpu: true,
+        traffic_policy: true,
         // `create` applies the policy later, so only its mode is needed now.
         policy: if args.default_settings
             || prepared.policy_detection(&ensemble) != PolicyDetection::None

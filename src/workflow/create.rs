@@ -181,6 +181,9 @@ async fn finish(
         )?;
         let text = format!("{text}\n{}\n", where_clients_connect(context, ensemble)?);
         context.ui.data(&text)?;
+        context
+            .ui
+            .status(&ensemble.describe_admitted_clients(&context.cluster.namespace));
     }
     Ok(Exit::Success)
 }

@@ -1,6 +1,7 @@
 //! The settings of an ensemble's NetworkPolicy, which admits only members to the quorum ports.
 
 use std::collections::BTreeMap;
+use std::fmt;
 
 use ipnet::IpNet;
 use serde::Deserialize;
@@ -13,6 +14,8 @@ use serde::Serialize;
 pub(crate) enum PolicyMode {
     /// No other policy selects the pods, so this one keeps their other ports open.
     Open,
+    /// The same, but the client ports admit only the own namespace, unless clients are named.
+    Namespace,
     /// Other policies select the pods, and they decide about the other ports.
     Isolated,
 }
@@ -32,6 +35,39 @@ pub(crate) enum ClientSource {
     },
     /// An address range, for clients outside the cluster.
     Cidr(String),
+}
+
+impl ClientSource {
+    /// All pods of the ensemble's namespace.
+    pub(crate) const OWN_NAMESPACE: Self = Self::Pods {
+        namespace: None,
+        labels: BTreeMap::new(),
+    };
+
+    pub(crate) fn namespace(name: &str) -> Self {
+        Self::Pods {
+            namespace: Some(name.to_owned()),
+            labels: BTreeMap::new(),
+        }
+    }
+}
+
+/// The notation of `--allow-from`.
+impl fmt::Display for ClientSource {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Cidr(range) => f.write_str(range),
+            Self::Pods { namespace, labels } => {
+                let pairs = labels
+                    .iter()
+                    .map(|(key, value)| format!("{key}={value}"))
+                    .collect::<Vec<_>>();
+                let selector = (!pairs.is_empty()).then(|| pairs.join(","));
+                let parts: Vec<String> = namespace.iter().cloned().chain(selector).collect();
+                f.write_str(&parts.join(":"))
+            }
+        }
+    }
 }
 
 /// The namespace of a `ClientSource` that matches every namespace.
@@ -73,7 +109,7 @@ pub(crate) struct Ingress {
 }
 
 impl Ingress {
-    /// Returns the mode that neither opens nor closes any other port.
+    /// Returns the mode that neither opens nor closes any port but the quorum's.
     pub(crate) fn neutral_mode(&self) -> PolicyMode {
         if self.isolating.is_empty() {
             PolicyMode::Open

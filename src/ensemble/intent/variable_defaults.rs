@@ -5,6 +5,7 @@
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::image;
 use crate::ensemble::intent::network_policy::PolicyDetection;
+use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::placement::DEFAULT_USER;
 use crate::ensemble::intent::security_settings::SecuritySettings;
 use crate::ensemble::settings::servers::DEFAULT_IMAGE;
@@ -17,6 +18,7 @@ const FORMER_IMAGE_QUALIFIED: &str = "docker.io/library/zookeeper:3.9.5";
 
 /// The variable defaults that the command line does not override.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(crate) struct OmittedFlags {
     /// `--image` was not given.
     pub(crate) image: bool,
@@ -26,6 +28,8 @@ pub(crate) struct OmittedFlags {
     pub(crate) cpu: bool,
     /// `--network-policy` does not state a mode.
     pub(crate) policy: PolicyDetection,
+    /// `--external-traffic-policy` was not given.
+    pub(crate) traffic_policy: bool,
     pub(crate) security: OmittedSecurity,
 }
 
@@ -87,6 +91,17 @@ impl OmittedFlags {
             kept.network_policy_mode = existing
                 .network_policy_mode
                 .map(|mode| desired.network_policy_mode.unwrap_or(mode));
+        }
+        if self.policy != PolicyDetection::None
+            && kept.network_policy_mode == Some(PolicyMode::Namespace)
+            && existing.network_policy_mode == Some(PolicyMode::Open)
+        {
+            kept.network_policy_mode = existing.network_policy_mode;
+        }
+        if self.traffic_policy && desired.is_external() && existing.is_external() {
+            kept.routing
+                .external_traffic_policy
+                .clone_from(&existing.routing.external_traffic_policy);
         }
         kept
     }

@@ -6,17 +6,14 @@ use crate::ensemble::Version;
 use crate::ensemble::advisories;
 use crate::ensemble::intent::heap;
 use crate::ensemble::intent::image;
-use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::pod_template::SERVER;
-use crate::ensemble::intent::service::ServiceType;
 use crate::ensemble::intent::setting;
 use crate::ensemble::log_lines::OWN_FILE;
 use crate::ensemble::redact;
 use crate::ensemble::settings::access::ALLOW_FROM;
-use crate::ensemble::settings::access::LOAD_BALANCER_SOURCE_RANGES;
+use crate::ensemble::settings::access::EXTERNAL_TRAFFIC_POLICY;
 use crate::ensemble::settings::access::NODE_PORTS;
-use crate::ensemble::settings::access::REQUIRE_AUTH;
 use crate::ensemble::settings::servers::CPU;
 use crate::ensemble::settings::servers::CPU_LIMIT;
 use crate::ensemble::settings::servers::DEFAULT_IMAGE;
@@ -70,31 +67,14 @@ impl Ensemble {
                  data is gone, and only a new ensemble can take its place"
             ));
         }
-        if self.service.kind != ServiceType::ClusterIp
-            && self.service.source_ranges.is_empty()
-            && self.security.require_auth.is_none()
+        let restricts_clients = self.admitted_clients().is_some_and(|it| !it.is_empty());
+        if self.is_external()
+            && restricts_clients
+            && !(self.names_address_ranges() && self.keeps_client_addresses())
         {
-            let setting = match self.service.kind {
-                ServiceType::LoadBalancer => LOAD_BALANCER_SOURCE_RANGES,
-                _ => REQUIRE_AUTH,
-            };
             advice.push(format!(
-                "a {:?} Service opens the ensemble to everyone who can reach it, and ZooKeeper \
-                 does not authenticate clients: restrict it with {setting} or a firewall",
-                self.service.kind
-            ));
-        }
-        let admits_only_pods = !self.allow_from.is_empty()
-            && !self
-                .allow_from
-                .iter()
-                .any(|it| matches!(it, ClientSource::Cidr(_)));
-        if admits_only_pods && self.service.kind != ServiceType::ClusterIp {
-            advice.push(format!(
-                "{ALLOW_FROM} admits only pods, so clients of the {:?} Service may be blocked: \
-                 add their address range and that of the nodes",
-                self.service.kind
-            ));
+"the NetworkPolicy may keep out the clients of the {:?} Service: it needs their address ranges in {ALLOW_FROM}, and {}",
+self.service.kind, EXTERNAL_TRAFFIC_POLICY.set("Local")));
         }
         if image::is_incompatible(&self.image) {
             advice.push(format!(

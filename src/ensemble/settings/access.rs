@@ -35,7 +35,7 @@ pub(crate) const REQUIRE_AUTH: Name = Name::of("require-auth");
 pub(crate) const SERVICE_TYPE: Name = Name::of("service-type");
 pub(crate) const LOAD_BALANCER_SOURCE_RANGES: Name = Name::plural("load-balancer-source-range");
 pub(crate) const NODE_PORTS: Name = Name::plural("node-port");
-const EXTERNAL_TRAFFIC_POLICY: Name = Name::of("external-traffic-policy");
+pub(crate) const EXTERNAL_TRAFFIC_POLICY: Name = Name::of("external-traffic-policy");
 pub(crate) const NETWORK_POLICY: Name = Name::with_equals("network-policy");
 pub(crate) const ALLOW_FROM: Name = Name::of("allow-from");
 pub(crate) const METRICS: Name = Name::with_equals("metrics");
@@ -187,7 +187,7 @@ pub(super) const SETTINGS: &[Setting] = &[
                 Ok(())
             },
         },
-        default: Some("Cluster"),
+        default: Some("Local if address ranges are named, or else Cluster"),
         value: |it| json!(it.routing.external_traffic_policy),
         reset: Reset::To("Cluster", |it| {
             it.routing.external_traffic_policy = None;
@@ -239,7 +239,17 @@ pub(super) const SETTINGS: &[Setting] = &[
                     WeakensSecurity("removes the NetworkPolicy").when(old.network_policy)
                 }
                 (true, false) => WeakensSecurity("opens the isolated NetworkPolicy"),
-                (before, after) => Disrupts.when(before != after),
+                _ if old.admitted_clients().is_some()
+                    && old.allow_from.is_empty()
+                    && new.admitted_clients().is_none() =>
+                {
+                    WeakensSecurity("admits the clients of every namespace")
+                }
+                (before, after) => Disrupts.when(
+                    before != after
+                        || old.named_or_default_clients() != new.named_or_default_clients()
+                            && old.allow_from == new.allow_from,
+                ),
             }
         },
     },
@@ -248,12 +258,17 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: Kind::List,
         flag: Flag::InStruct,
         default: None,
-        value: |it| it.allow_from.iter().cloned().map(client_source).collect(),
+        value: |it| it.allow_from.iter().map(ToString::to_string).collect(),
         reset: Reset::To("None", |it| it.allow_from.clear()),
         secrecy: Secrecy::Public,
         effect: |old, new| {
             let wider = WeakensSecurity("widens allowFrom").when(old.network_policy);
-            compare_sources(&old.allow_from, &new.allow_from, wider).when(new.network_policy)
+            compare_sources(
+                &old.named_or_default_clients(),
+                &new.named_or_default_clients(),
+                wider,
+            )
+            .when(new.network_policy)
         },
     },
     Setting {
@@ -367,21 +382,6 @@ fn covers(wide: &ClientSource, narrow: &ClientSource) -> bool {
                     .is_some_and(|(wide, narrow)| wide.contains(&narrow))
         }
         _ => false,
-    }
-}
-
-fn client_source(source: ClientSource) -> String {
-    match source {
-        ClientSource::Cidr(range) => range,
-        ClientSource::Pods { namespace, labels } => {
-            let pairs: Vec<String> = labels
-                .iter()
-                .map(|(key, value)| format!("{key}={value}"))
-                .collect();
-            let selector = (!pairs.is_empty()).then(|| pairs.join(","));
-            let parts: Vec<String> = namespace.into_iter().chain(selector).collect();
-            parts.join(":")
-        }
     }
 }
 

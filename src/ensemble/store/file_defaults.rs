@@ -13,6 +13,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::intent::Storage;
+use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::placement::DEFAULT_USER;
 use crate::ensemble::settings::servers::DEFAULT_IMAGE;
@@ -27,6 +28,8 @@ pub(crate) struct FileDefaults {
     /// `None` if the default is undecided. A decided default may be "no CPU request".
     pub(crate) requests: Option<Requests>,
     pub(crate) policy: Option<Policy>,
+    /// The clients that were named before the first file, and that the policy would otherwise cut off.
+    pub(crate) allow_from: Option<Vec<ClientSource>>,
     /// All other defaults, in the stored form of an intent. They stay untyped because the record
     /// lacks the name and the image, without which they are not an `Ensemble`.
     #[serde(flatten)]
@@ -89,6 +92,12 @@ impl FileDefaults {
             storage_class: current.named_storage_class().map(str::to_owned),
             requests: current.cpu.is_none().then_some(Requests { cpu: None }),
             policy: Some(Policy::of(current)),
+            allow_from: Some(current.allow_from.clone()).filter(|it| {
+                !it.is_empty()
+                    && current
+                        .network_policy_mode
+                        .is_some_and(|it| it != PolicyMode::Open)
+            }),
             intent,
         })
     }
@@ -111,6 +120,7 @@ impl FileDefaults {
         }
         let policy = self.policy.unwrap_or_default();
         (base.network_policy, base.network_policy_mode) = (policy.enabled, policy.mode);
+        base.allow_from = self.allow_from.clone().unwrap_or_default();
         base.security.quorum_tls = current.security.final_stage().quorum;
         base.defaults.clone_from(&current.defaults);
         base.defaults.cpu = self.requests.clone().and_then(|it| it.cpu);

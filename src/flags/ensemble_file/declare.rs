@@ -51,10 +51,15 @@ impl Spec {
 
     fn validate(&self, mut base: Ensemble) -> Result<Declaration, Problem> {
         let mut flags = arguments::parse(self)?;
-        // An ensemble may keep an old release or a harmful setting, so only `apply` can judge those.
+        // An ensemble may keep an old release, a harmful setting or an external Service, so only
+        // `apply` can judge those.
         base.image = flags.change.image.take().unwrap_or(base.image);
         base.config
             .extend(self.get::<Labels>(CONFIG).unwrap_or_default());
+        base.service.kind = flags
+            .change
+            .service_type
+            .map_or(base.service.kind, Into::into);
         base.jvm_flags = self.get(JVM_FLAGS).unwrap_or(base.jvm_flags);
         if let Some(template) = self.get(POD_TEMPLATE).filter(|it| *it != json!({})) {
             let template = pod_template::parse(template);

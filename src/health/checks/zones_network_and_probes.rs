@@ -1,5 +1,6 @@
 //! Rules for zones, network policies and readiness probes.
 
+use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
@@ -111,7 +112,7 @@ fn blocked_clients(seen: &Observed) -> Vec<Case> {
 pub(super) const OPEN_QUORUM_PORTS: Rule = Rule {
     id: "open-quorum-ports",
     severity: Severity::Info,
-    fine: "NetworkPolicies admit only members to the quorum ports",
+    fine: "the quorum ports require TLS, or the NetworkPolicies list only members for them",
     sees: &[Source::Intent, Source::Policies],
     check: open_quorum_ports,
 };
@@ -120,6 +121,9 @@ fn open_quorum_ports(seen: &Observed) -> Vec<Case> {
     let Fact::Known(ingress) = &seen.ingress else {
         return Vec::new();
     };
+    if seen.ensemble().is_some_and(Ensemble::has_quorum_tls) && !seen.updating {
+        return Vec::new();
+    }
     let risk = format!(
         "pods that are not members can read all data at port {PEER_PORT} or disrupt elections at port {ELECTION_PORT}"
     );
@@ -158,11 +162,11 @@ fn policy_mode(seen: &Observed) -> Vec<Case> {
     let (Fact::Known(ingress), Some(ensemble)) = (&seen.ingress, seen.ensemble()) else {
         return Vec::new();
     };
-    let stale = ensemble
-        .network_policy_mode
-        .filter(|mode| ingress.has_own_policy && *mode != ingress.neutral_mode());
+    let stale = ensemble.network_policy_mode.filter(|mode| {
+        ingress.has_own_policy && (*mode == PolicyMode::Isolated) == ingress.isolating.is_empty()
+    });
     let message = match stale {
-        Some(PolicyMode::Open) => format!(
+        Some(PolicyMode::Open | PolicyMode::Namespace) => format!(
             "the ensemble's NetworkPolicy keeps ports open that these policies would close: {}",
             ingress.isolating.join(", ")
         ),

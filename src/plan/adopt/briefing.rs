@@ -121,6 +121,7 @@ fn short_source_limit(found: &Inspection, ensemble: &Ensemble) -> Option<String>
 fn network(ensemble: &Ensemble, policies: &PolicyEffects) -> Vec<String> {
     let (mode, clients) = match ensemble.network_policy_mode {
         Some(PolicyMode::Open) => ("open", "admits all clients"),
+        Some(PolicyMode::Namespace) => ("namespace", "admits only the clients of this namespace"),
         Some(PolicyMode::Isolated) => (
             "isolated",
             "leaves the clients to the namespace's other policies",

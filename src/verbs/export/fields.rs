@@ -48,7 +48,7 @@ pub(super) fn spec(state: &Declaration, base: &Ensemble) -> Result<Spec, Error> 
 fn without_defaults(ensemble: &Ensemble, base: &Ensemble) -> Map<String, Value> {
     let new = Ensemble {
         network_policy: true,
-        network_policy_mode: Some(PolicyMode::Open),
+        network_policy_mode: Some(PolicyMode::Namespace),
         ..Ensemble::recommended(ensemble.name.clone())
     };
     let (mut own, defaults) = (ensemble.fields(), [base.fields(), new.fields()]);

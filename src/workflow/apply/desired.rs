@@ -16,6 +16,7 @@ use crate::ensemble::declaration::Declaration;
 use crate::ensemble::formatting::hex;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
+use crate::ensemble::settings::access::ALLOW_FROM;
 use crate::ensemble::settings::servers::STORAGE_CLASS;
 use crate::ensemble::store::file_defaults::FileDefaults;
 use crate::ensemble::store::file_defaults::Policy;
@@ -25,6 +26,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::ensemble_file::EnsembleFile;
 use crate::flags::ensemble_file::Spec;
+use crate::flags::external_service::Stated;
 use crate::flags::security::protect;
 use crate::manifest;
 
@@ -57,6 +59,7 @@ pub(crate) async fn resolve(
         )
     } else {
         let mut new = spec.over(Ensemble::recommended(name.clone()))?;
+        Stated::by(&spec.flags()?.change).complete(None, &mut new.ensemble)?;
         new.ensemble = Box::pin(with_cluster_defaults(
             context,
             protect(new.ensemble)?,
@@ -84,6 +87,9 @@ pub(super) fn hash(spec: &Spec) -> String {
 fn forget_stated(defaults: &mut FileDefaults, spec: &Spec, omitted: OmittedFlags) {
     defaults.image.take_if(|_| !omitted.image);
     defaults.requests.take_if(|_| !omitted.cpu);
+    defaults
+        .allow_from
+        .take_if(|_| spec.get::<Vec<String>>(ALLOW_FROM).is_some());
     defaults
         .storage_class
         .take_if(|_| spec.get::<String>(STORAGE_CLASS).is_some());
@@ -116,6 +122,7 @@ pub(crate) fn declare(
             "the present user owns its data",
         )
     } else {
+        Stated::by(&spec.flags()?.change).complete(Some(current), desired)?;
         desired.keep_history_of(current);
         return Ok(declaration);
     };

@@ -18,6 +18,7 @@ use crate::error::Kind;
 use crate::flags::backup::BackupReadFlags;
 use crate::flags::create::EnsembleFlags;
 use crate::flags::file_argument::is_standard_input;
+use crate::flags::network_policy::PolicyFlags;
 use crate::flags::security::protect;
 use crate::health::danger::Setting;
 use crate::plan::create::start_resume_or_refuse::object_conflict;
@@ -81,7 +82,10 @@ async fn restore_first_disk(
     report: &StepReport,
 ) -> Result<(Ensemble, String), Error> {
     let ui = context.ui;
-    let stored = prepared.stored_settings(context, name).await?;
+    let mut stored = prepared.stored_settings(context, name).await?;
+    if desired.change.policy == PolicyFlags::default() {
+        prepared.admit_clients_of_source(context, &mut stored);
+    }
     let omitted = OmittedFlags {
         policy: desired
             .change

@@ -20,6 +20,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::forecast::Forecast;
 use crate::ensemble::intent::network_policy::PolicyDetection;
+use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::service::Exposure;
 use crate::ensemble::intent::service::Routing;
 use crate::ensemble::intent::variable_defaults;
@@ -133,7 +134,11 @@ impl PreparedSnapshot {
                 "the settings of the former ensemble are not in the backup: those of `create` are \
                  taken",
             );
-            return Ok(Ensemble::recommended(name.clone()));
+            // Its clients may have been anywhere.
+            return Ok(Ensemble {
+                network_policy_mode: Some(PolicyMode::Open),
+                ..Ensemble::recommended(name.clone())
+            });
         };
         let mut known = store::settings(known).map_err(|why| {
             let error = Error::new(Kind::Usage, "cannot read the settings in the backup");
@@ -184,6 +189,10 @@ impl PreparedSnapshot {
             security,
             ..known
         })
+    }
+
+    pub(crate) fn admit_clients_of_source(&self, context: &Context<'_>, stored: &mut Ensemble) {
+        stored.admit_clients_of(&self.manifest.namespace, &context.cluster.namespace);
     }
 
     /// Returns how a new ensemble with the `stored` settings gets its policy. The mode is detected

@@ -1,0 +1,66 @@
+//! The rules for a client Service that gets an address outside the cluster.
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::intent::service::ServiceType;
+use crate::ensemble::settings::access::ALLOW_FROM;
+use crate::ensemble::settings::access::EXTERNAL_TRAFFIC_POLICY;
+use crate::ensemble::settings::access::LOAD_BALANCER_SOURCE_RANGES;
+use crate::ensemble::settings::access::NETWORK_POLICY;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::update::UpdateFlags;
+
+/// What the flags say about external clients, beyond the settings that result from them.
+#[derive(Clone, Copy)]
+pub(crate) struct Stated {
+    network_policy: bool,
+    traffic_policy: bool,
+}
+
+impl Stated {
+    pub(crate) fn by(flags: &UpdateFlags) -> Self {
+        Self {
+            network_policy: flags.policy.names_mode(),
+            traffic_policy: flags.generated.has(EXTERNAL_TRAFFIC_POLICY),
+        }
+    }
+
+    /// Refuses a new external Service unless somebody has decided whom it is for. If that is a range
+    /// of addresses, the Service keeps them, because a policy would otherwise see those of the nodes.
+    pub(crate) fn complete(
+        self,
+        before: Option<&Ensemble>,
+        desired: &mut Ensemble,
+    ) -> Result<(), Error> {
+        if !desired.is_external() {
+            return Ok(());
+        }
+        let existing = before.filter(|it| it.is_external());
+        if existing.is_none() && !desired.names_clients() && !self.network_policy {
+            return Err(unnamed_sources(desired.service.kind));
+        }
+        if !self.traffic_policy
+            && desired.names_address_ranges()
+            && existing.is_none_or(Ensemble::keeps_client_addresses)
+        {
+            desired.routing.external_traffic_policy = Some("Local".to_owned());
+        }
+        Ok(())
+    }
+}
+
+fn unnamed_sources(kind: ServiceType) -> Error {
+    let setting = match kind {
+        ServiceType::LoadBalancer => format!("{LOAD_BALANCER_SOURCE_RANGES} or {ALLOW_FROM}"),
+        _ => ALLOW_FROM.to_string(),
+    };
+    let text = format!(
+        "a {kind:?} Service can be reached from outside the cluster, and no clients are named"
+    );
+    Error::new(Kind::Usage, text)
+        .hint(format!("name their address ranges with {setting}"))
+        .hint(format!(
+            "or admit everyone with {}",
+            NETWORK_POLICY.set("open")
+        ))
+}
