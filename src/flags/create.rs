@@ -14,6 +14,7 @@ use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::ensemble::settings;
 use crate::ensemble::settings::access::EXTERNAL_TRAFFIC_POLICY;
+use crate::ensemble::settings::access::METRICS;
 use crate::ensemble::settings::servers::default_storage;
 use crate::error::Error;
 use crate::error::Kind;
@@ -159,6 +160,7 @@ impl EnsembleFlags {
             user: self.run_as_user.is_none(),
             cpu: self.change.cpu.is_none(),
             traffic_policy: !self.change.generated.has(EXTERNAL_TRAFFIC_POLICY),
+            metrics: !self.change.generated.has(METRICS),
             security: self.change.security.omitted(),
             policy: self
                 .change

@@ -14,6 +14,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::settings::access::METRICS;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -107,6 +108,12 @@ pub(crate) async fn run(context: &Context<'_>, args: MonitoringArgs) -> Result<E
         return Err(args.output.unsupported_error("json,yaml").into());
     }
     let ensemble = read_intent(context, name).await?;
+    if ensemble.has_metrics_disabled() {
+        let update = context.look_up_advice(name, &METRICS.enable("true")).await;
+        let text = format!("ensemble {name} has no metrics for Prometheus to scrape");
+        return Err(Error::new(Kind::Refused, text)
+            .hint(format!("to turn them on, with a rolling restart: {update}")));
+    }
     let has_rules = matches!(args.file, None | Some(PlainFile::PrometheusRules));
     let certificate_expiry = if has_rules && ensemble.security.tls.is_on() {
         certificate_expiry(context, name).await?

@@ -242,7 +242,7 @@ async fn restore_as_new(
         Ensemble::recommended(args.name.clone())
     } else {
         let mut stored = prepared.stored_settings(context, &args.name).await?;
-        stored.admit_clients_of(&prepared.manifest.namespace, &context.cluster.namespace);
+        prepared.admit_clients_of_source(context, &mut stored);
         stored
     };
     let ensemble = protect(apply_flags(args, former))?;
@@ -251,6 +251,7 @@ async fn restore_as_new(
         image: args.image.is_none(),
         user: true,
         cpu: true,
+        metrics: true,
         traffic_policy: true,
         // `create` applies the policy later, so only its mode is needed now.
         policy: if args.default_settings

@@ -63,6 +63,7 @@ impl Ensemble {
     /// Returns the settings to which `create` applies its flags.
     pub(crate) fn recommended(name: EnsembleName) -> Self {
         let mut ensemble = Self::new(name);
+        ensemble.metrics_disabled = true;
         ensemble.defaults = RecordedDefaults {
             cpu: Some(default_cpu()),
             config: SETTINGS

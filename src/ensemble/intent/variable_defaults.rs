@@ -30,6 +30,8 @@ pub(crate) struct OmittedFlags {
     pub(crate) policy: PolicyDetection,
     /// `--external-traffic-policy` was not given.
     pub(crate) traffic_policy: bool,
+    /// `--metrics` was not given.
+    pub(crate) metrics: bool,
     pub(crate) security: OmittedSecurity,
 }
 
@@ -73,6 +75,9 @@ impl OmittedFlags {
         let mut kept = desired.clone();
         kept.defaults.clone_from(&existing.defaults);
         kept.inherit_init_limit(existing);
+        if self.metrics {
+            kept.metrics_disabled = existing.metrics_disabled;
+        }
         if !self.cpu || existing.cpu.is_some() {
             kept.defaults.cpu.clone_from(&desired.defaults.cpu);
         }
@@ -150,6 +155,8 @@ mod tests {
     #[test]
     fn an_existing_ensemble_keeps_its_defaults_but_not_what_was_chosen() {
         let omitted = OmittedFlags {
+            metrics: false,
+            traffic_policy: false,
             security: OmittedSecurity::default(),
             policy: PolicyDetection::None,
             image: true,

@@ -275,7 +275,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: METRICS,
         kind: Kind::Boolean,
         flag: Flag::Generated {
-            help: "Serve Prometheus metrics; without them, the servers are faster",
+            help: "Serve Prometheus metrics, which slows writes down",
             heading: "Network options",
             value_name: "BOOL",
             set: |it, values| {
@@ -283,7 +283,7 @@ pub(super) const SETTINGS: &[Setting] = &[
                 Ok(())
             },
         },
-        default: Some("true"),
+        default: Some("false"),
         value: |it| json!(!it.metrics_disabled),
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
@@ -390,6 +390,5 @@ pub(super) fn added_sources(old: &Ensemble, new: &Ensemble) -> impl Iterator<Ite
     new.allow_from
         .iter()
         .filter(|source| !old.allow_from.iter().any(|it| covers(it, source)))
-        .cloned()
-        .map(client_source)
+        .map(ToString::to_string)
 }

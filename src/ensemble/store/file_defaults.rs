@@ -18,6 +18,8 @@ use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::placement::DEFAULT_USER;
 use crate::ensemble::settings::servers::DEFAULT_IMAGE;
 
+const METRICS_DISABLED: &str = "metricsDisabled";
+
 /// The content of [`AppliedRecord::defaults`]. An optional default is forgotten while the file
 /// states its field, and is chosen anew when the field is removed.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -82,7 +84,8 @@ impl FileDefaults {
 
     /// Chooses the defaults of an ensemble that no file has managed yet.
     fn unrecorded(current: &Ensemble) -> serde_json::Result<Self> {
-        let mut intent = Map::deserialize(json!(Ensemble::recommended(current.name.clone())))?;
+        let mut intent = Map::deserialize(json!(Ensemble::new(current.name.clone())))?;
+        intent.insert(METRICS_DISABLED.to_owned(), current.metrics_disabled.into());
         // `base` fills these in from the typed fields and from the ensemble.
         for key in ["name", "image", "defaults"] {
             intent.shift_remove(key);
@@ -100,6 +103,11 @@ impl FileDefaults {
             }),
             intent,
         })
+    }
+
+    /// Makes the metrics end when the file stops asking for them.
+    pub(crate) fn disable_metrics(&mut self) {
+        self.intent.insert(METRICS_DISABLED.to_owned(), true.into());
     }
 
     /// Returns the stored form, which omits the undecided defaults.

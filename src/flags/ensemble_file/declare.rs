@@ -60,6 +60,7 @@ impl Spec {
             .change
             .service_type
             .map_or(base.service.kind, Into::into);
+        base.metrics_disabled &= self.monitoring.is_none();
         base.jvm_flags = self.get(JVM_FLAGS).unwrap_or(base.jvm_flags);
         if let Some(template) = self.get(POD_TEMPLATE).filter(|it| *it != json!({})) {
             let template = pod_template::parse(template);

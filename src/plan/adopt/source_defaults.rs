@@ -25,7 +25,6 @@ use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::intent::setting;
 use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
-use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::object_fields;
 use crate::ensemble::security::RESERVED_PORTS;
 use crate::ensemble::selectors::isolated_directions;
@@ -104,7 +103,11 @@ impl SourceDefaults {
         logins: &SourceLogins,
     ) -> Self {
         let mut defaults = Self {
-            ensemble: Ensemble::recommended(name),
+            // Whoever scrapes the source goes on doing so.
+            ensemble: Ensemble {
+                metrics_disabled: false,
+                ..Ensemble::recommended(name)
+            },
             not_carried_over: Vec::new(),
         };
         let (server, source) = (found.leader(), &adoption.source);

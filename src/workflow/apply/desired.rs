@@ -43,7 +43,7 @@ pub(crate) async fn resolve(
     let unreadable = |error| unreadable_defaults(context, name, error);
     let (declaration, defaults) = if let Some(current) = current {
         let mut defaults = FileDefaults::of(current, record).map_err(unreadable)?;
-        forget_stated(&mut defaults, spec, omitted);
+        forget_stated(&mut defaults, spec, omitted, record.is_none());
         let draft = declare(spec, defaults.base(current).map_err(unreadable)?, current)?.ensemble;
         Box::pin(choose_missing(
             context,
@@ -67,7 +67,7 @@ pub(crate) async fn resolve(
         ))
         .await?;
         let mut defaults = FileDefaults::of(&new.ensemble, None).map_err(unreadable)?;
-        forget_stated(&mut defaults, spec, omitted);
+        forget_stated(&mut defaults, spec, omitted, record.is_none());
         (new, defaults)
     };
     let record = AppliedRecord {
@@ -84,7 +84,10 @@ pub(super) fn hash(spec: &Spec) -> String {
     hex(&digest(&SHA256, fields.to_string().as_bytes()).as_ref()[..10])
 }
 
-fn forget_stated(defaults: &mut FileDefaults, spec: &Spec, omitted: OmittedFlags) {
+fn forget_stated(defaults: &mut FileDefaults, spec: &Spec, omitted: OmittedFlags, is_first: bool) {
+    if is_first && (!omitted.metrics || spec.monitoring.is_some()) {
+        defaults.disable_metrics();
+    }
     defaults.image.take_if(|_| !omitted.image);
     defaults.requests.take_if(|_| !omitted.cpu);
     defaults
