@@ -53,6 +53,9 @@ pub(crate) struct History {
     pub(crate) last_success: Option<i64>,
     /// The hash of the file of the last scheduled run that succeeded. Another is expected every day.
     pub(crate) scheduled_file: Option<String>,
+    /// The format of settings that the chart's Job knew in its last successful run, unless that is the first.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) chart_format: Option<u32>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

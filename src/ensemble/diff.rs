@@ -8,6 +8,7 @@ use serde_json::json;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::init_limit::INIT_LIMIT;
+use crate::ensemble::intent::protection::WHITELIST;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::redact;
 use crate::ensemble::redact::REDACTED;
@@ -61,12 +62,20 @@ impl Ensemble {
             fields[CONFIG.field()][INIT_LIMIT] = format!("{ticks} (default)").into();
         }
         let (stage, goal) = (self.security.stage(), self.security.final_stage());
-        let towards = |now: &str, goal: &str| match now == goal {
-            true => now.to_owned(),
-            false => format!("{now} (towards {goal})"),
+        let towards = |now: &str, goal: &str| {
+            if now == goal {
+                now.to_owned()
+            } else {
+                format!("{now} (towards {goal})")
+            }
         };
         fields[TLS.field()] = towards(stage.clients.as_str(), goal.clients.as_str()).into();
         fields["quorumTls"] = towards(stage.quorum.as_str(), goal.quorum.as_str()).into();
+        if let Some(words) = self.defaults.config.get(WHITELIST)
+            && !self.config.contains_key(WHITELIST)
+        {
+            fields[CONFIG.field()][WHITELIST] = format!("{words} (default)").into();
+        }
         for (user, revision) in &self.security.sasl_users {
             if user != PLUGIN_USER || 1 < *revision {
                 fields["users"][user] = format!("login revision {revision}").into();

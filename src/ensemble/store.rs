@@ -18,6 +18,7 @@ use crate::ensemble::declaration::APPLIED;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::intent::Ensemble;
 use crate::ensemble::intent::labels;
+use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::inheritance::RETIRED;
 use crate::ensemble::observed::update_record::UpdateProgress;
@@ -27,6 +28,18 @@ pub(crate) const INTENT: &str = "ensemble.json";
 
 /// The key of the intent before the last `update`, which `--undo` goes back to.
 pub(crate) const BEFORE: &str = "before.json";
+
+/// The newest format of settings. Format 2 is unknown to 0.1.2 and earlier releases.
+pub(crate) const FORMAT: u32 = 2;
+
+/// Returns the oldest format that can hold these settings. A job whose plugin does not know it can
+/// neither read them nor back the ensemble up.
+pub(crate) fn format(ensemble: &Ensemble) -> u32 {
+    let stages = [ensemble.security.stage(), ensemble.security.final_stage()];
+    let is_new = stages.iter().any(|it| it.words().1.is_some())
+        || ensemble.network_policy_mode == Some(PolicyMode::Namespace);
+    if is_new { 2 } else { 1 }
+}
 
 /// Decodes the settings in the manifest of a backup.
 pub(crate) fn settings(stored: &Value) -> serde_json::Result<Ensemble> {

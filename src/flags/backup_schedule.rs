@@ -11,6 +11,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::notation::Name;
+use crate::ensemble::store;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::backup::S3EndpointFlags;
@@ -135,6 +136,7 @@ impl ScheduleFlags {
             store: &self.to,
             secret: self.s3_secret.as_deref(),
             image,
+            format: Some(store::FORMAT),
             ephemeral_storage: self.ephemeral_storage.as_ref(),
             account_annotations: self.account_annotations(),
             flags: self.job_flags(),

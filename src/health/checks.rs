@@ -166,6 +166,7 @@ registry! {
         check(&backups::REFUSED_HELPER, Outside, Harmless, Any).when(&backups::HELPER_PRECONDITIONS),
         check(&apply_runs::REMOVED_BACKUPS, Planned, Harmless, Any).when(&apply_runs::PRECONDITIONS),
         check(&apply_runs::FAILED_APPLY, Outside, Harmless, Any).when(&apply_runs::PRECONDITIONS),
+        check(&defaults::MISSING_PROTECTION, Outside, Harmless, Any),
         check(&drift::STRANGER, Outside, Harmless, Any),
         check(&rollout_and_placement::RIGHTS, Outside, Harmless, Any),
     ]

@@ -100,6 +100,8 @@ pub(crate) struct Schedule<'a> {
     pub(crate) secret: Option<&'a str>,
     /// An image that has the plugin on its PATH.
     pub(crate) image: &'a str,
+    /// The format of settings that this image knows, unless that is the first.
+    pub(crate) format: Option<u32>,
     /// The ephemeral storage that a job requests and may use; the cluster's default if not given.
     pub(crate) ephemeral_storage: Option<&'a ensemble::Quantity>,
     pub(crate) account_annotations: Labels,
@@ -297,6 +299,7 @@ pub(crate) fn sample_cron_job(ensemble: &Ensemble, namespace: &str) -> CronJob {
         store: &Store::Claim(VOLUME.to_owned()),
         secret: None,
         image: &ensemble.image,
+        format: None,
         ephemeral_storage: None,
         account_annotations: Labels::new(),
         flags: Vec::new(),

@@ -27,6 +27,8 @@ pub(crate) struct ScheduleRecord {
     pub(crate) flags: Option<Vec<String>>,
     /// The Secrets that the jobs may read.
     pub(crate) secrets: BTreeSet<String>,
+    /// The format of settings that the plugin knew which chose the jobs' image.
+    pub(crate) format: Option<u32>,
 }
 
 impl ScheduleRecord {

@@ -10,9 +10,12 @@ use crate::engine::file_warning::warn_if_declared;
 use crate::engine::rolling_flags::warn_of_drift;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
+use crate::ensemble::announcement::Operation;
 use crate::ensemble::settings::pods::DISRUPTION_BUDGET;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::flags::security::protect;
+use crate::flags::update::UpdateFlags;
 use crate::flags::value_parsers::check_release;
 use crate::plan::apply::unattended::WaitLimits;
 use crate::rights::verb_spec::Group;
@@ -61,12 +64,17 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 /// Applies the update. Stops at the first server that does not come back.
 pub(crate) async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "update").await?;
-    let desired = desired_ensemble(context, &args, &first).await?;
+    let mut desired = desired_ensemble(context, &args, &first).await?;
+    let is_changed = first.ensemble() != Some(&desired);
+    let upgrades = !desired.is_protected() && is_upgrade(&args, &first);
+    if upgrades {
+        desired = protect(desired)?;
+    }
     if first.ensemble().is_some_and(|it| it.image != desired.image) {
         check_release(&desired.image)?;
     }
     advise(context, &first, &desired);
-    if first.ensemble() != Some(&desired) {
+    if is_changed {
         warn_if_declared(context, &first);
     }
     if !args.force_conflicts {
@@ -84,6 +92,7 @@ pub(crate) async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit,
     } = args;
     let options = UpdateOptions {
         held: None,
+        upgrades,
         goes_back: false,
         limits: WaitLimits::default(),
         name,
@@ -108,6 +117,22 @@ pub(crate) async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit,
         }
         error
     })
+}
+
+/// Whether the command has only a name, and nothing to continue or to cure. The three rolling
+/// restarts of an upgrade must not delay anything else.
+fn is_upgrade(args: &UpdateArgs, seen: &Observed) -> bool {
+    let is_plain = args.change == UpdateFlags::default()
+        && args.unset.is_empty()
+        && args.disks.storage_class.is_none()
+        && !(args.undo || args.force_conflicts || args.disks.replace_disks);
+    is_plain
+        && !seen.updating
+        && seen
+            .change
+            .as_ref()
+            .is_none_or(|it| it.aim.verb == Operation::Update)
+        && seen.serving().count() == seen.members.len()
 }
 
 /// Warns about new settings that are valid but unwise.

@@ -47,7 +47,9 @@ pub(crate) async fn keep_working(
              selector, CPU limit, labels and annotations"
                 .to_owned()
         });
-    if let Some(denial) = access.problem() {
+    if access.is_outdated {
+        problem = access.problem();
+    } else if let Some(denial) = access.problem() {
         match Box::pin(repair(context, after, schedule)).await {
             Ok(()) => context.ui.status(&format!(
                 "role/{} configured: scheduled backups may now read these Secrets: {}",

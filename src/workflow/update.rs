@@ -7,9 +7,11 @@ pub(crate) mod disk_move;
 mod disk_trial;
 pub(crate) mod follow_up;
 mod image_trial;
+mod jobs;
 pub(crate) mod options;
 mod preflight;
 pub(crate) mod undo;
+mod upgrade;
 
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::FenceScope;
@@ -81,6 +83,10 @@ pub(crate) async fn run(
         print_result(context, &options.how.output, &result, result_word(options)).await?;
         follow_up::warn_of_down_servers(context, &result);
         follow_up::advise(context, first, desired);
+        let before = first.intent_before_update().or(first.ensemble());
+        if desired.is_protected() && before.is_some_and(|it| !it.is_protected()) {
+            Box::pin(upgrade::suggest_policy(context, &result.seen)).await;
+        }
     }
     Ok(Exit::Success)
 }
@@ -98,6 +104,7 @@ pub(crate) async fn run_without_output(
     let disks = Box::pin(DiskMove::find(context, options, first, desired)).await?;
     let old_disks = disks.old_disks();
     let guard = Guard::new(context, "update", options.route()).updating_to(Some(desired));
+    Box::pin(jobs::check(context, first, desired)).await?;
     let pass = Box::pin(preflight::check(context, options, &guard, first, desired)).await?;
     let (found, templates) = Box::pin(changes(context, options, first, &pass, &old_disks)).await?;
     // Until a changed setting is stored, `--undo` would revert the previous update.
@@ -145,14 +152,7 @@ pub(crate) async fn run_without_output(
             .map(|_| None);
     }
     warn_of_outage(context, first, &plan.steps);
-    Box::pin(required_secrets::ensure(context, &pass, false)).await?;
-    if first.has_backup_schedule()
-        || first
-            .ensemble()
-            .is_none_or(|it| it.security != pass.security)
-    {
-        backup_schedule::keep_working(context, first.ensemble(), &pass).await;
-    }
+    Box::pin(prepare(context, options, first, &pass)).await?;
     if is_idle(&seen, &plan) && pass == *desired && seen.disk_move_leftovers().is_empty() {
         return Ok(Some(DriveResult::unchanged(seen)));
     }
@@ -188,6 +188,27 @@ pub(crate) async fn run_without_output(
         finish(context, options, desired, &lease, result).await
     };
     lease.abandon_on_error(Box::pin(work)).await.map(Some)
+}
+
+/// Makes the changes that need no lease, and on which the first pass relies.
+async fn prepare(
+    context: &Context<'_>,
+    options: &UpdateOptions,
+    first: &Observed,
+    pass: &Ensemble,
+) -> Result<(), Error> {
+    if options.upgrades {
+        Box::pin(upgrade::protect_znodes(context, first, pass)).await?;
+    }
+    Box::pin(required_secrets::ensure(context, pass, false)).await?;
+    if first.has_backup_schedule()
+        || first
+            .ensemble()
+            .is_none_or(|it| it.security != pass.security)
+    {
+        backup_schedule::keep_working(context, first.ensemble(), pass).await;
+    }
+    Ok(())
 }
 
 /// Makes the checks of an update, and changes nothing. Unless the update `is_next`, a scale to the

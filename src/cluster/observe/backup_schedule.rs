@@ -20,6 +20,7 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::backup_schedule::max_schedule_interval;
+use crate::ensemble::store;
 use crate::manifest::identity_secret;
 use crate::manifest::scheduled_backup_access;
 use crate::manifest::scheduled_backup_record::ScheduleRecord;
@@ -38,6 +39,7 @@ pub(crate) struct ExistingSchedule {
     /// The Secrets that the jobs are known to need.
     pub(crate) needed: BTreeSet<String>,
     knows_all_needed: bool,
+    is_outdated: bool,
 }
 
 impl ExistingSchedule {
@@ -66,6 +68,7 @@ impl ExistingSchedule {
         };
         ScheduleAccess {
             flags: self.flags.clone(),
+            is_outdated: self.is_outdated,
             denied: self.needed.iter().filter(is_denied).cloned().collect(),
             unknown,
         }
@@ -95,7 +98,9 @@ impl Cluster {
             Ok(BTreeSet::new())
         };
         let roles: Api<Role> = Api::namespaced(self.client.clone(), namespace);
+        let format = record.as_ref().and_then(|it| it.format);
         Some(ExistingSchedule {
+            is_outdated: format.unwrap_or(1) < store::format(ensemble),
             flags,
             cron_job_fault: job.err(),
             role: roles.get_opt(&name.backup_job()).await.map_err(Fault::from),
@@ -107,6 +112,11 @@ impl Cluster {
                 &registered.unwrap_or_default(),
             ),
         })
+    }
+
+    /// Returns the format of settings that the image of the existing schedule knows.
+    pub(crate) async fn schedule_format(&self, name: &EnsembleName) -> Option<u32> {
+        ScheduleRecord::read(&self.schedule_config_map(&self.namespace, name).await?)?.format
     }
 
     /// Adds whether the jobs of a schedule may read their Secrets, if they need any.

@@ -14,7 +14,7 @@ pub(crate) struct RecordedDefaults {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) cpu: Option<Quantity>,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub(super) config: BTreeMap<String, String>,
+    pub(crate) config: BTreeMap<String, String>,
     /// The time that `initLimit` gave an adopted or restored ensemble. No default gives less.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) least_init_millis: Option<u64>,

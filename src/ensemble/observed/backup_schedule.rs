@@ -41,23 +41,38 @@ pub(crate) struct ScheduleAccess {
     pub(crate) flags: Option<Vec<String>>,
     /// The Secrets that the jobs need, but may not read.
     pub(crate) denied: Vec<String>,
+    /// Whether their image may be too old for the settings.
+    pub(crate) is_outdated: bool,
     /// The reason why `denied` may be incomplete.
     pub(crate) unknown: Option<String>,
 }
 
 impl ScheduleAccess {
     pub(crate) fn problem(&self) -> Option<String> {
+        if self.is_outdated {
+            return Some("the image of the scheduled backups is from an earlier plugin, which cannot back up an ensemble with these settings".to_owned());
+        }
         let names = self.denied.join(", ");
         (!names.is_empty()).then(|| {
             format!("scheduled backups fail until their Role allows reading these Secrets: {names}")
         })
     }
 
-    /// Returns the command that renews the schedule's objects and keeps all of its flags.
+    /// Returns the command that renews the schedule's objects and keeps all of its flags, except for an
+    /// outdated image.
     pub(crate) fn command(&self, name: &EnsembleName) -> Option<Suggestion> {
-        Some(command!("kubectl zk backup {}", name).args(self.flags.as_ref()?))
+        let is_kept = |flag: &&String| !(self.is_outdated && flag.starts_with("--image="));
+        let command = command!("kubectl zk backup {}", name)
+            .args(self.flags.as_ref()?.iter().filter(is_kept));
+        Some(command.flag(
+            "--image",
+            self.is_outdated.then_some(RELEASE_IMAGE.unwrap_or("IMAGE")),
+        ))
     }
 }
+
+/// The image of this release. `hack/release-build` sets it, so a build from source has none.
+pub(crate) const RELEASE_IMAGE: Option<&str> = option_env!("KUBECTL_ZK_RELEASE_IMAGE");
 
 /// A day, in seconds.
 pub(crate) const DAY: i64 = 24 * 60 * 60;

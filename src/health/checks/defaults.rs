@@ -10,7 +10,9 @@ use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::settings::servers::CPU;
 use crate::ensemble::settings::servers::default_cpu;
+use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
+use crate::health::finding::in_namespace;
 use crate::health::resource_limits::update_advice;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
@@ -58,6 +60,36 @@ fn no_cpu_request(seen: &Observed) -> Vec<Case> {
             .about(ids)
             .with_fix(cpu_flag(seen).and(fix(seen))),
     ]
+}
+
+pub(super) const MISSING_PROTECTION: Rule = Rule {
+    id: "missing-protection",
+    severity: Severity::Info,
+    fine: "the ensemble has the protections of a new one",
+    sees: &[Source::Intent],
+    check: missing_protection,
+};
+
+fn missing_protection(seen: &Observed) -> Vec<Case> {
+    let is_busy = seen.updating || seen.change.is_some();
+    let Some(ensemble) = seen.ensemble().filter(|it| !it.is_protected() && !is_busy) else {
+        return Vec::new();
+    };
+    let missing = [
+        (!ensemble.has_quorum_tls()).then_some("TLS between its servers"),
+        Some("closed ACLs on the root and the quotas"),
+        Some("a client port that hides sessions and paths"),
+        ensemble
+            .admitted_clients()
+            .is_none()
+            .then_some("a NetworkPolicy that restricts its clients"),
+    ];
+    let what = format!(
+        "the ensemble lacks protections of a new one: {}",
+        missing.into_iter().flatten().collect::<Vec<_>>().join(", ")
+    );
+    let update = command!("kubectl zk update {}", seen.name);
+    vec![Case::new(what).with_fix(in_namespace(seen, &update))]
 }
 
 pub(super) const OLD_DEFAULTS: Rule = Rule {
@@ -175,5 +207,23 @@ mod tests {
             );
         }
         assert!(!finding_lines(&OLD_DEFAULTS, &fixture::ensemble(3, 3))[0].contains("Pending"));
+    }
+
+    #[test]
+    fn an_earlier_ensemble_is_told_what_it_lacks() {
+        let mut seen = fixture::ensemble(3, 3);
+        *fixture::intent_mut(&mut seen) = Ensemble::new(seen.name.clone());
+        let said = finding_lines(&MISSING_PROTECTION, &seen).concat();
+        assert!(
+            said.starts_with(
+                "missing-protection: the ensemble lacks protections of a new one: TLS"
+            )
+        );
+        assert!(
+            said.ends_with("[kubectl zk update zk -n default]"),
+            "{said}"
+        );
+        *fixture::intent_mut(&mut seen) = Ensemble::new(seen.name.clone()).protected();
+        assert!(finding_lines(&MISSING_PROTECTION, &seen).is_empty());
     }
 }

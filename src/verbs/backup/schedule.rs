@@ -16,6 +16,8 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::placement::DEFAULT_USER;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::observed::backup_schedule::RELEASE_IMAGE;
+use crate::ensemble::store;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -36,7 +38,6 @@ use crate::verbs::backup::args::LegacyScheduleArgs;
 use crate::verbs::backup::args::NONE;
 use crate::verbs::backup::secrets;
 use crate::workflow::backup_schedule::job_image::JobImage;
-use crate::workflow::backup_schedule::job_image::RELEASE_IMAGE;
 use crate::workflow::backup_schedule::objects::documents;
 use crate::workflow::backup_schedule::preflight::require_dependencies;
 use crate::workflow::backup_schedule::preflight::schedule_objects;
@@ -75,7 +76,10 @@ pub(super) async fn run(
                     image.name()
                 )));
             }
-            let schedule = complete.to_schedule(name, &context.cluster.namespace, image.name());
+            let mut schedule = complete.to_schedule(name, &context.cluster.namespace, image.name());
+            if matches!(image, JobImage::Kept(_)) {
+                schedule.format = context.cluster.schedule_format(name).await;
+            }
             apply_schedule(context, &schedule, image, args).await
         }
         (_, None, Some(_)) => Err(usage("--schedule needs --to")),
@@ -98,6 +102,7 @@ pub(super) fn print(ui: &Ui, args: &LegacyScheduleArgs, namespace: &str) -> Resu
         store: &Store::Claim(args.claim.clone()),
         secret: None,
         image: &args.image,
+        format: Some(store::FORMAT),
         ephemeral_storage: None,
         account_annotations: BTreeMap::new(),
         flags: retention_flags(args.keep, None),

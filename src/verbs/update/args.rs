@@ -14,8 +14,9 @@ use crate::flags::value_parsers;
 ///
 /// Omitted settings keep their values. Servers are restarted only if the change requires it. Stops
 /// at the first server that does not recover, while the others keep serving; --undo rolls back. If
-/// interrupted, run the same command again to continue, or run it with only the name. A change of
-/// --tls takes up to three rolling restarts, and --timeout applies to each.
+/// interrupted, run the same command again to continue, or run it with only the name. With only the
+/// name, it also gives an ensemble of an earlier release the protections of a new one. That takes
+/// three rolling restarts, and --timeout applies to each.
 #[derive(Args, Debug)]
 #[command(about = "Update an ensemble", long_about)]
 pub(crate) struct UpdateArgs {

@@ -18,7 +18,9 @@ use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::declaration::Declaration;
+use crate::ensemble::notation::Notation;
 use crate::ensemble::observed::backup_schedule::DAY;
+use crate::ensemble::store;
 use crate::ensemble::store::applied_record;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -120,6 +122,9 @@ pub(super) async fn record_success(
             || record.monitoring && history.last_success.is_none();
         if has_changed || is_awaited || flags.is_unattended() {
             history.record_success(now);
+            if Notation::current() == Notation::Chart {
+                history.chart_format = Some(store::FORMAT);
+            }
             if flags.scheduled {
                 history.scheduled_file = Some(record.file.clone());
             }

@@ -15,6 +15,7 @@ use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::notation::Consent::WeakenSecurity;
+use crate::ensemble::observed::backup_schedule::RELEASE_IMAGE;
 use crate::ensemble::observed::helper_trials::HELPER_REMEDY;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -30,7 +31,6 @@ use crate::manifest::scheduled_backup_record::inherited_settings_checksum;
 use crate::manifest::scheduled_backup_record::schedule_flags;
 use crate::plan::apply::consent::Risk;
 use crate::workflow::backup_schedule::job_image::JobImage;
-use crate::workflow::backup_schedule::job_image::RELEASE_IMAGE;
 use crate::workflow::backup_schedule::objects::documents;
 use crate::workflow::backup_schedule::preflight::require_dependencies;
 use crate::workflow::backup_schedule::preflight::schedule_objects;
@@ -250,8 +250,11 @@ async fn write(
     let (cluster, name) = (context.cluster, &ensemble.name);
     let job = cron_job(context, name, true).await?;
     let (flags, image) = resolve(arguments, job.as_ref())?;
-    let schedule = flags.to_schedule(name, &cluster.namespace, &image);
+    let mut schedule = flags.to_schedule(name, &cluster.namespace, &image);
 
+    if job.as_ref().and_then(declared_image).as_ref() == Some(&image) {
+        schedule.format = cluster.schedule_format(name).await;
+    }
     let registered = cluster
         .registered_secret_names(&cluster.namespace, name)
         .await?;

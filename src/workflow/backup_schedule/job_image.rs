@@ -3,9 +3,6 @@
 use crate::ensemble::intent::image;
 use crate::ensemble::settings::servers::IMAGE;
 
-/// The image of this release. `hack/release-build` sets it, so a build from source has none.
-pub(crate) const RELEASE_IMAGE: Option<&str> = option_env!("KUBECTL_ZK_RELEASE_IMAGE");
-
 /// An image, and where its name comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum JobImage<'a> {

@@ -6,6 +6,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::certificate::TrustDomain;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::scheduled_backup_access;
@@ -56,7 +57,8 @@ pub(crate) fn documents(
     registered: &BTreeSet<String>,
 ) -> Result<Vec<Value>, Error> {
     let job = schedule.cron_job(settings);
-    let record = ScheduleRecord {
+    let mut record = ScheduleRecord {
+        format: schedule.format,
         flags: schedule_flags(&job),
         secrets: scheduled_backup_access::job_secrets(
             settings,
@@ -64,6 +66,10 @@ pub(crate) fn documents(
             registered,
         ),
     };
+    // An earlier ensemble gets this Secret from an update, whose user may be unable to change a Role.
+    record
+        .secrets
+        .insert(TrustDomain::Quorum.server_secret(&settings.name));
     let mut documents = vec![
         to_document(&schedule.record_config_map(&record))?,
         to_document(&schedule.service_account())?,

@@ -15,6 +15,8 @@ use crate::workflow::pod_admission::MissingRights;
 pub(crate) struct UpdateOptions {
     pub(crate) name: EnsembleName,
     pub(crate) undo: bool,
+    /// Whether the update also closes the ACLs that a new ensemble has closed.
+    pub(crate) upgrades: bool,
     /// Whether the update returns to earlier settings, by whatever means. `undo::resolve` sets it.
     pub(crate) goes_back: bool,
     pub(crate) force_conflicts: bool,
@@ -39,6 +41,7 @@ impl UpdateOptions {
         Self {
             name,
             undo: false,
+            upgrades: false,
             goes_back: false,
             force_conflicts: false,
             force: false,

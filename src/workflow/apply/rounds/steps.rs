@@ -11,6 +11,7 @@ use crate::ensemble::announcement::Operation;
 use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
+use crate::ensemble::store;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -242,6 +243,15 @@ impl Run<'_> {
                 .is_none()
             {
                 return Ok(());
+            }
+            // The backups need their new image before the settings outgrow the old one.
+            if store::format(survey.origin()) < store::format(&desired) {
+                Box::pin(schedule::apply(
+                    context,
+                    &survey.declaration,
+                    &survey.schedule.changes,
+                ))
+                .await?;
             }
             Box::pin(update::run_without_output(
                 context, &options, seen, &desired,
