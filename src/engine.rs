@@ -24,6 +24,7 @@ pub(crate) mod output_path_checks;
 pub(crate) mod plan_output;
 pub(crate) mod pod_references;
 pub(crate) mod policy_detection;
+pub(crate) mod private_file;
 pub(crate) mod quorum_wait;
 pub(crate) mod refusal_hints;
 pub(crate) mod relabelled_error;

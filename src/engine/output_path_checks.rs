@@ -5,6 +5,7 @@ use std::path::Path;
 
 use tempfile::NamedTempFile;
 
+use crate::engine::private_file;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::Ui;
@@ -68,5 +69,5 @@ pub(crate) fn folder_of(path: &Path) -> &Path {
 
 /// Creates a hidden file beside `path` that only its owner can read. It is deleted unless it is persisted.
 pub(crate) fn temp_file_beside(path: &Path) -> io::Result<NamedTempFile> {
-    NamedTempFile::with_prefix_in(".kubectl-zk-", folder_of(path))
+    private_file::new_in(folder_of(path))
 }

@@ -8,6 +8,7 @@ use clap::Args;
 
 use crate::engine::Context;
 use crate::engine::output_path_checks;
+use crate::engine::private_file;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::CHAIN_KEY;
@@ -202,7 +203,7 @@ fn write_directory(directory: &Path, files: [(&str, &str); 4]) -> std::io::Resul
     std::fs::create_dir_all(directory)?;
     let mut complete: Vec<(tempfile::NamedTempFile, &str)> = Vec::new();
     for (name, text) in files {
-        let mut file = tempfile::NamedTempFile::new_in(directory)?;
+        let mut file = private_file::new_in(directory)?;
         file.write_all(text.as_bytes())?;
         complete.push((file, name));
     }

@@ -5,7 +5,6 @@ use std::path::Path;
 use std::path::PathBuf;
 
 use jiff::Timestamp;
-use tempfile::NamedTempFile;
 
 use crate::backup::format_detection::Format;
 use crate::backup::incomplete_data::Flaw;
@@ -14,6 +13,7 @@ use crate::backup::read_error::ReadError;
 use crate::backup::reader::Dataset;
 use crate::cluster::change::restore_disk::in_place_objects::RestoreObjects;
 use crate::engine::Context;
+use crate::engine::private_file;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::suggestion::command;
@@ -183,7 +183,7 @@ async fn read_disk(
         "{}-{time}.tgz",
         helper.ensemble.name.stateful_set(id)
     ));
-    let mut copy = NamedTempFile::new_in(folder).map_err(|why| write_error(&path, why))?;
+    let mut copy = private_file::new_in(folder).map_err(|why| write_error(&path, why))?;
     helper.download(id, uuid, copy.as_file_mut()).await?;
     let source =
         BackupSource::from_file(&path, copy.reopen().map_err(|why| write_error(&path, why))?);

@@ -10,6 +10,7 @@ use std::path::PathBuf;
 
 use walkdir::WalkDir;
 
+use crate::engine::private_file;
 use crate::ensemble::formatting::count;
 use crate::ensemble::text_input;
 use crate::error::Error;
@@ -240,14 +241,16 @@ fn write_file(path: &Path, data: &[u8], is_private: bool, state: FileState) -> i
     fs::create_dir_all(directory)?;
     #[cfg_attr(not(unix), expect(unused_mut, reason = "only Unix has file modes"))]
     let mut builder = tempfile::Builder::new();
-    if !is_private {
-        #[cfg(unix)]
-        builder.permissions(fs::metadata(&path).map_or_else(
-            |_| std::os::unix::fs::PermissionsExt::from_mode(0o666),
-            |it| it.permissions(),
-        ));
-    }
-    let mut file = builder.tempfile_in(directory)?;
+    #[cfg(unix)]
+    builder.permissions(fs::metadata(&path).map_or_else(
+        |_| std::os::unix::fs::PermissionsExt::from_mode(0o666),
+        |it| it.permissions(),
+    ));
+    let mut file = if is_private {
+        private_file::new_in(directory)?
+    } else {
+        builder.tempfile_in(directory)?
+    };
     file.write_all(data)?;
     if state == FileState::Missing {
         file.persist_noclobber(&path)?;
