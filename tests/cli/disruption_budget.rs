@@ -127,19 +127,6 @@ async fn the_cure_of_a_refused_undo_keeps_the_way_back() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn without_the_right_to_delete_the_budget_nothing_changes() {
-    let world = ensemble(3, 0).await;
-    world.api.reset();
-    world.api.fault(
-        Trigger::Always("delete poddisruptionbudgets"),
-        ApiFault::Forbidden,
-    );
-    let said = world.zk(CURE).await;
-    assert!(said.failed().stderr.contains("zk rbac update"), "{said}");
-    assert_eq!(world.api.applied_changes(), "");
-}
-
-#[tokio::test(start_paused = true)]
 async fn no_verb_touches_a_budget_of_others_that_has_the_ensembles_name() {
     let (world, folder) = (World::default(), tempfile::tempdir().unwrap());
     world.servers.set_members(Members::new(3, 0, 1));

@@ -55,7 +55,15 @@ async fn hold(name: &str) {
     }
     let all: BTreeSet<String> = needed.iter().flat_map(|(.., it)| it.clone()).collect();
     let table: BTreeSet<String> = verb.needs.iter().map(Need::rule).collect();
-    let unused: Vec<_> = table.difference(&all).collect();
+    // These verbs read such objects only if an interrupted run has left them, as `create` does.
+    let is_for_resuming = |right: &str| {
+        ["clone", "scale"].contains(&name)
+            && ["get services", "get statefulsets.apps"].contains(&right)
+    };
+    let unused: Vec<_> = table
+        .difference(&all)
+        .filter(|it| !is_for_resuming(it))
+        .collect();
     assert!(unused.is_empty(), "needed by no case: {unused:?}");
     for right in all
         .difference(&table)
