@@ -7,8 +7,6 @@ use crate::apply::applied;
 use crate::apply::apply;
 use crate::apply::pod_starts;
 use crate::fake::World;
-use crate::fake::faults::ApiFault;
-use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 use crate::scale::ensemble;
 use crate::security::refusal;

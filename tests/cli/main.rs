@@ -12,6 +12,7 @@ mod backup;
 mod bad_input;
 mod check;
 mod clone;
+mod closed_by_default;
 mod compatibility;
 mod complete;
 mod completion_install;
