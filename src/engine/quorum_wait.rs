@@ -128,28 +128,35 @@ pub(crate) async fn wait(
                     .map(|()| None)
             }
             Next::Stop(stuck) => Err(startup_error(context, &seen, stuck).await),
-            Next::Seal | Next::Done(_) => match seal_and_mark(context, &seen).await {
-                // Sealing is idempotent, so the next iteration retries it.
-                Err(fault) if fault.is_transient() => {
-                    *last.borrow_mut() = fault.to_string();
-                    Ok(None)
+            Next::Seal | Next::Done(_) => {
+                // A session fails during an election, so the next iteration retries it.
+                if let Err(error) = close_acls_before_seal(context, &seen).await {
+                    *last.borrow_mut() = error.to_string();
+                    return Ok(None);
                 }
-                Err(fault) => Err(missing_identity_error(context, name, fault)),
-                // All servers are in sync and no deletion has begun, so another observation would
-                // add only the seal.
-                Ok(seen)
-                    if next == Next::Seal && seen.verify().is_ok() && lease.is_held().await =>
-                {
-                    let sealed = Fact::Known(true);
-                    Ok(Some(Observed { sealed, ..seen }))
-                }
-                Ok(seen) => {
-                    if !was_sealed.replace(true) {
-                        pace.skip_wait();
+                match seal_and_mark(context, &seen).await {
+                    // Sealing is idempotent, so the next iteration retries it.
+                    Err(fault) if fault.is_transient() => {
+                        *last.borrow_mut() = fault.to_string();
+                        Ok(None)
                     }
-                    Ok(matches!(next, Next::Done(_)).then_some(seen))
+                    Err(fault) => Err(missing_identity_error(context, name, fault)),
+                    // All servers are in sync and no deletion has begun, so another observation would
+                    // add only the seal.
+                    Ok(seen)
+                        if next == Next::Seal && seen.verify().is_ok() && lease.is_held().await =>
+                    {
+                        let sealed = Fact::Known(true);
+                        Ok(Some(Observed { sealed, ..seen }))
+                    }
+                    Ok(seen) => {
+                        if !was_sealed.replace(true) {
+                            pace.skip_wait();
+                        }
+                        Ok(matches!(next, Next::Done(_)).then_some(seen))
+                    }
                 }
-            },
+            }
         }
     };
     let result = poll::until_with_pace(&pace, timeout, step).await;
@@ -190,12 +197,20 @@ async fn retry(context: &Context<'_>, member: &Member) -> bool {
 /// Creates the seal if it is missing, then marks the disks. The next run detects and completes a
 /// seal without marks. Returns the observation with the marks added.
 pub(crate) async fn seal(context: &Context<'_>, seen: &Observed) -> Result<Observed, Error> {
-    // Whichever command verifies the first quorum also closes the ACLs.
+    close_acls_before_seal(context, seen).await?;
+    let made = seal_and_mark(context, seen).await;
+    made.map_err(|fault| missing_identity_error(context, &seen.name, fault))
+}
+
+/// Whichever command verifies the first quorum also closes the ACLs of a new ensemble.
+pub(crate) async fn close_acls_before_seal(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<(), Error> {
     if seen.sealed.is(&false) && seen.ensemble().is_some_and(Ensemble::is_protected) {
         Box::pin(system_acls::close(context, seen)).await?;
     }
-    let made = seal_and_mark(context, seen).await;
-    made.map_err(|fault| missing_identity_error(context, &seen.name, fault))
+    Ok(())
 }
 
 pub(crate) async fn seal_and_mark(
@@ -259,9 +274,12 @@ async fn mark_disks(context: &Context<'_>, seen: &Observed) -> Result<(), Fault>
     context.cluster.mark_disks(&seen.name, &disk_mark).await
 }
 
-/// The disks cannot be marked without the identity Secret. Suggests `create`, which recreates it
-/// where possible.
-fn missing_identity_error(context: &Context<'_>, name: &EnsembleName, fault: Fault) -> Error {
+/// Suggests `create` if the identity Secret is missing, because it recreates that where possible.
+pub(crate) fn missing_identity_error(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    fault: Fault,
+) -> Error {
     let gone = fault.is_not_found();
     let error = Error::from(fault);
     if !gone {

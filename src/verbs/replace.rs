@@ -305,6 +305,7 @@ async fn finish(
     lease: &ChangeLease<'_>,
     mut result: DriveResult,
 ) -> Result<Exit, Error> {
+    quorum_wait::close_acls_before_seal(context, &result.seen).await?;
     // Retry the marking: without the mark, the next run would mistake the new disk for an old one
     // and delete it.
     let last_fault = LastTransientFault::default();

@@ -155,11 +155,14 @@ async fn finish(
         require_restored_uuid(context, &ensemble.name, options).await?;
     }
     let mut seen = Box::pin(add_missing_members(context, lease, seen, options.timeout)).await?;
+    let is_restored = found.existing.claims.values().any(|disk| disk.restored);
     // Restored data has the ACLs of its source, and an ephemeral ensemble may have lost its own.
-    if ensemble.is_protected() && (found.existing.sealed || !found.existing.claims.is_empty()) {
+    if ensemble.is_protected()
+        && (is_restored || options.restored.is_some() || ensemble.is_ephemeral())
+    {
         Box::pin(system_acls::close(context, &seen)).await?;
     }
-    if found.existing.claims.values().any(|disk| disk.restored) {
+    if is_restored {
         context.cluster.clear_restored_mark(&ensemble.name).await?;
     }
     lease.release_and_update(&mut seen).await?;
