@@ -34,8 +34,9 @@ use crate::zookeeper::user_acls::revoked_user;
 /// The limit on the znodes that a search reads.
 const MAX_SEARCHED: usize = 1000;
 
-/// The child that keeps a user's path from being empty.
-const PLACEHOLDER: &str = ".kubectl-zk";
+/// The child that keeps a user's path from being empty. Lock recipes sort all children, so it must
+/// sort after their sequence numbers.
+const PLACEHOLDER: &str = "kubectl-zk-placeholder";
 
 /// The ACLs of znodes, by path.
 pub(crate) type PathAcls = BTreeMap<String, Vec<Acl>>;

@@ -87,8 +87,11 @@ async fn an_acl_that_is_masked_or_lets_nobody_write_is_not_inherited() {
 async fn nobody_else_can_delete_the_empty_path_of_a_user() {
     let world = with_user().await;
     let children = world.servers.tree(|it| it.znode("/solr").children.clone());
-    assert_eq!(Vec::from_iter(children), [".kubectl-zk"]);
-    assert_eq!(acl(&world, "/solr/.kubectl-zk"), acl(&world, "/solr"));
+    assert_eq!(Vec::from_iter(children), ["kubectl-zk-placeholder"]);
+    assert_eq!(
+        acl(&world, "/solr/kubectl-zk-placeholder"),
+        acl(&world, "/solr")
+    );
 }
 
 #[tokio::test(start_paused = true)]
