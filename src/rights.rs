@@ -28,6 +28,7 @@ use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::intent::roles::MAX_OBSERVERS;
 use crate::ensemble::intent::roles::roles;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
+use crate::rights::requirement::READ_QUORUM_CERTIFICATE;
 use crate::rights::verb_spec::VerbSpec;
 
 /// RBAC's API group.
@@ -152,9 +153,16 @@ pub(crate) fn rules(verbs: &[&VerbSpec], ensemble: Option<&EnsembleName>) -> Vec
         rights.extend(ORDER.iter().position(|right| *right == need.right));
     }
     let manages_certificates = verbs.iter().any(|verb| verb.name.starts_with("tls"));
+    let only_copies_data = verbs
+        .iter()
+        .flat_map(|verb| verb.needs)
+        .all(|it| it.resource != "secrets" || *it == READ_QUORUM_CERTIFICATE);
     let mut rules: Vec<PolicyRule> = Vec::new();
     for ((group, resource), rights) in needed {
-        let mut names = ensemble.and_then(|it| resource_names(it, resource));
+        let mut names = ensemble.and_then(|it| match resource {
+            "secrets" if only_copies_data => Some(vec![TrustDomain::Quorum.server_secret(it)]),
+            _ => resource_names(it, resource),
+        });
         if let Some((names, ensemble)) = names
             .as_mut()
             .zip(ensemble)

@@ -225,7 +225,10 @@ impl BackupCapture<'_> {
                 cluster.with_required_login(Login::default(), &cluster.namespace, security),
                 cluster.quorum_certificate(security)
             )
-            .map_err(credentials_error)?;
+            .map_err(|fault| match security.require_auth {
+                None if fault.is_forbidden() => Error::from(fault).with_other_role("backup"),
+                _ => credentials_error(fault),
+            })?;
             let server = Access::new(&*dial, &leader.pod, cluster.deadline()).with_login(&login);
             let why = match receive(
                 context.ui,

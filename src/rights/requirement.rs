@@ -83,6 +83,10 @@ pub(crate) const DISCOVER_UNMANAGED: Need = optional(
     "ensembles made by hand, which are found by their Services",
 );
 
+/// The permission for copying the leader's data. For one ensemble, it is granted on that Secret alone.
+pub(crate) const READ_QUORUM_CERTIFICATE: Need =
+    required("secrets", "get", "the certificate of the quorum ports");
+
 /// The permission for keeping connections to a stopping server from hanging.
 pub(crate) const REMOVE_FROM_ENDPOINTS: Need = optional(
     "pods",

@@ -25,6 +25,7 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::znode::SessionFlags;
+use crate::flags::znode::TreeSource;
 use crate::poll::cancellation::interruptible;
 use crate::rights::requirement::DISCOVER_UNMANAGED;
 use crate::rights::requirement::Need;
@@ -161,7 +162,7 @@ enum ZnodeCommand {
     /// Show, replace and audit ACLs
     #[command(subcommand)]
     Acl(AclCommand),
-    /// Show, set and remove quotas; without --login, changes are made as the superuser
+    /// Show quotas, and set or remove them as the superuser
     #[command(subcommand)]
     Quota(QuotaCommand),
 }
@@ -227,6 +228,10 @@ impl ZnodeCommand {
         )
     }
 
+    fn copies_snapshot(&self) -> bool {
+        matches!(self, Self::Find(FindArgs { source, .. }) | Self::Du(UsageArgs { source, .. }) if *source == TreeSource::Snapshot)
+    }
+
     fn is_dry_run(&self) -> bool {
         match self {
             Self::Create(CreateArgs { preview, .. })
@@ -270,7 +275,11 @@ pub(crate) fn spec(args: &ZnodeArgs) -> &'static VerbSpec {
         return &HISTORY;
     };
     let (_, flags) = command.session();
-    if flags.superuser || flags.login.is_some() || command.changes_quota() {
+    if flags.superuser
+        || flags.login.is_some()
+        || command.changes_quota()
+        || command.copies_snapshot()
+    {
         &VERB
     } else {
         &ANONYMOUS

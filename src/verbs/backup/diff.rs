@@ -13,6 +13,7 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::rights::requirement::DISCOVER_UNMANAGED;
 use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::READ_QUORUM_CERTIFICATE;
 use crate::rights::requirement::WHY_PROBE;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::VerbSpec;
@@ -27,6 +28,7 @@ pub(crate) const SUBCOMMAND: VerbSpec = VerbSpec::subcommand(
         required(PORT_FORWARD, "get", WHY_PROBE),
         required(PORT_FORWARD, "create", WHY_PROBE),
         DISCOVER_UNMANAGED,
+        READ_QUORUM_CERTIFICATE,
     ],
 );
 

@@ -21,19 +21,13 @@ use crate::rights::groups::needs;
 use crate::rights::requirement::DISCOVER_UNMANAGED;
 use crate::rights::requirement::Need;
 use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::READ_QUORUM_CERTIFICATE;
 use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::VerbSpec;
 
 /// The permissions of `backup`.
-pub(crate) const BACKUP_NEEDS: &[Need] = needs![
-    JOB_NEEDS,
-    &[required(
-        "secrets",
-        "get",
-        "the certificate of the quorum ports"
-    )]
-];
+pub(crate) const BACKUP_NEEDS: &[Need] = needs![JOB_NEEDS, &[READ_QUORUM_CERTIFICATE]];
 
 /// The permissions that a schedule grants to its jobs, beside the Secrets that it names.
 const JOB_NEEDS: &[Need] = &[

@@ -76,8 +76,8 @@ const ZNODE: [Case; 2] = [
 const LOGS: [Case; 2] = [on("", "logs zk"), on("", "logs other")];
 const TOP: [Case; 2] = [on("", "top zk"), on("", "top other")];
 const MONITORING: [Case; 2] = [
-    on("", "monitoring zk --for grafana"),
-    on("--tls", "monitoring zk -o name"),
+    on("--metrics", "monitoring zk --for grafana"),
+    on("--tls --metrics", "monitoring zk -o name"),
 ];
 const REPORT: [Case; 1] = [on("", "report zk -o /dev/null")];
 const EXPORT: [Case; 1] = [after("--sasl", with_user_and_schedule, "export zk")];
@@ -99,7 +99,7 @@ const RESTART: [Case; 4] = [
     after("", silent, "restart zk"),
     after("", denied, "restart zk --timeout 40s"),
 ];
-const UPDATE: [Case; 17] = [
+const UPDATE: [Case; 18] = [
     on("", "update zk --label team=a"),
     on(ALL_OF_IT, "update zk --memory 2Gi --force-conflicts"),
     on("", "update zk"),
@@ -109,6 +109,7 @@ const UPDATE: [Case; 17] = [
     on(ALL_OF_IT, "update zk --pod-annotation a/b=c"),
     on("", "update zk --storage 20Gi"),
     after("", without_set, "update zk --storage 30Gi"),
+    after("", without_quorum_certificate, "update zk"),
     after("", without_service, "update zk"),
     after("", without_budget, "update zk"),
     on("", "update zk --disruption-budget=false"),
@@ -332,6 +333,12 @@ fn looking(world: &World) {
 
 fn silent(world: &World) {
     world.servers.set_behaviour(3, Behaviour::Refuses);
+}
+
+fn without_quorum_certificate(world: &World) {
+    world
+        .api
+        .store(|store| store.remove("secrets", "zk-quorum-tls"));
 }
 
 fn without_service(world: &World) {

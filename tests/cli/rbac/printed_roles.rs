@@ -121,10 +121,14 @@ const CASES_WITH_ROLES: &[(&str, Start, &str)] = &[
     ),
     (
         "monitoring",
-        Start::Healthy,
+        Start::With("--metrics"),
         "monitoring zk; monitoring zk --for grafana",
     ),
-    ("monitoring tls.status", SECURED, "monitoring zk"),
+    (
+        "monitoring tls.status",
+        Start::With("--tls --metrics"),
+        "monitoring zk",
+    ),
     ("znode", Start::Healthy, "znode ls zk / --superuser"),
     ("znode", Start::Healthy, ZNODE_COMMANDS),
     ("znode.anonymous", Start::Healthy, ZNODE_COMMANDS),

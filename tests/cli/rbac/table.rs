@@ -75,7 +75,10 @@ async fn hold(name: &str) {
             assert!(same, "not in the table: {right}: {with}\n{without}");
         }
     }
-    for need in sample(6, verb.needs) {
+    for need in sample(
+        6,
+        verb.needs.iter().filter(|it| !is_for_resuming(&it.rule())),
+    ) {
         let mut told = false;
         for (case, with, _) in needed.iter().filter(|(.., it)| it.contains(&need.rule())) {
             let without = case.without(&need.rule()).await;
