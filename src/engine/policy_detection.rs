@@ -20,20 +20,15 @@ use crate::manifest;
 const NO_CLIENTS: &str =
     "other NetworkPolicies select the servers, and none of them admits clients";
 
-/// Completes the network policy of an ensemble that is being created. One that has a mode from its
-/// source admits no fewer clients.
+/// Completes the network policy of an ensemble that is being created. One whose source admitted
+/// every client does so too.
 pub(crate) async fn with_policy_mode(
     context: &Context<'_>,
     ensemble: Ensemble,
     detection: PolicyDetection,
 ) -> Result<Ensemble, Error> {
     warn_of_address_ranges(context, &ensemble).await;
-    // An external Service without sources was allowed only because the policy was stated.
-    let is_public = ensemble.is_external() && !ensemble.names_clients();
-    let alone = match ensemble.network_policy_mode {
-        None | Some(PolicyMode::Namespace) if !is_public => PolicyMode::Namespace,
-        _ => PolicyMode::Open,
-    };
+    let alone = mode_without_others(&ensemble);
     match detection {
         PolicyDetection::None => Ok(ensemble),
         PolicyDetection::Optional => Box::pin(with_default_policy(context, ensemble, alone)).await,
@@ -42,6 +37,17 @@ pub(crate) async fn with_policy_mode(
             warn(context, &ensemble, &ingress).await;
             Ok(with_mode(ensemble, &ingress, alone))
         }
+    }
+}
+
+/// Returns the mode for pods that no other policy selects.
+fn mode_without_others(ensemble: &Ensemble) -> PolicyMode {
+    // An external Service without sources was allowed only because the policy was stated.
+    let is_public = ensemble.is_external() && !ensemble.names_clients();
+    if is_public || ensemble.network_policy_mode == Some(PolicyMode::Open) {
+        PolicyMode::Open
+    } else {
+        PolicyMode::Namespace
     }
 }
 
@@ -72,12 +78,13 @@ pub(crate) async fn with_updated_policy_mode(
         )));
     }
     warn(context, &desired, &ingress).await;
-    // The detection cuts off no client that is admitted now.
-    let alone = match desired.network_policy_mode {
-        Some(PolicyMode::Namespace) => PolicyMode::Namespace,
-        Some(PolicyMode::Isolated) if desired.is_protected() => PolicyMode::Namespace,
-        _ => PolicyMode::Open,
-    };
+    // An earlier ensemble keeps its clients.
+    let alone =
+        if desired.is_protected() || desired.network_policy_mode == Some(PolicyMode::Namespace) {
+            mode_without_others(&desired)
+        } else {
+            PolicyMode::Open
+        };
     Ok(with_mode(desired, &ingress, alone))
 }
 

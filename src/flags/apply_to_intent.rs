@@ -96,8 +96,8 @@ impl UpdateFlags {
         self.security.apply(&mut desired)?;
         check_image(&desired.image)?;
         desired.validate().map_err(usage_error)?;
-        check_routing(&desired).map_err(usage_error)?;
         stated.complete(Some(&before), &mut desired)?;
+        check_routing(&desired).map_err(usage_error)?;
         // A value that an earlier version accepted must not block an unrelated change.
         harmful_settings::check(&before, &desired).map_err(usage_error)?;
         if sets {

@@ -64,16 +64,21 @@ pub(crate) fn with_default(flag: Arg) -> Arg {
 }
 
 impl EnsembleFlags {
-    /// Builds and validates the intent of a new ensemble.
+    /// Builds and validates the intent of a new ensemble. `was_external` is true if one of that name
+    /// already has an external Service, which then needs no named clients.
     ///
     /// # Errors
     /// Fails on the first invalid flag or conflict between flags.
-    pub(crate) fn intent(self, name: EnsembleName) -> Result<Ensemble, Error> {
+    pub(crate) fn intent(self, name: EnsembleName, was_external: bool) -> Result<Ensemble, Error> {
         if let Some(key) = self.change.first_removed_key() {
             let text = format!("{key}- removes {key}, but there is nothing to remove yet");
             return Err(Error::new(Kind::Usage, text));
         }
-        protect(self.over(Ensemble::recommended(name))?)
+        let mut usual = Ensemble::recommended(name);
+        if let Some(kind) = self.change.service_type.filter(|_| was_external) {
+            usual.service.kind = kind.into();
+        }
+        protect(self.over(usual)?)
     }
 
     /// Builds the intent with `usual` as the defaults, such as the settings from a backup. The

@@ -27,12 +27,16 @@ impl Stated {
 
     /// Refuses a new external Service unless somebody has decided whom it is for. If that is a range
     /// of addresses, the Service keeps them, because a policy would otherwise see those of the nodes.
+    /// That setting ends with the external address.
     pub(crate) fn complete(
         self,
         before: Option<&Ensemble>,
         desired: &mut Ensemble,
     ) -> Result<(), Error> {
         if !desired.is_external() {
+            if !self.traffic_policy {
+                desired.routing.external_traffic_policy = None;
+            }
             return Ok(());
         }
         let existing = before.filter(|it| it.is_external());

@@ -104,7 +104,10 @@ fn rules(ensemble: &Ensemble, servers: &[StatefulSet]) -> Vec<NetworkPolicyIngre
         Some(PolicyMode::Open | PolicyMode::Namespace) => {
             let mut known = known_ports(ensemble, servers);
             known.sort_by_key(|port| !client_ports.contains(port));
-            let limit = MAX_PORT_ENTRIES - member_ports.len();
+            // Members are also clients of their own namespace.
+            let is_own = ensemble.network_policy_mode == Some(PolicyMode::Namespace);
+            let limit =
+                MAX_PORT_ENTRIES - member_ports.len() - if is_own { client_ports.len() } else { 0 };
             rules.push(rule(None, open_ports(&restricted, &known, limit)));
         }
         Some(PolicyMode::Isolated) => {}

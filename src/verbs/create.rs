@@ -125,7 +125,7 @@ impl CreateArgs {
     }
 
     /// Builds the desired state, and warns about settings that are valid but unwise.
-    fn into_intent(self, ui: &Ui) -> Result<(Ensemble, CreateOptions), Error> {
+    fn into_intent(self, ui: &Ui, was_external: bool) -> Result<(Ensemble, CreateOptions), Error> {
         let Self {
             name,
             desired,
@@ -149,7 +149,7 @@ impl CreateArgs {
         }
         let (name_only, omitted) = (desired.is_empty(), desired.omitted());
         let flags = (!name_only).then(|| Box::new(desired.clone()));
-        let ensemble = desired.intent(name)?;
+        let ensemble = desired.intent(name, was_external)?;
         for advice in ensemble.warnings() {
             ui.warning(&advice);
         }
@@ -188,7 +188,9 @@ pub(crate) async fn run(invocation: &Invocation<'_>, mut args: CreateArgs) -> Re
         .take()
         .map(|file| (file, std::mem::take(&mut args.desired)));
     let reading = std::mem::take(&mut args.reading);
-    let (mut ensemble, mut options) = args.into_intent(context.ui)?;
+    let was_external = args.desired.change.service_type.is_some()
+        && matches!(context.cluster.intent(&args.name).await, Ok((Intent::Known(it), _)) if it.is_external());
+    let (mut ensemble, mut options) = args.into_intent(context.ui, was_external)?;
     if let Some((file, desired)) = from {
         let report = StepReport::new(&StepFlags {
             dry_run: options.dry_run,
@@ -256,7 +258,7 @@ pub(crate) async fn print(
     reach: impl AsyncFnOnce() -> Result<Cluster, Error>,
 ) -> Result<Exit, Error> {
     let output = args.output.clone();
-    let (mut ensemble, options) = args.into_intent(ui)?;
+    let (mut ensemble, options) = args.into_intent(ui, false)?;
     let choose_mode = "add --network-policy=isolated if other policies select the pods, and --network-policy=namespace otherwise";
     if options.omitted.policy == PolicyDetection::Required {
         return Err(Error::new(

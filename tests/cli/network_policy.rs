@@ -6,6 +6,7 @@ use serde_json::json;
 use crate::clone::original;
 use crate::fake::World;
 use crate::fake::members::Members;
+use crate::security::created_unprotected;
 
 fn add_policy(world: &World, name: &str, spec: &Value) {
     let policy = json!({"metadata": {"name": name}, "spec": spec});
@@ -44,7 +45,7 @@ fn closed_ports(world: &World) -> Vec<u64> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_default_closes_only_the_quorum_ports() {
+async fn the_open_mode_closes_only_the_quorum_ports() {
     let world = World::default();
     add_policy(
         &world,
@@ -56,7 +57,10 @@ async fn the_default_closes_only_the_quorum_ports() {
         "egress",
         &json!({"podSelector": {}, "policyTypes": ["Egress"]}),
     );
-    world.zk("create zk").await.succeeded();
+    world
+        .zk("create zk --metrics --network-policy=open")
+        .await
+        .succeeded();
     assert_eq!(closed_ports(&world), [2888, 3888]);
     // A network plugin that ignores `endPort` still admits clients, Prometheus and a mesh.
     for port in [2181, 7000, 15008] {
@@ -80,19 +84,11 @@ async fn in_an_isolated_namespace_it_admits_only_members() {
 
 #[tokio::test(start_paused = true)]
 async fn another_policy_that_opens_the_quorum_ports_is_named() {
-    let world = World::default();
+    let world = created_unprotected("").await;
     add_policy(
         &world,
         "neighbours",
         &json!({"podSelector": {}, "ingress": [{"from": [{"podSelector": {}}]}]}),
-    );
-    let created = world.zk("create zk").await;
-    assert!(
-        created
-            .succeeded()
-            .stderr
-            .contains("Warning: NetworkPolicy neighbours admits"),
-        "{created}"
     );
     assert!(
         world
@@ -138,11 +134,11 @@ async fn an_unrelated_policy_of_the_same_name_is_left_alone() {
 
 #[tokio::test(start_paused = true)]
 async fn an_existing_ensemble_gets_one_only_on_request() {
-    let world = World::default();
+    let world = created_unprotected("--network-policy=false").await;
     for command in [
         "create zk --network-policy=false",
         "create zk --replicas 3",
-        "update zk",
+        "update zk --label a=b",
         "delete zk --yes",
         "create zk --replicas 3",
     ] {
@@ -357,7 +353,10 @@ async fn many_sidecar_ports_fit_into_the_entries_that_amazon_keeps() {
     let file = tempfile::NamedTempFile::new().unwrap();
     serde_json::to_writer(&file, &json!({"spec": {"containers": [sidecar]}})).unwrap();
     let world = World::default();
-    let create = format!("create zk --tls --pod-template {}", file.path().display());
+    let create = format!(
+        "create zk --tls --metrics --network-policy=open --pod-template {}",
+        file.path().display()
+    );
     world.zk(&create).await.succeeded();
     let ports = |rule: &Value| rule["ports"].as_array().unwrap().clone();
     let rules = rules(&world, "zk");

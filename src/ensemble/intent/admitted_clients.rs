@@ -43,7 +43,9 @@ impl Ensemble {
         if !self.network_policy || clients.is_empty() && mode != Some(PolicyMode::Isolated) {
             return None;
         }
-        if self.keeps_client_addresses() || mode == Some(PolicyMode::Namespace) {
+        // The policy of an earlier ensemble stays as it is.
+        let is_isolated = mode == Some(PolicyMode::Isolated) && self.is_protected();
+        if mode == Some(PolicyMode::Namespace) || is_isolated && self.keeps_client_addresses() {
             clients.extend(
                 self.service
                     .source_ranges

@@ -65,7 +65,7 @@ pub(crate) async fn run_checks(
     let name = name.map_err(|why| Error::new(Kind::Usage, format!("{why}")))?;
     let (name_only, omitted) = (desired.is_empty(), desired.omitted());
     let flags = desired.clone();
-    let desired = with_cluster_defaults(context, desired.intent(name)?, omitted).await?;
+    let desired = with_cluster_defaults(context, desired.intent(name, false)?, omitted).await?;
     let remembered = RefCell::new(Intent::Absent);
     let meant = |existing: &Intent| {
         remembered.replace(existing.clone());

@@ -100,3 +100,18 @@ async fn a_file_needs_consent_to_admit_every_namespace() {
     assert_says(refused.failed(), "--weaken-security");
     assert_eq!(admitted(&world, 2181), [own_namespace()]);
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_existing_external_service_needs_no_sources_and_can_be_closed() {
+    let world = created("--service-type NodePort --network-policy=open").await;
+    world
+        .zk("create zk --service-type NodePort")
+        .await
+        .succeeded();
+
+    let world = created("--service-type NodePort --allow-from 192.0.2.0/24").await;
+    world
+        .zk("update zk --service-type ClusterIP")
+        .await
+        .succeeded();
+}
