@@ -36,7 +36,8 @@ pub(crate) const FORMAT: u32 = 2;
 /// neither read them nor back the ensemble up.
 pub(crate) fn format(ensemble: &Ensemble) -> u32 {
     let stages = [ensemble.security.stage(), ensemble.security.final_stage()];
-    let is_new = stages.iter().any(|it| it.words().1.is_some())
+    let is_new = ensemble.is_protected()
+        || stages.iter().any(|it| it.words().1.is_some())
         || ensemble.network_policy_mode == Some(PolicyMode::Namespace);
     if is_new { 2 } else { 1 }
 }

@@ -66,9 +66,12 @@ pub(crate) async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit,
     let first = require_managed(context, &args.name, "update").await?;
     let mut desired = desired_ensemble(context, &args, &first).await?;
     let is_changed = first.ensemble() != Some(&desired);
-    let upgrades = !desired.is_protected() && is_upgrade(&args, &first);
+    let is_due = !desired.is_protected() && is_upgrade(&args, &first);
+    let upgrades = is_due && first.serving().count() == first.members.len();
     if upgrades {
         desired = protect(desired)?;
+    } else if is_due {
+        context.ui.warning("the ensemble gets the protections of a new one only while all of its servers serve; run this command again then");
     }
     if first.ensemble().is_some_and(|it| it.image != desired.image) {
         check_release(&desired.image)?;
@@ -132,7 +135,6 @@ fn is_upgrade(args: &UpdateArgs, seen: &Observed) -> bool {
             .change
             .as_ref()
             .is_none_or(|it| it.aim.verb == Operation::Update)
-        && seen.serving().count() == seen.members.len()
 }
 
 /// Warns about new settings that are valid but unwise.

@@ -8,13 +8,15 @@ use crate::ensemble::version::Version;
 pub(crate) const WHITELIST: &str = "4lw.commands.whitelist";
 const ADMIN_SNAPSHOT: &str = "admin.snapshot.enabled";
 
-/// The words leave out `cons` and `dump`, which show session ids and paths, and `hash`, against which
-/// a guess of a znode's data can be tested.
+/// The words leave out `cons`, `dump`, `wchc` and `wchp`, which show session ids and paths, and `hash`,
+/// against which a guess of a znode's data can be tested.
 const SETTINGS: [(&str, &str); 3] = [
     (WHITELIST, "srvr,mntr,ruok,conf,stat,envi,dirs,wchs,isro"),
     ("admin.restore.enabled", "false"),
     (ADMIN_SNAPSHOT, "false"),
 ];
+
+const REVEALING_WORDS: [&str; 6] = ["*", "cons", "dump", "wchc", "wchp", "hash"];
 
 /// The first release whose AdminServer requires every permission on the root for a snapshot, instead
 /// of any (CVE-2025-58457).
@@ -40,6 +42,19 @@ impl Ensemble {
     /// Whether the ensemble was created with the protections, or has been updated to them.
     pub(crate) fn is_protected(&self) -> bool {
         self.defaults.config.contains_key(WHITELIST) && self.has_quorum_tls()
+    }
+
+    /// Returns the words of the user's own whitelist that show sessions or paths to every client.
+    pub(crate) fn revealing_words(&self) -> Vec<&str> {
+        let words = self
+            .config
+            .get(WHITELIST)
+            .into_iter()
+            .flat_map(|it| it.split(','));
+        words
+            .map(str::trim)
+            .filter(|it| REVEALING_WORDS.contains(it))
+            .collect()
     }
 
     /// Whether the servers authenticate each other once any migration has finished.

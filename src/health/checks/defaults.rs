@@ -4,6 +4,7 @@
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
+use crate::ensemble::intent::protection::WHITELIST;
 use crate::ensemble::intent::recommended;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::setting_change::SettingChange;
@@ -72,9 +73,18 @@ pub(super) const MISSING_PROTECTION: Rule = Rule {
 
 fn missing_protection(seen: &Observed) -> Vec<Case> {
     let is_busy = seen.updating || seen.change.is_some();
-    let Some(ensemble) = seen.ensemble().filter(|it| !it.is_protected() && !is_busy) else {
+    let Some(ensemble) = seen.ensemble().filter(|_| !is_busy) else {
         return Vec::new();
     };
+    if ensemble.is_protected() {
+        let words = ensemble.revealing_words();
+        let what = format!(
+            "{WHITELIST} has {}, so every client can see sessions and paths",
+            words.join(", ")
+        );
+        let case = Case::new(what).with_fix(seen.advice(&CONFIG.remove_entry(WHITELIST)));
+        return Vec::from_iter((!words.is_empty()).then_some(case));
+    }
     let missing = [
         (!ensemble.has_quorum_tls()).then_some("TLS between its servers"),
         Some("closed ACLs on the root and the quotas"),

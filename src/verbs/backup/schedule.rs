@@ -77,7 +77,14 @@ pub(super) async fn run(
                 )));
             }
             let mut schedule = complete.to_schedule(name, &context.cluster.namespace, image.name());
-            if matches!(image, JobImage::Kept(_)) {
+            // Naming the same image again does not make its plugin newer.
+            if flags.dry_run == DryRun::None
+                && context
+                    .cluster
+                    .schedule_image(name)
+                    .await
+                    .is_ok_and(|it| it.as_deref() == Some(image.name()))
+            {
                 schedule.format = context.cluster.schedule_format(name).await;
             }
             apply_schedule(context, &schedule, image, args).await

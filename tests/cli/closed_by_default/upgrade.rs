@@ -45,7 +45,7 @@ async fn one_update_brings_all_that_cuts_off_no_client() {
     }
     assert!(!config.contains("dump"), "{config}");
     assert_eq!(acl(&world, "/"), "world:anyone:rwcd");
-    assert_eq!(acl(&world, "/solr/.kubectl-zk"), user);
+    assert_eq!(acl(&world, "/solr/kubectl-zk-placeholder"), user);
     assert_eq!(policy(), before);
     assert!(!lacks_protection(&world).await);
     assert_says(&world.zk("update zk").await, "unchanged");
@@ -57,7 +57,7 @@ async fn one_update_brings_all_that_cuts_off_no_client() {
 
 #[tokio::test(start_paused = true)]
 async fn an_interrupted_upgrade_is_continued_by_the_same_command() {
-    for request in ["create secrets", "zk-server-2-0/eviction"] {
+    for request in ["create secrets", "create pods/zk-server-2-0/eviction"] {
         let world = earlier();
         world
             .api
@@ -104,6 +104,10 @@ async fn a_backup_schedule_of_an_earlier_plugin_must_get_a_new_image_first() {
     world
         .api
         .store(|it| it.change("configmaps", "zk-backup", |it| it["data"] = record));
+    world
+        .zk(&format!("{schedule} --image=localhost/old"))
+        .await
+        .succeeded();
     let said = refusal(&world, "update zk").await;
     let command = said.split("kubectl zk ").last().unwrap();
     assert!(command.contains("--keep=30"), "{said}");
@@ -127,4 +131,18 @@ async fn the_chart_of_an_earlier_plugin_must_be_upgraded_first() {
     world.api.store(|it| it.put("configmaps", "default", file));
     let said = refusal(&world, "update zk").await;
     assert!(said.contains("helm upgrade"), "{said}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_whitelist_of_the_user_that_shows_sessions_is_still_reported() {
+    let world = earlier();
+    world
+        .zk("update zk --config 4lw.commands.whitelist=*")
+        .await
+        .succeeded();
+    world.zk("update zk").await.succeeded();
+    let cure = "update zk --config 4lw.commands.whitelist-";
+    assert_says(&world.zk("status zk").await, cure);
+    world.zk(cure).await.succeeded();
+    assert!(!lacks_protection(&world).await);
 }
