@@ -22,6 +22,7 @@ use clap::Args;
 use clap::ValueEnum;
 use tokio::time::Instant;
 
+use crate::cluster::fault::Fault;
 use crate::cluster::observe::client_services::ClientService;
 use crate::engine::Context;
 use crate::ensemble::Chroot;
@@ -264,9 +265,12 @@ pub(crate) async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Re
             Some(it.describe_admitted_clients(&context.cluster.namespace))
         }
         Ok((Intent::Absent, _)) => None,
-        _ => {
-            Some("it is unknown who is admitted, because the settings could not be read".to_owned())
-        }
+        Ok((Intent::Unreadable(why), _)) => Some(format!("it is unknown who is admitted: {why}")),
+        Err(Fault::Forbidden(denied)) => Some(format!(
+            "it is unknown who is admitted; this right is missing: {}",
+            denied.right
+        )),
+        Err(fault) => Some(format!("it is unknown who is admitted: {fault}")),
     };
     for note in admitted.into_iter().chain(notes) {
         context.ui.status(&format!("note: {note}"));

@@ -15,6 +15,8 @@ use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 
+const ADMITTED: &str = "note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it\n";
+
 /// Changes a Service of the default namespace.
 fn service(world: &World, name: &str, change: impl FnOnce(&mut Value)) {
     world
@@ -70,13 +72,13 @@ async fn the_service_of_all_servers() {
         let outcome = world.zk(line).await;
         assert_eq!(
             (outcome.succeeded().stdout.as_str(), outcome.stderr.as_str()),
-            (string, ""),
+            (string, if line.ends_with("-q") { "" } else { ADMITTED }),
             "{line}"
         );
-        // One request and no probe, so it is as fast as `kubectl get service`.
+        // One round trip and no probe, so it is as fast as `kubectl get service`.
         assert_eq!(
             world.api.log(),
-            "list services fieldSelector=metadata.name=zk-client\n",
+            "list services fieldSelector=metadata.name=zk-client\nget configmaps/zk\n",
             "{line}"
         );
     }
@@ -107,7 +109,7 @@ async fn one_made_by_hand() {
     assert_eq!(outcome.succeeded().stdout, "old-client.default.svc:12181\n");
     assert_eq!(
         world.api.log(),
-        "list services fieldSelector=metadata.name=old-client\n"
+        "list services fieldSelector=metadata.name=old-client\nget configmaps/old\n"
     );
     // A Service that does not identify its ensemble needs further requests.
     service(&world, "old-client", |service| {

@@ -11,6 +11,7 @@ use crate::engine::service_address::validated_address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::connect_string::Route;
 use crate::ensemble::security::CLIENT_PORT;
+use crate::ensemble::settings::access::NETWORK_POLICY;
 use crate::ensemble::settings::access::SERVICE_TYPE;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -155,7 +156,12 @@ async fn not_exposed(
     let forward = command!("kubectl port-forward service/{} {}", service, port);
     let expose = if is_ours {
         context
-            .look_up_advice(name, &SERVICE_TYPE.set("LoadBalancer"))
+            .look_up_advice(
+                name,
+                &SERVICE_TYPE
+                    .set("LoadBalancer")
+                    .and(NETWORK_POLICY.set("open")),
+            )
             .await
     } else {
         context.in_namespace(&command!(

@@ -16,6 +16,7 @@ async fn every_node_is_made_once() {
     zk-client.default.svc:2181/a/b
     --- stderr
     created the znode /a/b, which everyone may change
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: Curator before 5.6 leaves its chroot when it loses a session, and then writes at the root: upgrade it, build its client with .ensembleTracker(false), or replace the chroot with .namespace("a/b")
     "#);
     let asked = world.servers.queries()[before..].join("\n");
@@ -36,6 +37,7 @@ async fn every_node_is_made_once() {
     zk-peer-1.default.svc:2181,zk-peer-2.default.svc:2181,zk-peer-3.default.svc:2181/a/b
     --- stderr
     the znode /a/b exists already
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: Curator before 5.6 leaves its chroot when it loses a session, and then writes at the root: upgrade it, build its client with .ensembleTracker(false), or replace the chroot with .namespace("a/b")
     "#);
     assert_eq!(world.api.changes(), "");

@@ -61,7 +61,7 @@ async fn the_load_balancers_address() {
         );
         assert_eq!(
             world.api.log(),
-            "list services fieldSelector=metadata.name=zk-client\n"
+            "list services fieldSelector=metadata.name=zk-client\nget configmaps/zk\n"
         );
     }
     // A client without an ensemble tracker needs no warning.
@@ -128,7 +128,7 @@ async fn waiting_until_it_is_there() {
     assert!(
         outcome
             .stderr
-            .starts_with("service zk-client: no load balancer"),
+            .contains("service zk-client: no load balancer"),
         "{outcome}"
     );
 }
@@ -145,7 +145,7 @@ async fn the_nodes_of_ready_pods() {
         outcome.succeeded().stdout,
         "10.0.0.12:31000,10.0.0.9:31000\n"
     );
-    assert_eq!(world.api.log(), "list services fieldSelector=metadata.name=zk-client\nlist pods labelSelector=app.kubernetes.io/instance=zk,app.kubernetes.io/name=zookeeper,name=zookeeper-pod\n".replace("app.kubernetes.io/", ""));
+    assert_eq!(world.api.log(), "list services fieldSelector=metadata.name=zk-client\nget configmaps/zk\nlist pods labelSelector=app.kubernetes.io/instance=zk,app.kubernetes.io/name=zookeeper,name=zookeeper-pod\n".replace("app.kubernetes.io/", ""));
     // Two servers on one node are one address.
     host(&world, 2, "10.0.0.9");
     let outcome = world.zk("connection-string zk --external").await;
@@ -170,14 +170,14 @@ async fn the_nodes_of_ready_pods() {
 #[tokio::test(start_paused = true)]
 async fn an_unexposed_ensemble_gets_hints() {
     let world = World::with_zk().await;
-    insta::assert_snapshot!(world.zk("connection-string zk --external").await.failed(), @r#"
+    insta::assert_snapshot!(world.zk("connection-string zk --external").await.failed(), @"
     exit 1
     --- stdout
     --- stderr
     error: ensemble zk has no address outside the cluster: Service zk-client is of type ClusterIP
     hint: from this machine only: kubectl port-forward service/zk-client 2181 -n default
-    hint: for all clients (NodePort works as well): kubectl zk update zk --service-type LoadBalancer -n default
-    "#);
+    hint: for all clients (NodePort works as well): kubectl zk update zk --service-type LoadBalancer --network-policy=open -n default
+    ");
     // Nothing to wait for.
     world
         .zk("connection-string zk --external --wait")
@@ -187,11 +187,12 @@ async fn an_unexposed_ensemble_gets_hints() {
         .await
         .zk("connection-string zk --for curator")
         .await;
-    insta::assert_snapshot!(outcome.succeeded(), @r"
+    insta::assert_snapshot!(outcome.succeeded(), @"
     exit 0
     --- stdout
     zk-client.default.svc:2181
     --- stderr
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: this ensemble is exposed: a client outside the cluster needs --external, and .ensembleTracker(false)
     note: the servers cut this client's default session timeout from 60 s to 40 s; to allow it: kubectl zk update zk --config maxSessionTimeout=60000 -n default
     ");

@@ -81,9 +81,10 @@ async fn the_tls_port_is_the_default() {
 #[tokio::test(start_paused = true)]
 async fn tls_only() {
     let world = created("--tls=only").await;
-    insta::assert_snapshot!(transcript(&world, &["--servers", "--plaintext", "--servers --plaintext", "--external --plaintext", "--for curator", "--for kafka --login app --tls-dir /tls/"]).await, @r"
+    insta::assert_snapshot!(transcript(&world, &["--servers", "--plaintext", "--servers --plaintext", "--external --plaintext", "--for curator", "--for kafka --login app --tls-dir /tls/"]).await, @"
     $ --servers
     zk-peer-1.default.svc:2182,zk-peer-2.default.svc:2182,zk-peer-3.default.svc:2182
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: the string alone is not enough: --for prints a client's settings for TLS and logins
     $ --plaintext
     error: ensemble zk serves clients only over TLS
@@ -96,6 +97,7 @@ async fn tls_only() {
     hint: leave out --plaintext, or open the plaintext port: kubectl zk update zk --tls=both -n default
     $ --for curator
     zk-client.default.svc:2182
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: add to the JVM's flags: -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/etc/zookeeper/tls/ca.crt -Dzookeeper.ssl.trustStore.type=PEM
     hint: to write the TLS files (or a Secret, with --secret instead of -o): kubectl zk tls client zk USER -o /etc/zookeeper/tls -n default
     Warning: Curator follows the servers' own list, which has only loopback addresses under --tls=only: build its client with .ensembleTracker(false), or use --tls=both
@@ -109,6 +111,7 @@ async fn tls_only() {
     zookeeper.ssl.keystore.location=/tls/tls-combined.pem
     zookeeper.ssl.keystore.type=PEM
     zookeeper.set.acl=true
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: for server.properties of Kafka 3 and older: Kafka 4 runs without ZooKeeper
     hint: to write the TLS files (or a Secret, with --secret instead of -o): kubectl zk tls client zk app -o /tls/ -n default
     ");
@@ -154,43 +157,52 @@ async fn settings_of_java_clients() {
     zookeeper.ssl.keystore.location=/tls/tls-combined.pem
     zookeeper.ssl.keystore.type=PEM
     zookeeper.set.acl=true
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: add to KAFKA_OPTS: [SASL]
     $ --for solr --login app --tls-dir /tls
     ZK_HOST="zk-client.default.svc:2182"
     SOLR_ZK_CREDS_AND_ACLS="[TLS] -DzkACLProvider=org.apache.solr.common.cloud.DigestZkACLProvider -DzkCredentialsProvider=org.apache.solr.common.cloud.DigestZkCredentialsProvider -DzkCredentialsInjector=org.apache.solr.common.cloud.VMParamsZkCredentialsInjector -DzkDigestUsername=app -DzkDigestPassword=${ZOOKEEPER_PASSWORD:?}"
     SOLR_OPTS="-Dsolr.allowPaths=/tls -Dsolr.security.allow.paths=/tls ${SOLR_OPTS:-} $SOLR_ZK_CREDS_AND_ACLS"
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: set ZOOKEEPER_PASSWORD to the password in Secret zk-user-app
     $ --for pinot --login app --tls-dir /tls
     pinot.zk.server=zk-client.default.svc:2182
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: add to JAVA_OPTS: [TLS]
     $ --for pulsar --login app --tls-dir /tls
     metadataStoreUrl=zk:zk-client.default.svc:2182
     configurationMetadataStoreUrl=zk:zk-client.default.svc:2182
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: add to PULSAR_EXTRA_OPTS: [TLS] [SASL]
     $ --for druid --login app --tls-dir /tls
     druid.zk.service.host=zk-client.default.svc:2182
     druid.zk.service.user=app
     druid.zk.service.pwd={"type":"environment","variable":"ZOOKEEPER_PASSWORD"}
     druid.zk.service.acl=true
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: add to jvm.config: [TLS]
     note: set ZOOKEEPER_PASSWORD to the password in Secret zk-user-app
     $ --for spring --login app --tls-dir /tls
     spring.cloud.zookeeper.connect-string=zk-client.default.svc:2182
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: add to the JVM's flags: [TLS] [SASL]
     note: the servers cut this client's default session timeout from 60 s to 40 s; to allow it: kubectl zk update zk --config maxSessionTimeout=60000 -n default
     $ --for curator --login app --tls-dir /tls
     zk-client.default.svc:2182
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: add to the JVM's flags: [TLS] [SASL]
     note: the servers cut this client's default session timeout from 60 s to 40 s; to allow it: kubectl zk update zk --config maxSessionTimeout=60000 -n default
     $ --for java --login app --tls-dir /tls
     ZOOKEEPER=zk-client.default.svc:2182
     export CLIENT_JVMFLAGS='[TLS] [SASL]'
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     $ --for jaas --login app --tls-dir /tls
     Client {
       org.apache.zookeeper.server.auth.DigestLoginModule required
         username="app"
         password="${ZOOKEEPER_PASSWORD}";
     };
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: add to the JVM's flags: [SASL]
     note: replace ${ZOOKEEPER_PASSWORD} with the password in Secret zk-user-app
     "#);
@@ -232,6 +244,7 @@ async fn settings_in_xml_and_yaml() {
       <name>hbase.zookeeper.property.ssl.keyStore.type</name>
       <value>PEM</value>
     </property>
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: add to HBASE_OPTS: [SASL]
     note: the servers cut this client's default session timeout from 90 s to 40 s; to allow it: kubectl zk update zk --config maxSessionTimeout=90000 -n default
     $ --for clickhouse --login app --tls-dir /tls
@@ -252,6 +265,7 @@ async fn settings_in_xml_and_yaml() {
             </client>
         </openSSL>
     </clickhouse>
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: set ZOOKEEPER_IDENTITY to app:PASSWORD, where PASSWORD is the password in Secret zk-user-app
     $ --for solr-operator --login app --tls-dir /tls
     spec:
@@ -263,6 +277,7 @@ async fn settings_in_xml_and_yaml() {
             usernameKey: username
             passwordKey: password
       solrZkOpts: "-Dsolr.allowPaths=/tls -Dsolr.security.allow.paths=/tls [TLS]"
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     Warning: the Solr Operator's init container may not get the TLS files (apache/solr-operator#717); if it fails, the ensemble must admit plaintext clients, which its --require-auth does not
     $ --for patroni --login app --tls-dir /tls
     zookeeper:
@@ -271,6 +286,7 @@ async fn settings_in_xml_and_yaml() {
       cacert: "/tls/ca.crt"
       cert: "/tls/tls.crt"
       key: "/tls/tls.key"
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: set PATRONI_ZOOKEEPER_AUTH_DATA to {digest: "app:PASSWORD"}, where PASSWORD is the password in Secret zk-user-app
     "#);
 }
@@ -288,6 +304,7 @@ async fn settings_as_variables() {
     ZOOKEEPER_TLS_CA=/tls/ca.crt
     ZOOKEEPER_TLS_CERT=/tls/tls.crt
     ZOOKEEPER_TLS_KEY=/tls/tls.key
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: set ZOOKEEPER_PASSWORD to the password in Secret zk-user-app
     $ --for configmap --login app --tls-dir /tls
     apiVersion: v1
@@ -308,6 +325,7 @@ async fn settings_as_variables() {
       ZOOKEEPER_TLS_CA: /tls/ca.crt
       ZOOKEEPER_TLS_CERT: /tls/tls.crt
       ZOOKEEPER_TLS_KEY: /tls/tls.key
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: set ZOOKEEPER_PASSWORD to the password in Secret zk-user-app
     $ --for secret --login app --tls-dir /tls
     apiVersion: v1
@@ -329,6 +347,7 @@ async fn settings_as_variables() {
       ZOOKEEPER_TLS_CA: /tls/ca.crt
       ZOOKEEPER_TLS_CERT: /tls/tls.crt
       ZOOKEEPER_TLS_KEY: /tls/tls.key
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: set ZOOKEEPER_PASSWORD to the password in Secret zk-user-app
     "#);
 }
@@ -441,9 +460,11 @@ async fn without_tls_and_sasl() {
     insta::assert_snapshot!(transcript(&world, &["--plaintext", "--for java --login app", "--for kafka --login app", "--login nobody", "--tls-dir /tls", "--tls-dir /a$b", "--for jaas"]).await, @r#"
     $ --plaintext
     zk-client.default.svc:2181
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     $ --for java --login app
     ZOOKEEPER=zk-client.default.svc:2181
     export CLIENT_JVMFLAGS=''
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: call addAuthInfo("digest", "app:PASSWORD".getBytes()), where PASSWORD is the password in Secret zk-user-app
     $ --for kafka --login app
     error: this login needs SASL, which ensemble zk does not have
@@ -491,12 +512,13 @@ async fn without_the_right_to_read_secrets() {
 #[tokio::test(start_paused = true)]
 async fn verify_checks_names_and_the_issuer() {
     let world = created("--tls").await;
-    insta::assert_snapshot!(transcript(&world, &["--servers --verify", "--verify --cluster-domain example.org"]).await, @r"
+    insta::assert_snapshot!(transcript(&world, &["--servers --verify", "--verify --cluster-domain example.org"]).await, @"
     $ --servers --verify
     zk-peer-1.default.svc:2182,zk-peer-2.default.svc:2182,zk-peer-3.default.svc:2182
     zk-peer-1.default.svc:2182 by port-forward to pod zk-server-1-0: a session was opened over TLS
     zk-peer-2.default.svc:2182 by port-forward to pod zk-server-2-0: a session was opened over TLS
     zk-peer-3.default.svc:2182 by port-forward to pod zk-server-3-0: a session was opened over TLS
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: the string alone is not enough: --for prints a client's settings for TLS and logins
     $ --verify --cluster-domain example.org
     error: not printed, as it could not be verified: 3 of 3 failed: zk-client.default.svc.example.org:2182 by port-forward to pod zk-server-1-0: its certificate does not have the name zk-client.default.svc.example.org; zk-client.default.svc.example.org:2182 by port-forward to pod zk-server-2-0: its certificate does not have the name zk-client.default.svc.example.org; zk-client.default.svc.example.org:2182 by port-forward to pod zk-server-3-0: its certificate does not have the name zk-client.default.svc.example.org

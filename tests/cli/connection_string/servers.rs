@@ -1,5 +1,6 @@
 //! `--servers` lists exactly the members of the committed configuration.
 
+use crate::connection_string::ADMITTED;
 use crate::connection_string::by_hand;
 use crate::connection_string::service;
 use crate::fake::World;
@@ -18,7 +19,7 @@ async fn every_member_by_its_own_service() {
     );
     assert_eq!(
         (outcome.stderr.as_str(), world.api.changes().as_str()),
-        ("", "")
+        (ADMITTED, "")
     );
     let outcome = world
         .zk("connection-string zk --servers --cluster-domain k8s.example --chroot /a")
@@ -64,12 +65,13 @@ async fn a_member_without_a_service_is_left_out() {
     world
         .api
         .store(|store| store.remove("services", "zk-peer-2"));
-    insta::assert_snapshot!(world.zk("connection-string zk --servers").await.succeeded(), @r"
+    insta::assert_snapshot!(world.zk("connection-string zk --servers").await.succeeded(), @"
     exit 0
     --- stdout
     zk-peer-1.default.svc:2181,zk-peer-3.default.svc:2181
     --- stderr
     Warning: server 2 is left out: it has no Service zk-peer-2
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     ");
     for id in [1, 3] {
         world

@@ -2,6 +2,7 @@
 
 use serde_json::json;
 
+use crate::connection_string::ADMITTED;
 use crate::connection_string::service;
 use crate::connection_string::unready;
 use crate::fake::World;
@@ -12,7 +13,7 @@ use crate::fake::faults::Trigger;
 #[tokio::test(start_paused = true)]
 async fn through_every_pod_behind_the_service() {
     let world = World::with_zk().await;
-    insta::assert_snapshot!(world.zk("connection-string zk --verify").await.succeeded(), @r"
+    insta::assert_snapshot!(world.zk("connection-string zk --verify").await.succeeded(), @"
     exit 0
     --- stdout
     zk-client.default.svc:2181
@@ -20,6 +21,7 @@ async fn through_every_pod_behind_the_service() {
     zk-client.default.svc:2181 by port-forward to pod zk-server-1-0: a session was opened
     zk-client.default.svc:2181 by port-forward to pod zk-server-2-0: a session was opened
     zk-client.default.svc:2181 by port-forward to pod zk-server-3-0: a session was opened
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     ");
     // The client Service routes only to ready pods.
     world.servers.set_behaviour(1, Behaviour::Refuses);
@@ -189,5 +191,8 @@ async fn waiting_until_it_answers() {
     assert_eq!(outcome.succeeded().stdout, "zk-client.default.svc:2181\n");
     let last =
         "zk-client.default.svc:2181 by port-forward to pod zk-server-2-0: a session was opened\n";
-    assert!(outcome.stderr.ends_with(last), "{outcome}");
+    assert!(
+        outcome.stderr.ends_with(&format!("{last}{ADMITTED}")),
+        "{outcome}"
+    );
 }
