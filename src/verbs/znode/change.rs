@@ -50,12 +50,11 @@ pub(super) async fn create(client: &mut ZnodeClient<'_>, args: &CreateArgs) -> R
     };
     let path = ZnodePath::from_server(name);
     guards::refuse_reserved(&path)?;
+    let data = read_data(&args.data)?;
     let acl = match &args.acl {
         Some(text) => guards::resolve_acl(client, text, &[]).await?,
-        // With a trailing slash, the parent is the path itself.
-        None => inheritance::acl_for(client, &ZnodePath::from_server(format!("{name}0"))).await?,
+        None => inheritance::acl_for(client, &path).await?,
     };
-    let data = read_data(&args.data)?;
     let sequential = args.sequential;
     let kind = match args.ttl {
         Some(milliseconds) => ZnodeKind::Ttl {

@@ -8,6 +8,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::workflow::znode::client::ZnodeClient;
 use crate::workflow::znode::errors::Action;
+use crate::workflow::znode::guards;
 use crate::zookeeper::acl_text;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
@@ -23,7 +24,15 @@ pub(crate) async fn acl_for(
     let ancestors = std::iter::successors(path.parent(), ZnodePath::parent);
     for parent in ancestors.take_while(|it| it.parent().is_some()) {
         match client.session().await?.get_acl(parent.as_str()).await {
-            Ok((acl, _)) => return require_inheritable(client, &parent, &acl).map(|()| acl),
+            Ok((acl, _)) => {
+                return match require_inheritable(client, &parent, &acl) {
+                    // `--acl` would not help.
+                    Err(_) if !guards::may_be_granted(client, &acl, Acl::CREATE) => Err(client
+                        .error(Action::Create, path, Code::NoAuth.into())
+                        .await),
+                    checked => checked.map(|()| acl),
+                };
+            }
             Err(SessionError::Server(Code::NoNode)) => {}
             Err(why @ SessionError::Server(Code::NoAuth)) => {
                 let error = client.error(Action::Read, &parent, why).await;

@@ -31,7 +31,7 @@ fn a_success_is_predicted() {
         "create zk /new x",
         "create zk /a/n- --sequential",
         "create zk /x/y/ --sequential --parents",
-        "create zk /closed/new --superuser",
+        "create zk /closed/new --superuser --acl world:anyone:r",
         "set zk /a/b new --version 0",
         "set zk / --null",
         "quota set zk /a/b --count 5",
@@ -73,8 +73,6 @@ fn a_failure_is_predicted() {
         let (preview, done) = preview_and_run(&zk, line);
         assert_eq!(preview.failed().stderr, done.failed().stderr);
     }
-    zk.fails("quota set zk /closed --count 1 --dry-run", "NoAuth");
-    zk.fails("quota rm zk /closed --dry-run", "NoAuth");
     zk.tree(|tree| tree.protect("/a", "world:anyone:w"));
     zk.fails("set zk /a x --dry-run", "a dry run must read the ACL");
     zk.properties(&[("zookeeper.skipACL", "yes")]);

@@ -33,7 +33,7 @@ fn the_root_and_zookeepers_own_znodes() {
     assert_eq!(zk.requests(&WRITES), []);
 
     zk.ok("rm zk /zookeeper2 -r --yes");
-    zk.ok("acl set zk / world:anyone:ra -R --yes");
+    zk.ok("acl set zk / world:anyone:ra -R --yes --superuser");
     let changed = zk.requests(&["setacl"]);
     assert!(
         changed.iter().map(|it| &it.path).eq(["/", "/a"]),

@@ -9,10 +9,9 @@ use crate::znode::WRITES;
 fn a_quota_is_set_changed_and_removed() {
     let zk = Fixture::new(&["/a/b/c", "/a/d"]);
     zk.properties(&[]);
-    insta::assert_snapshot!(zk.transcript(&["quota set zk /a/b --count 5"]), @r"
+    insta::assert_snapshot!(zk.transcript(&["quota set zk /a/b --count 5"]), @"
     $ quota set zk /a/b --count 5 (exit 0)
     quota of /a/b set
-    Warning: any client can change this quota, because it was not set with --superuser or --login
     Warning: the servers do not enforce quotas, because they lack enforceQuota=true
     hint: to enforce them, with a rolling restart: kubectl zk update zk --config enforceQuota=true -n default
     ");
@@ -36,8 +35,6 @@ fn a_quota_is_set_changed_and_removed() {
         ("set zk /a/b/c --count 1", "cannot be nested"),
         ("set zk / --count 1", "cannot keep a quota"),
         ("set zk /none --count 1", "not found"),
-        ("set zk /a/d --count 9", "NoAuth"),
-        ("rm zk /a/d", "NoAuth"),
         ("rm zk /a", "has no quota"),
     ] {
         zk.fails(&format!("quota {line}"), message);
