@@ -20,7 +20,7 @@
 //! | `observation` | Builds observations from the objects and responses that `cluster` fetches. It is pure. |
 //! | `plan` | The planners, the guard that judges a change by the findings, and the next step of an incident. It is pure. |
 //! | `manifest`, `health`, `rights`, `zookeeper` | Kubernetes objects, findings, Roles, and ZooKeeper's protocols over any byte stream. They do not use each other, and all but the last are pure. |
-//! | `ensemble` | The domain types. |
+//! | `ensemble` | The domain types. Its module `store` decodes the stored records of all releases. |
 //!
 //! `Ensemble`, the desired state, is the input of `manifest`.
 //! `Observed`, the actual state, is the input of `plan` and `health`. The

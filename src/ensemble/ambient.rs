@@ -1,7 +1,7 @@
 //! Values that hold for a whole verb, such as the flags that its suggested commands need.
 //!
-//! Messages arise in every layer, also in conversions between released types that cannot gain a
-//! field. So these values are not passed down, but set while the verb's future is being polled.
+//! Messages arise in every layer, also in conversions between types.
+//! So these values are not passed down, but set while the verb's future is being polled.
 
 use std::cell::RefCell;
 use std::future::poll_fn;

@@ -75,7 +75,7 @@ impl Suggestion {
         command!("kubectl zk znode {}", first).args(second.split_whitespace())
     }
 
-    /// Takes a line whose arguments are quoted already, as released types hold it.
+    /// Takes a line whose arguments are quoted already.
     pub(crate) fn quoted(line: String) -> Self {
         Self {
             purpose: None,
@@ -128,7 +128,7 @@ impl Suggestion {
         self.render(flags)
     }
 
-    /// Renders a command that reaches no cluster, or that a released type holds as text.
+    /// Renders a command that reaches no cluster, or that is kept as text.
     pub(crate) fn unscoped(&self) -> String {
         self.render(Vec::new())
     }

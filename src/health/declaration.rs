@@ -11,7 +11,7 @@ use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 
-/// A registered rule. `Rule` is public, and so cannot have these fields itself.
+/// A registered rule, with its meaning for a change.
 #[derive(Clone, Copy)]
 pub(super) struct Check {
     pub(super) rule: &'static Rule,

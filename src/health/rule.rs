@@ -184,7 +184,7 @@ impl Rule {
     }
 }
 
-/// The conditions of rules whose input has no `Source`. That enum is public, so it cannot grow.
+/// The conditions of rules whose input has no `Source`.
 pub(crate) struct Preconditions {
     /// Whether the ensemble has the feature that a rule is about. If not, `check` omits the rule.
     pub(crate) applies: fn(&Rule, &Observed) -> bool,

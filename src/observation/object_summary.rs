@@ -83,7 +83,7 @@ pub(crate) struct Metadata {
     pub(crate) created: Option<i64>,
     /// The fields set by other managers.
     pub(crate) external_edits: Vec<ExternalEdit>,
-    /// The SASL users of a pod template. `Workload` is public, so it cannot hold them.
+    /// The SASL users of a pod template.
     pub(crate) template_users: Option<Revisions>,
     /// What a pod or a StatefulSet passes to its server.
     pub(crate) launch: Option<Box<Launch>>,

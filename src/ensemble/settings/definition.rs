@@ -35,7 +35,7 @@ pub(crate) enum Kind {
 
 #[derive(Debug)]
 pub(crate) enum Flag {
-    /// The flag is a field of a released struct in `flags`, which parses and applies it.
+    /// The flag is a field of a struct in `flags`, which parses and applies it.
     InStruct,
     /// The flag is generated for `create`, `update` and the other verbs that take settings.
     Generated {

@@ -241,7 +241,6 @@ pub(crate) const KNOWN: &str = "
 ";
 
 /// Returns a reason that names a field instead of a flag, if the key came from an ensemble file.
-/// The released error type has room only for a constant.
 pub(super) fn reason_in_file(key: &str) -> Option<&'static str> {
     match key {
         _ if !Notation::is_declarative() => None,

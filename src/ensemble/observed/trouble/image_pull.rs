@@ -90,7 +90,7 @@ impl Pod {
 
 impl FailingContainer {
     /// Whether the kubelet failed to pull this container's image and will retry. The reason is read
-    /// from `what`, because neither this released struct nor `Pod` can gain a field for it.
+    /// from `what`.
     pub(super) fn fails_to_pull(&self) -> bool {
         let reason = self.what.split(": ").nth(1);
         reason.is_some_and(|it| PULL_RETRY_REASONS.contains(&it))
