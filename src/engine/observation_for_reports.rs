@@ -419,7 +419,15 @@ async fn add_server_details(
     seen.rejections = rejections;
     seen.stalled_learners = stalled;
     seen.data = data;
-    let state = Box::pin(cluster.security_state(seen, depth >= Depth::Diagnostics, tls)).await;
+    // A list of many ensembles does not read the Secrets of those whose certificates never expire.
+    let is_thorough = depth >= Depth::Diagnostics;
+    let is_wanted = is_single
+        || is_thorough
+        || seen
+            .ensemble()
+            .is_some_and(|it| it.security.has_client_credentials());
+    let state = is_wanted.then(|| Box::pin(cluster.security_state(seen, is_thorough, tls)));
+    let state = OptionFuture::from(state).await.flatten();
     if state.is_some() {
         seen.security = state;
     }

@@ -315,9 +315,10 @@ mod tests {
 
     #[test]
     fn a_healthy_ensemble_passes_every_applicable_rule() {
+        // The rules for certificates have their own fixture, and are unknown here.
         let [fine, found, unknown, skipped] = counts(&complete_observation());
         assert!(
-            50 < fine && (found, unknown, skipped) == (0, 0, 5),
+            50 < fine && (found, unknown, skipped) == (0, 4, 5),
             "{:?}",
             counts(&complete_observation())
         );

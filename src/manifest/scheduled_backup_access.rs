@@ -41,20 +41,15 @@ pub(crate) fn secrets_to_save(
                     .then_some(SecretPurpose::RenamedClientCertificate)
             })
     };
+    // No client depends on the quorum's CA, so it is saved only beside theirs.
+    let is_needless = |secret: &str| {
+        !ensemble.security.tls.is_on() && secret == TrustDomain::Quorum.ca_secret(name)
+    };
     identity_secret::required_secrets(ensemble)
         .union(registered)
+        .filter(|it| !is_needless(it))
         .filter_map(|it| Some((it.clone(), purpose(it)?)))
         .collect()
-}
-
-/// Returns those of [`secrets_to_save`] whose loss would affect clients.
-pub(crate) fn secrets_of_clients(
-    ensemble: &Ensemble,
-    registered: &BTreeSet<String>,
-) -> Vec<String> {
-    let mut all = secrets_to_save(ensemble, registered);
-    all.retain(|_, it| !matches!(it, SecretPurpose::Ca(TrustDomain::Quorum)));
-    all.into_keys().collect()
 }
 
 /// Returns the Secrets that a schedule's jobs must be allowed to read. Jobs that encrypt may read

@@ -262,7 +262,7 @@ impl<'a> Guard<'a> {
             let change = change_of(seen, steps, &goal, self.wanted);
             let has_secrets = seen
                 .ensemble()
-                .is_some_and(|it| it.security.needs_secrets());
+                .is_some_and(|it| it.security.has_client_credentials());
             if (!change.erased.is_empty() || has_secrets && change.starts_pods())
                 && checked.replace(Some(step.clone())).as_ref() != Some(step)
             {

@@ -31,7 +31,7 @@ use crate::observation::object_summary;
 use crate::observation::object_summary::Summary;
 
 /// The existing TLS Secrets of an ensemble, with their keys. It has no `Debug`.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(crate) struct TlsSecrets {
     pub(crate) by_name: BTreeMap<String, Secret>,
     /// The names that the certificate of the client ports must have.
@@ -164,10 +164,14 @@ impl Cluster {
         let mut own = labels::common(&ensemble.name);
         own.remove(labels::APPLICATION);
         let own = ListParams::default().labels(&labels::query(&own));
-        let (by_name, services) = futures::try_join!(
-            self.secrets(namespace, names),
-            lists::list_summaries(&services, &own)
-        )?;
+        let services = async {
+            if ensemble.security.tls.is_on() {
+                lists::list_summaries(&services, &own).await
+            } else {
+                Ok(Vec::new())
+            }
+        };
+        let (by_name, services) = futures::try_join!(self.secrets(namespace, names), services)?;
         Ok(TlsSecrets::new(ensemble, namespace, by_name, &services))
     }
 

@@ -39,7 +39,7 @@ fn reports(seen: &Observed) -> impl Iterator<Item = (&ServerId, &BTreeMap<String
 fn testing_servers(seen: &Observed) -> impl Iterator<Item = ServerId> {
     seen.members.values().filter_map(|member| {
         let security = &member.pod.as_ref()?.security;
-        (security.tests_secrets && security.stage().is_on()).then_some(member.id)
+        (security.tests_secrets && security.tls.is_on()).then_some(member.id)
     })
 }
 

@@ -18,7 +18,7 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::identity_secret;
-use crate::manifest::scheduled_backup_access::secrets_of_clients;
+use crate::manifest::scheduled_backup_access::secrets_to_save;
 use crate::ui::Ui;
 use crate::verbs::backup::earlier_secrets::EarlierSecrets;
 use crate::zookeeper::snapshot::file_format::Reader;
@@ -134,7 +134,7 @@ pub(super) fn print_included(ui: &Ui, secrets: Option<&SavedSecrets>) {
 
 /// Names the Secrets that only an encrypted backup would have.
 pub(super) fn warn_of_omitted(ui: &Ui, ensemble: &Ensemble, registered: &BTreeSet<String>) {
-    let names = secrets_of_clients(ensemble, registered);
+    let names: Vec<String> = secrets_to_save(ensemble, registered).into_keys().collect();
     if !names.is_empty() {
         ui.warning(&format!(
             "an unencrypted backup leaves out these Secrets, and if they are lost, clients need \

@@ -23,7 +23,7 @@ use crate::error::Kind;
 use crate::flags::backup_schedule;
 use crate::flags::backup_schedule::ScheduleFlags;
 use crate::flags::value_parsers;
-use crate::manifest::scheduled_backup_access::secrets_of_clients;
+use crate::manifest::scheduled_backup_access::secrets_to_save;
 use crate::manifest::scheduled_backup_record::Declared;
 use crate::manifest::scheduled_backup_record::declared_image;
 use crate::manifest::scheduled_backup_record::encrypts;
@@ -283,7 +283,7 @@ async fn write(
         "ensemble/{name}: backups are scheduled at {:?} to {}, with image {image}",
         flags.schedule, flags.to
     ));
-    if flags.encrypt_to.is_empty() && !secrets_of_clients(ensemble, &registered).is_empty() {
+    if flags.encrypt_to.is_empty() && !secrets_to_save(ensemble, &registered).is_empty() {
         context.ui.warning(
             "without spec.backup.encryptTo, the backups leave out the CAs and the users' passwords",
         );

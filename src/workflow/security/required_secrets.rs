@@ -10,6 +10,7 @@ use k8s_openapi::api::core::v1::Secret;
 use crate::cluster::observe::security_state::TlsSecrets;
 use crate::engine::Context;
 use crate::engine::id_generation::new_password;
+use crate::engine::quorum_wait::missing_identity_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -47,10 +48,10 @@ pub(crate) async fn check_reusing(
 ) -> Result<(), Error> {
     check_names(context, ensemble, reused)
         .await
-        .map_err(with_tls_role)?;
+        .map_err(with_tls_role(ensemble))?;
     certificate_checks::check(context, ensemble)
         .await
-        .map_err(with_tls_role)
+        .map_err(with_tls_role(ensemble))
 }
 
 async fn check_names(
@@ -90,29 +91,60 @@ pub(crate) async fn ensure_certificates(
     context: &Context<'_>,
     ensemble: &Ensemble,
 ) -> Result<(), Error> {
-    if ensemble.security.stage().is_on() {
-        // A Role that is restricted to the ensemble cannot read the user's Secret, which is not needed here.
-        let ensemble = &mut ensemble.clone();
-        ensemble.security.tls_secret = None;
-        let run = CertificateRun {
-            context,
-            ensemble,
-            rotation: Rotation::Nothing,
-            waits: false,
-        };
-        Box::pin(run.run(WRITE_TIMEOUT))
-            .await
-            .map_err(with_tls_role)?;
+    let (cluster, security) = (context.cluster, &ensemble.security);
+    if !security.stage().is_on() {
+        return Ok(());
+    }
+    // The quorum's certificate has no names and is never due, so the servers are rarely of interest.
+    if !security.tls.is_on() {
+        let mut secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
+        let now = cluster.api_time();
+        if certificate_rotation::simulate(ensemble, &mut secrets, Rotation::Nothing, now)?
+            .is_empty()
+        {
+            return Ok(());
+        }
+    }
+    // A Role that is restricted to the ensemble cannot read the user's Secret, which is not needed here.
+    let ensemble = &mut ensemble.clone();
+    ensemble.security.tls_secret = None;
+    let run = CertificateRun {
+        context,
+        ensemble,
+        rotation: Rotation::Nothing,
+        waits: false,
+    };
+    Box::pin(run.run(WRITE_TIMEOUT))
+        .await
+        .map(drop)
+        .map_err(with_tls_role(ensemble))
+}
+
+/// Creates the quorum's CA and certificate before the first server. If either exists, the planner decides.
+async fn create_quorum_secrets(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+    let (cluster, mut secrets) = (context.cluster, TlsSecrets::default());
+    certificate_rotation::simulate(
+        ensemble,
+        &mut secrets,
+        Rotation::Nothing,
+        cluster.api_time(),
+    )?;
+    let names = TrustDomain::secrets(&[TrustDomain::Quorum], &ensemble.name);
+    for secret in names.filter_map(|it| secrets.by_name.get(&it)) {
+        match cluster.write_secret(None, secret).await {
+            Err(fault) if fault.is_already_exists() || fault.is_transient() => break,
+            written => drop(written?),
+        }
     }
     Ok(())
 }
 
 /// Records and creates the Secrets. Missing users other than the plugin's own get a new password
-/// only with `all_users`.
+/// only if the ensemble `is_new`.
 pub(crate) async fn ensure(
     context: &Context<'_>,
     ensemble: &Ensemble,
-    all_users: bool,
+    is_new: bool,
 ) -> Result<(), Error> {
     if !ensemble.security.needs_secrets() {
         return Ok(());
@@ -122,12 +154,13 @@ pub(crate) async fn ensure(
         let (cluster, required) = (context.cluster, identity_secret::required_secrets(ensemble));
         cluster
             .register_secrets(&ensemble.name, |names| names.extend(required.clone()))
-            .await?;
+            .await
+            .map_err(|fault| missing_identity_error(context, &ensemble.name, fault))?;
         for (user, revision) in ensemble
             .security
             .sasl_users
             .iter()
-            .filter(|(user, _)| all_users || *user == PLUGIN_USER)
+            .filter(|(user, _)| is_new || *user == PLUGIN_USER)
         {
             let name = ensemble.name.user_secret(user);
             let existing: Option<Secret> = cluster.get(&name).await?;
@@ -146,7 +179,10 @@ pub(crate) async fn ensure(
         }
         Ok(())
     };
-    logins.await.map_err(with_tls_role)?;
+    logins.await.map_err(with_tls_role(ensemble))?;
+    if is_new && ensemble.security.domains() == [TrustDomain::Quorum] {
+        create_quorum_secrets(context, ensemble).await?;
+    }
     ensure_certificates(context, ensemble).await
 }
 
@@ -210,7 +246,7 @@ pub(crate) async fn with_current_users(
         .or_insert(0);
     let mut found = match context.cluster.users(&desired).await {
         Err(fault) if fault.is_forbidden() && current.security.has_sasl() => return Ok(desired),
-        found => found.map_err(|it| with_tls_role(it.into()))?,
+        found => found.map_err(|it| with_tls_role(&desired)(it.into()))?,
     };
     if let Some(identity) = context.cluster.get(&current.name.identity()).await? {
         let deleting = user_records::deleting_users(&identity);
@@ -316,6 +352,14 @@ fn has_password(secret: &Secret) -> bool {
     credential_secrets::text(secret, PASSWORD).is_some()
 }
 
-fn with_tls_role(error: Error) -> Error {
-    error.with_other_role("tls")
+/// The Role of every verb covers the quorum's Secrets, but not those for clients.
+fn with_tls_role(ensemble: &Ensemble) -> impl Fn(Error) -> Error + use<> {
+    let has_others = ensemble.security.has_client_credentials();
+    move |error| {
+        if has_others {
+            error.with_other_role("tls")
+        } else {
+            error
+        }
+    }
 }

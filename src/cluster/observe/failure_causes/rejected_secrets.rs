@@ -24,7 +24,7 @@ impl Cluster {
         let namespace = &seen.namespace;
         let reads = pods
             .filter(|(_, pod)| {
-                pod.running && pod.security.tests_secrets && pod.security.stage().is_on()
+                pod.running && pod.security.tests_secrets && pod.security.tls.is_on()
             })
             .map(|(id, pod)| async move {
                 let log = self.recent_log(namespace, pod, REPORT_SECS).await;

@@ -3,7 +3,6 @@
 use super::*;
 
 use crate::cluster::observe::security_state::TlsSecrets;
-use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::DAY_SECONDS;
 use crate::ensemble::certificate::client_secret::ClientSecrets;
 use crate::ensemble::intent::security_settings::SecuritySettings;
@@ -130,13 +129,12 @@ const RETAINED_CA: &str = "old-ca: the servers still accept the old client CA; d
 
 #[test]
 fn rules_are_listed_only_where_they_apply() {
-    assert_eq!(outcomes(&fixture::ensemble(3, 3)), BTreeMap::new());
     let mut seen = observe(&secrets_aged(335));
     assert_eq!(
         outcomes(&seen).into_values().collect::<Vec<_>>(),
         vec![Outcome::Fine; 7]
     );
-    settings(&mut seen).tls = ClientTls::Off;
+    *settings(&mut seen) = SecuritySettings::default();
     assert_eq!(outcomes(&seen), BTreeMap::new());
 }
 
@@ -234,9 +232,8 @@ fn expiring_certificates_and_cas() {
         ]
     );
     assert_eq!(
-        follow_fixes(secrets_aged(3640))[2..],
+        follow_fixes(secrets_aged(3640))[1..],
         [
-            "expiring-certificate: the certificate in Secret zk-quorum-tls expires on 2027-01-25 [kubectl zk tls rotate zk --ca -n default]",
             "expiring-certificate: the certificate in Secret zk-client-tls expires on 2027-01-25 [kubectl zk tls rotate zk --ca -n default]",
             RETAINED_CA,
         ]

@@ -4,6 +4,7 @@ use super::*;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::network_policy::Ingress;
+use crate::ensemble::intent::security_settings::SecuritySettings;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::fixture;
 use crate::health::checks::tests::finding_lines;
@@ -58,6 +59,7 @@ fn ingress() {
         let mut seen = fixture::ensemble(3, 3);
         let ensemble = Ensemble {
             network_policy_mode: mode,
+            security: SecuritySettings::default(),
             ..seen.ensemble().unwrap().clone()
         };
         seen.intent = Intent::Known(Box::new(ensemble));
